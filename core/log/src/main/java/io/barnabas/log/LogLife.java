@@ -7,6 +7,7 @@ import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleanerProgress;
 import io.barnabas.log.compaction.CleaningPlan;
@@ -168,7 +169,7 @@ final class LogLife {
         .quiet(lanes.flush())
         .thenCompose(_ -> changesEnded())
         .thenCompose(_ -> unlessFailed(truncating))
-        .thenCompose(_ -> journaled == null ? done() : journaled.cut(offset))
+        .thenCompose(_ -> journaled == null ? Stages.done() : journaled.cut(offset))
         .thenCompose(_ -> unlessFailed(truncating))
         .exceptionallyCompose(recovery(error -> failed(truncating, error)))
         .thenCompose(
@@ -182,7 +183,7 @@ final class LogLife {
 
   /** Meanwhile the log may have failed, and even have been opened again. */
   private CompletionStage<Void> unlessFailed(LogException.Unavailable truncating) {
-    return unavailable == truncating ? done() : CompletableFuture.failedFuture(truncating);
+    return unavailable == truncating ? Stages.done() : CompletableFuture.failedFuture(truncating);
   }
 
   private CompletionStage<Void> failed(LogException.Unavailable truncating, Throwable error) {
@@ -284,7 +285,7 @@ final class LogLife {
     boolean endedEarlier =
         truncationOffset != Long.MAX_VALUE && state.logEndOffset() < truncationOffset;
     truncationOffset = Long.MAX_VALUE;
-    return endedEarlier && corruption.isEmpty() ? noteEnd(state.logEndOffset()) : done();
+    return endedEarlier && corruption.isEmpty() ? noteEnd(state.logEndOffset()) : Stages.done();
   }
 
   /**
@@ -292,9 +293,7 @@ final class LogLife {
    * it. After a crash that would look like a loss; if this entry fails, it still does.
    */
   private CompletionStage<Void> noteEnd(long endOffset) {
-    return journaled == null || deleted
-        ? done()
-        : journaled.cut(endOffset).exceptionally(recovery(_ -> null));
+    return journaled == null || deleted ? Stages.done() : Stages.settled(journaled.cut(endOffset));
   }
 
   /** A truncation ends at the start of a batch, and so does the high watermark. */
@@ -314,7 +313,7 @@ final class LogLife {
   CompletionStage<Void> close() {
     if (unavailable != null) {
       parts.release();
-      return done();
+      return Stages.done();
     }
     unavailable = new LogException.Unavailable(identity.topicPartition() + " is closed");
     LogParts closing = parts;
@@ -338,7 +337,7 @@ final class LogLife {
    */
   CompletionStage<Void> discard() {
     if (reopening != null && !reopening.toCompletableFuture().isDone()) {
-      return reopening.handle(outcome((_, _) -> null)).thenCompose(_ -> discard());
+      return Stages.settled(reopening).thenCompose(_ -> discard());
     }
     unavailable = new LogException.Unavailable(identity.topicPartition() + " is deleted");
     deleted = true;
@@ -350,11 +349,7 @@ final class LogLife {
         .thenCompose(
             left -> {
               left.release();
-              return journaled == null ? done() : journaled.delete();
+              return journaled == null ? Stages.done() : journaled.delete();
             });
-  }
-
-  private static CompletionStage<Void> done() {
-    return CompletableFuture.completedFuture(null);
   }
 }

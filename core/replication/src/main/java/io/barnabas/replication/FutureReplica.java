@@ -1,9 +1,13 @@
 package io.barnabas.replication;
 
 import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.FutureEnd;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -14,9 +18,10 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.LocalFetcher.Progress;
 import java.nio.file.Path;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -27,6 +32,7 @@ import org.jspecify.annotations.Nullable;
 public final class FutureReplica {
   private static final long RETRY_MS = 100;
   private static final long REST_MS = 1;
+  private static final long MAX_SYNC_MS = 3_600_000;
 
   /** Stands for the source: the id of no broker. */
   private static final int LEADER = -2;
@@ -39,11 +45,11 @@ public final class FutureReplica {
   private final LogIdentity identity;
   private final Mover mover;
   private final LocalFetcher fetcher;
-  private CompletionStage<?> opening = Replica.done();
+  private final Tasks tasks;
+  private CompletionStage<?> opening = Stages.done();
   private @Nullable Replica copy;
   private long cleanedOffset;
   private boolean holdsBack;
-  private boolean ended;
 
   /** Wants the partition moved. */
   public interface Mover {
@@ -68,6 +74,7 @@ public final class FutureReplica {
     this.source = source;
     this.identity = identity;
     this.mover = mover;
+    this.tasks = new Tasks(shard);
     this.fetcher = new LocalFetcher(source, bytes -> mover.takeRoom(identity.directory(), bytes));
   }
 
@@ -101,7 +108,9 @@ public final class FutureReplica {
                 new Unrecorded())
             .whenComplete((replica, _) -> copy = replica);
     opening = opened;
-    after(opened, this::fetch);
+    Supplier<CompletionStage<Long>> step =
+        () -> opened.thenCompose(this::fetch).exceptionally(recovery(this::onFailed));
+    tasks.loop("log directory move", Backoff.fixed(RETRY_MS), step).mayTake(MAX_SYNC_MS).runNow();
   }
 
   /** While producers wait for the rest, it is not throttled. */
@@ -110,52 +119,43 @@ public final class FutureReplica {
         Assignment.alone(LEADER, LEADER_EPOCH), 1, source.log().config(), false, !holdsBack, false);
   }
 
-  private <T> void after(CompletionStage<T> step, Consumer<T> next) {
-    Stages.whenDone(
-        step,
-        (result, failure) -> {
-          if (ended) {
-            return;
-          }
-          if (failure == null) {
-            next.accept(result);
-          } else {
-            mover.onFailed(failure);
-          }
-        });
-  }
-
-  private void fetch(Replica follower) {
-    if (!ended) {
-      follower.apply(terms());
-      after(fetcher.fetchFor(follower), progress -> onFetched(follower, progress));
+  private long onFailed(Throwable failure) {
+    if (!tasks.isClosed()) {
+      mover.onFailed(failure);
     }
+    return Task.IDLE;
   }
 
-  private void onFetched(Replica follower, Progress progress) {
-    Runnable again = () -> fetch(follower);
+  private CompletionStage<Long> fetch(Replica follower) {
+    if (tasks.isClosed()) {
+      return CompletableFuture.completedStage(Task.IDLE);
+    }
+    follower.apply(terms());
+    return fetcher.fetchFor(follower).thenCompose(progress -> onFetched(follower, progress));
+  }
+
+  /** Completes with the pause before the next fetch. */
+  private CompletionStage<Long> onFetched(Replica follower, Progress progress) {
+    if (progress == Progress.BEHIND || tasks.isClosed()) {
+      return CompletableFuture.completedStage(0L);
+    }
     if (progress == Progress.WAITING) {
       holdBack(false);
-      shard.timers().schedule(RETRY_MS, again);
-    } else if (progress == Progress.BEHIND) {
-      shard.execute(again);
-    } else if (!holdsBack) {
-      // What is synced while the source is still used need not be waited for afterwards.
-      after(
-          follower.log().flush(),
-          _ -> {
-            holdBack(true);
-            again.run();
-          });
-    } else if (progress == Progress.LEVEL && isSourceAtRest()) {
-      mover.onComplete();
-    } else {
-      shard.timers().schedule(REST_MS, again);
+      return CompletableFuture.completedStage(RETRY_MS);
     }
+    if (!holdsBack) {
+      // What is synced while the source is still used need not be waited for afterwards.
+      return follower.log().flush().thenRun(() -> holdBack(true)).thenApply(_ -> 0L);
+    }
+    if (progress == Progress.LEVEL && isSourceAtRest()) {
+      mover.onComplete();
+      return CompletableFuture.completedStage(Task.IDLE);
+    }
+    return CompletableFuture.completedStage(REST_MS);
   }
 
   private void holdBack(boolean isHeldBack) {
-    if (holdsBack != isHeldBack) {
+    if (holdsBack != isHeldBack && !tasks.isClosed()) {
       holdsBack = isHeldBack;
       mover.holdBack(isHeldBack);
     }
@@ -167,7 +167,7 @@ public final class FutureReplica {
 
   /** Closes both logs, see {@link FutureEnd#close}. */
   public CompletionStage<StartPoint> finish() {
-    ended = true;
+    tasks.close();
     return FutureEnd.close(shard, source.log(), Objects.requireNonNull(copy).log(), cleanedOffset);
   }
 
@@ -182,7 +182,7 @@ public final class FutureReplica {
   }
 
   private CompletionStage<Void> end(Function<PartitionLog, CompletionStage<Void>> how) {
-    ended = true;
+    tasks.close();
     RefusedException why =
         new RefusedException(ErrorCode.REPLICA_NOT_AVAILABLE, "the move has ended");
     return opening
@@ -190,7 +190,7 @@ public final class FutureReplica {
         .thenCompose(
             begun ->
                 begun == null
-                    ? Replica.done()
+                    ? Stages.done()
                     : begun.end(why).thenCompose(_ -> how.apply(begun.log())));
   }
 
@@ -198,7 +198,7 @@ public final class FutureReplica {
   private static final class Unrecorded implements Replica.Owner {
     @Override
     public CompletionStage<Void> onCut() {
-      return Replica.done();
+      return Stages.done();
     }
 
     @Override

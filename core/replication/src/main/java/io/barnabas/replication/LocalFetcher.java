@@ -3,6 +3,7 @@ package io.barnabas.replication;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
@@ -105,7 +106,7 @@ final class LocalFetcher implements LeaderFetches {
         .thenCompose(
             producers ->
                 follower == null
-                    ? Replica.done()
+                    ? Stages.done()
                     : copy.beginAt(base, () -> target.prepareFolder(base, producers)))
         .thenApply(
             _ -> {

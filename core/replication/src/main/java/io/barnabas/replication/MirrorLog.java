@@ -142,7 +142,7 @@ public final class MirrorLog {
    * It can be repeated.
    */
   public CompletionStage<Void> seal(boolean resetsProducers) {
-    List<CompletableFuture<?>> markers = new ArrayList<>();
+    List<CompletionStage<?>> markers = new ArrayList<>();
     for (ActiveProducer producer : log().activeProducers()) {
       if (producer.currentTransactionStartOffset() >= 0) {
         markers.add(
@@ -155,17 +155,14 @@ public final class MirrorLog {
     if (resetsProducers) {
       markers.add(abort(RecordBatch.RESET_PRODUCER_ID, (short) 0, 0));
     }
-    return CompletableFuture.allOf(markers.toArray(CompletableFuture[]::new));
+    return Stages.all(markers);
   }
 
-  private CompletableFuture<?> abort(long producerId, short producerEpoch, int coordinatorEpoch) {
+  private CompletionStage<?> abort(long producerId, short producerEpoch, int coordinatorEpoch) {
     ByteBuffer batch =
         new EndTransactionMarker(false, coordinatorEpoch)
             .toBatch(producerId, producerEpoch, replica.world().shard().clock().wallMs());
-    return leader
-        .announce(
-            log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR),
-            PartitionLeader.MARKER_BYTES)
-        .toCompletableFuture();
+    return leader.announce(
+        log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR), PartitionLeader.MARKER_BYTES);
   }
 }

@@ -3,6 +3,8 @@ package io.barnabas.replication;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
@@ -15,8 +17,10 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.RemoteSeed;
 import io.barnabas.replication.remote.TieredLog;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -33,8 +37,7 @@ public final class PartitionFollower implements Role {
   private static final long NS_PER_MS = 1_000_000;
   private static final long NO_ROOM_MS = 1_000;
   private static final long MOVE_NO_ROOM_MS = 10_000;
-  private static final long FIRST_BACKOFF_MS = 10;
-  private static final long MAX_BACKOFF_MS = 100;
+  private static final Backoff BACKOFF = new Backoff(10, 100);
   private static final long SEED_RETRY_MS = 1_000;
 
   private final Replica replica;
@@ -44,7 +47,7 @@ public final class PartitionFollower implements Role {
   private final ByteMarks bytes;
   private final DataWaiters consumers = new DataWaiters();
   private final CatchUp catchUp = new CatchUp();
-  private long backoffMs = FIRST_BACKOFF_MS;
+  private int setbacks;
   private long notBeforeNs;
   private long leadersHighWatermark;
   private boolean isConfirmed;
@@ -153,27 +156,33 @@ public final class PartitionFollower implements Role {
 
   /** Works an answer in; completes when the next one can be asked for. Never fails. */
   public CompletionStage<Void> take(PartitionData answer) {
+    try {
+      return workIn(answer).exceptionally(recovery(this::onFailed));
+    } catch (RuntimeException e) {
+      return CompletableFuture.completedStage(onFailed(Defects.check(e)));
+    }
+  }
+
+  private @Nullable Void onFailed(Throwable failure) {
+    LOG.warn("Replication of {} failed: {}", log().topicPartition(), failure.toString());
+    pause();
+    return null;
+  }
+
+  private CompletionStage<Void> workIn(PartitionData answer) {
     if (!isExpected()) {
-      return Replica.done();
+      return Stages.done();
     }
     ByteBuffer batches = FetchedBatches.whole(answer);
     isAskingAgain = !isAskingAgain && hasLaterEpoch(batches);
     if (isAskingAgain) {
-      return Replica.done();
+      return Stages.done();
     }
     leadersHighWatermark = answer.highWatermark();
     isConfirmed |= answer.divergingEpoch().epoch() < 0;
-    CompletionStage<Void> done =
-        answer.divergingEpoch().epoch() >= 0
-            ? cut(answer.divergingEpoch())
-            : copy(batches).thenCompose(_ -> follow(answer));
-    return done.exceptionally(
-        recovery(
-            failure -> {
-              LOG.warn("Replication of {} failed: {}", log().topicPartition(), failure.toString());
-              pause();
-              return null;
-            }));
+    return answer.divergingEpoch().epoch() >= 0
+        ? cut(answer.divergingEpoch())
+        : copy(batches).thenCompose(_ -> follow(answer));
   }
 
   /** An answer to what was asked before the last change of role says nothing of use. */
@@ -198,11 +207,11 @@ public final class PartitionFollower implements Role {
   private CompletionStage<Void> copy(ByteBuffer batches) {
     int sizeBytes = batches.remaining();
     if (sizeBytes == 0) {
-      return Replica.done();
+      return Stages.done();
     }
     if (!replica.takeRoom(sizeBytes)) {
       waitForRoom();
-      return Replica.done();
+      return Stages.done();
     }
     replica.arrivals().note(log(), isInSync(), world.shard().clock().wallMs());
     long endOffset = log().logEndOffset();
@@ -243,7 +252,7 @@ public final class PartitionFollower implements Role {
     bytes.onCut(0);
     return replica
         .beginAt(first.baseOffset())
-        .thenCompose(_ -> isExpected() ? append(batches) : Replica.done());
+        .thenCompose(_ -> isExpected() ? append(batches) : Stages.done());
   }
 
   private CompletionStage<Void> append(ByteBuffer batches) {
@@ -263,7 +272,7 @@ public final class PartitionFollower implements Role {
   private CompletionStage<Void> follow(PartitionData answer) {
     PartitionLog log = log();
     if (ended) {
-      return Replica.done();
+      return Stages.done();
     }
     log.advanceHighWatermark(answer.highWatermark());
     if (log.writtenOffset() >= answer.highWatermark()) {
@@ -275,7 +284,7 @@ public final class PartitionFollower implements Role {
     long startOffset = Math.min(answer.logStartOffset(), log.highWatermark());
     return startOffset > whole().startOffset()
         ? whole().deleteRecordsBefore(startOffset)
-        : Replica.done();
+        : Stages.done();
   }
 
   /**
@@ -305,18 +314,10 @@ public final class PartitionFollower implements Role {
   public CompletionStage<Void> beginAt(long leadersStartOffset) {
     if (!isExpected() || leadersStartOffset <= log().logEndOffset()) {
       pause();
-      return Replica.done();
+      return Stages.done();
     }
     bytes.onCut(0);
-    return replica
-        .beginAt(leadersStartOffset)
-        .exceptionally(
-            recovery(
-                failure -> {
-                  LOG.error("Full truncation of {} failed", log().topicPartition(), failure);
-                  pause();
-                  return null;
-                }));
+    return replica.beginAt(leadersStartOffset).exceptionally(recovery(this::onFailed));
   }
 
   /**
@@ -333,21 +334,17 @@ public final class PartitionFollower implements Role {
     }
     isSeeding = true;
     Stages.whenDone(
-        tiered
-            .findSeed(leadersLocalStart)
-            .thenCompose(
-                seed -> {
-                  if (seed.isEmpty()
-                      || ended
-                      || replica.isHeldBack()
-                      || log().unavailable().isPresent()) {
-                    pause(SEED_RETRY_MS);
-                    return Replica.done();
-                  }
-                  bytes.onCut(0);
-                  return replica.beginAt(seed.get());
-                }),
+        Stages.attempt(() -> tiered.findSeed(leadersLocalStart)).thenCompose(this::beginAt),
         (_, _) -> isSeeding = false);
+  }
+
+  private CompletionStage<Void> beginAt(Optional<RemoteSeed> seed) {
+    if (seed.isEmpty() || ended || replica.isHeldBack() || log().unavailable().isPresent()) {
+      pause(SEED_RETRY_MS);
+      return Stages.done();
+    }
+    bytes.onCut(0);
+    return replica.beginAt(seed.get());
   }
 
   /** The leader has refused: most often one of the two brokers has yet to hear of an election. */
@@ -358,8 +355,7 @@ public final class PartitionFollower implements Role {
 
   /** The first pauses are short, for news of an election takes milliseconds. */
   private void pause() {
-    pause(backoffMs);
-    backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
+    pause(BACKOFF.nominalMs(++setbacks));
   }
 
   private void pause(long durationMs) {

@@ -4,6 +4,9 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException.StorageFailure;
 import io.barnabas.log.LogIdentity;
@@ -21,6 +24,7 @@ import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.TieredLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -33,7 +37,7 @@ import org.slf4j.LoggerFactory;
 public final class Replica {
   private static final Logger LOG = LoggerFactory.getLogger(Replica.class);
 
-  private static final long RETRY_MS = 1_000;
+  private static final Backoff RETRY = Backoff.fixed(1_000);
 
   private final ReplicaWorld world;
   private final Owner owner;
@@ -356,7 +360,7 @@ public final class Replica {
     Invariants.checkMayTruncate(role, log);
     if (Math.max(offset, log.logStartOffset()) < log.highWatermark()) {
       if (!owner.mayTruncateCommitted(offset)) {
-        return done();
+        return Stages.done();
       }
       LOG.warn(
           "Truncating {} to offset {}, below its high watermark {}: unclean leader election",
@@ -396,7 +400,7 @@ public final class Replica {
 
   /** Lets all of the log go and begins it anew at an offset, where its leader's begins. */
   CompletionStage<Void> beginAt(long offset) {
-    return beginAt(offset, Replica::done);
+    return beginAt(offset, Stages::done);
   }
 
   /** Lets all of the local log go, and begins it anew behind records in remote storage. */
@@ -425,18 +429,12 @@ public final class Replica {
 
   /** Tries until it works, as there is no log any more that could be used in place of this one. */
   private CompletionStage<Void> untilDone(Supplier<CompletionStage<Void>> step) {
-    return step.get()
-        .exceptionallyCompose(
-            recovery(
-                failure -> {
-                  if (ended) {
-                    return CompletableFuture.failedStage(failure);
-                  }
-                  LOG.error("Full truncation of {} failed", log.topicPartition(), failure);
-                  CompletableFuture<Void> pause = new CompletableFuture<>();
-                  world.shard().timers().schedule(RETRY_MS, () -> pause.complete(null));
-                  return pause.thenCompose(_ -> untilDone(step));
-                }));
+    Predicate<Throwable> goesOn =
+        failure -> {
+          LOG.error("Full truncation of {} failed: {}", log.topicPartition(), failure.toString());
+          return !ended; // closing the tasks would not wait for the attempt under way
+        };
+    return new Tasks(world.shard()).retry("full truncation", RETRY, Long.MAX_VALUE, goesOn, step);
   }
 
   /**
@@ -446,7 +444,7 @@ public final class Replica {
     ended = true;
     closeRemote();
     role.end(why);
-    return cutting == null ? done() : cutting.exceptionally(recovery(_ -> null));
+    return cutting == null ? Stages.done() : Stages.settled(cutting);
   }
 
   /** Whether nothing may be appended by a follower, because the log is about to be closed. */
@@ -456,9 +454,5 @@ public final class Replica {
 
   boolean isHeldBack() {
     return heldBack;
-  }
-
-  static CompletionStage<Void> done() {
-    return CompletableFuture.completedStage(null);
   }
 }

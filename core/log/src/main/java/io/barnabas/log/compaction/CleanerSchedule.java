@@ -1,20 +1,19 @@
 package io.barnabas.log.compaction;
 
-import static io.barnabas.environment.task.Stages.outcome;
-
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.PartitionLog;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Compacts the logs of one shard, one at a time, the dirtiest first. To be used on the shard. */
 public final class CleanerSchedule {
@@ -22,7 +21,7 @@ public final class CleanerSchedule {
   private final Lane lane;
   private final CleanerPool pool;
   private final Supplier<Collection<PartitionLog>> logs;
-  private Timers.@Nullable Timer pause;
+  private final Task rounds;
 
   /**
    * @param lane for the disk work, in slices; shards that share a disk thread by it take turns
@@ -40,6 +39,8 @@ public final class CleanerSchedule {
     this.lane = lane;
     this.pool = pool;
     this.logs = logs;
+    rounds = new Tasks(shard).loop("log compaction", new Backoff(1_000, 30_000), this::inTurn);
+    rounds.mayTake(Long.MAX_VALUE); // it waits for its turn, and for a throttle
   }
 
   /** A log and what would be done about it. */
@@ -51,65 +52,41 @@ public final class CleanerSchedule {
 
   /** Begins, and does not end as long as the shard runs. */
   public void start() {
-    pauseFor(pool.limits().backoffMs());
+    rounds.runIn(pool.limits().backoffMs());
   }
 
   /** Ends a pause, whose length may have been changed. Any thread. */
   public void wake() {
-    shard.execute(
-        () -> {
-          if (pause != null) {
-            pause.cancel();
-            pauseFor(0);
-          }
-        });
-  }
-
-  private void pauseFor(long delayMs) {
-    pause =
-        shard
-            .timers()
-            .schedule(
-                delayMs,
-                () -> {
-                  pause = null;
-                  pool.acquire(shard, this::round);
-                });
-  }
-
-  private void round() {
-    List<PartitionLog> compacted =
-        logs.get().stream().filter(log -> log.config().retention().compact()).toList();
-    List<CompletableFuture<Optional<Job>>> jobs = compacted.stream().map(this::job).toList();
-    CompletionStage<Void> planned = CompletableFuture.allOf(jobs.toArray(CompletableFuture[]::new));
-    Stages.whenDone(
-        planned.thenCompose(_ -> work(mostUrgent(jobs))),
-        (worked, _) -> goOn(Boolean.TRUE.equals(worked)));
-  }
-
-  /** A log whose files can't be looked into has nothing to do for now. */
-  private CompletableFuture<Optional<Job>> job(PartitionLog log) {
-    return log.planCleaning(lane)
-        .handle(outcome((plan, _) -> plan == null ? Optional.<CleaningPlan>empty() : plan))
-        .thenApply(plan -> plan.map(found -> new Job(log, found)))
-        .toCompletableFuture();
-  }
-
-  private static Optional<Job> mostUrgent(List<CompletableFuture<Optional<Job>>> jobs) {
-    return jobs.stream()
-        .flatMap(job -> job.join().stream())
-        .max(Comparator.comparingDouble(Job::urgency));
-  }
-
-  private CompletionStage<Boolean> work(Optional<Job> job) {
-    return job.isPresent()
-        ? job.get().log().clean(job.get().plan(), lane, pool::limits)
-        : CompletableFuture.completedFuture(false);
+    shard.execute(() -> rounds.runWithin(0));
   }
 
   /** What failed is left for a while, as if there were nothing to do. */
-  private void goOn(boolean worked) {
-    pool.release();
-    pauseFor(worked ? 0 : pool.limits().backoffMs());
+  private CompletionStage<Long> inTurn() {
+    CompletableFuture<Void> turn = new CompletableFuture<>();
+    pool.acquire(shard, () -> turn.complete(null));
+    return turn.thenCompose(_ -> round())
+        .whenComplete((_, _) -> pool.release())
+        .thenApply(worked -> worked ? 0 : pool.limits().backoffMs());
+  }
+
+  private CompletionStage<Boolean> round() {
+    List<PartitionLog> compacted =
+        logs.get().stream().filter(log -> log.config().retention().compact()).toList();
+    List<Job> jobs = new ArrayList<>();
+    return Stages.all(compacted, log -> plan(log, jobs)).thenCompose(_ -> cleanMostUrgent(jobs));
+  }
+
+  /** A log whose files can't be looked into has nothing to do for now. */
+  private CompletionStage<Void> plan(PartitionLog log, List<Job> jobs) {
+    return Stages.settled(
+        Stages.attempt(() -> log.planCleaning(lane))
+            .thenAccept(plan -> plan.ifPresent(found -> jobs.add(new Job(log, found)))));
+  }
+
+  private CompletionStage<Boolean> cleanMostUrgent(List<Job> jobs) {
+    return jobs.stream()
+        .max(Comparator.comparingDouble(Job::urgency))
+        .map(job -> job.log().clean(job.plan(), lane, pool::limits))
+        .orElseGet(() -> CompletableFuture.completedStage(false));
   }
 }

@@ -4,11 +4,9 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Does the work of one cleaning slice by slice on a lane, no faster than is allowed. To be used on
@@ -58,9 +56,7 @@ final class CleaningSlices {
 
   /** Does all slices of a step. */
   CompletionStage<Void> run(CleaningStep step) {
-    CompletableFuture<Void> done = new CompletableFuture<>();
-    next(step, done);
-    return done;
+    return Stages.repeat(shard, () -> next(step));
   }
 
   /** One piece of work among the slices. */
@@ -68,40 +64,27 @@ final class CleaningSlices {
     return lane.submit(FileChange.work(change));
   }
 
-  private void next(CleaningStep step, CompletableFuture<Void> done) {
+  private CompletionStage<Boolean> next(CleaningStep step) {
     if (stopped.getAsBoolean()) {
-      done.completeExceptionally(new AbandonedException());
-      return;
+      throw new AbandonedException();
     }
     long pauseMs = pauseMs();
     if (pauseMs > 0) {
-      shard.timers().schedule(pauseMs, () -> next(step, done));
-      return;
+      return Stages.after(shard, pauseMs).thenApply(_ -> true);
     }
     int bytes = Math.max(1, limits.get().sliceBytes());
-    Stages.whenDone(
-        lane.submit(
+    return lane.submit(
             volume -> {
               volume.yieldToCommits();
               return step.slice(volume, bytes);
-            }),
-        (moved, error) -> onSlice(step, done, moved, error));
+            })
+        .thenApply(this::onSlice);
   }
 
-  private void onSlice(
-      CleaningStep step,
-      CompletableFuture<Void> done,
-      @Nullable Long moved,
-      @Nullable Throwable error) {
-    if (moved == null) {
-      done.completeExceptionally(error);
-    } else if (moved < 0) {
-      done.complete(null);
-    } else {
-      movedBytes += moved;
-      owedBytes += moved;
-      shard.timers().schedule(0, () -> next(step, done));
-    }
+  private boolean onSlice(long moved) {
+    movedBytes += Math.max(0, moved);
+    owedBytes += Math.max(0, moved);
+    return moved >= 0;
   }
 
   private long pauseMs() {

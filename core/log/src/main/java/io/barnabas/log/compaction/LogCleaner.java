@@ -1,9 +1,9 @@
 package io.barnabas.log.compaction;
 
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
@@ -85,15 +85,12 @@ public final class LogCleaner {
     CleaningSlices slices = new CleaningSlices(state.shard(), lane, limits, () -> stopped);
     // What is thrown fails the stage too: else the log would count as being cleaned for ever.
     Stages.whenDone(
-        CompletableFuture.completedStage(plan)
-            .thenCompose(_ -> newMap(plan, lane, limits.get()))
+        Stages.attempt(() -> newMap(plan, lane, limits.get()))
             .thenCompose(map -> pass(plan, map, slices)),
         (end, error) -> {
           running = null;
-          done.complete(end != null && onCleaned(plan, slices, end));
-          if (error != null) {
-            onFailed(error);
-          }
+          Defects.guard(error == null ? () -> onCleaned(plan, slices, end) : () -> onFailed(error));
+          done.complete(error == null);
         });
     return done;
   }
@@ -176,13 +173,11 @@ public final class LogCleaner {
   /** What is left over is of no harm, and goes at the next start if it does not now. */
   private static CompletionStage<Void> discard(
       SwapFiles files, CleaningSlices slices, Throwable error) {
-    return slices
-        .once(files::discard)
-        .handle(outcome((_, _) -> error))
-        .thenCompose(CompletableFuture::failedFuture);
+    return Stages.settled(slices.once(files::discard))
+        .thenCompose(_ -> CompletableFuture.failedFuture(error));
   }
 
-  private boolean onCleaned(CleaningPlan plan, CleaningSlices slices, long endOffset) {
+  private void onCleaned(CleaningPlan plan, CleaningSlices slices, long endOffset) {
     progress.cleanedTo(endOffset);
     LOG.info(
         "{}: compacted from {} to {}, {} bytes read and written",
@@ -190,11 +185,9 @@ public final class LogCleaner {
         plan.fromOffset(),
         endOffset,
         slices.movedBytes());
-    return true;
   }
 
-  private void onFailed(Throwable error) {
-    Throwable cause = Stages.causeOf(error);
+  private void onFailed(Throwable cause) {
     switch (cause) {
       case CleaningSlices.AbandonedException e -> LOG.debug("{}", e.getMessage());
       case LogException e -> LOG.debug("The log has failed meanwhile", e);

@@ -1,13 +1,18 @@
 package io.barnabas.log.integrity;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.PartitionLog;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Verifies the logs of a shard in the background, one after the other, pass after pass. It rests
@@ -34,8 +39,13 @@ public final class Scrubber {
   private final long maxRestMs;
   private final Supplier<List<PartitionLog>> logs;
   private final ArrayDeque<PartitionLog> waiting = new ArrayDeque<>();
+  private final Task passes;
+  private final Task steps;
+  private @Nullable Job job;
   private long passMs;
   private long minPauseMs;
+
+  private record Job(PartitionLog log, LogScrub scrub) {}
 
   /**
    * @param bytesPerSecond above 0
@@ -46,10 +56,13 @@ public final class Scrubber {
     this.bytesPerSecond = bytesPerSecond;
     this.maxRestMs = maxRestMs;
     this.logs = logs;
+    Tasks tasks = new Tasks(shard);
+    passes = tasks.timer("log scrub", this::beginPass);
+    steps = tasks.loop("log scrub", Backoff.fixed(FIRST_REST_MS), this::step);
   }
 
   public void start() {
-    shard.timers().schedule(Math.min(maxRestMs, FIRST_REST_MS), this::beginPass);
+    passes.runIn(Math.min(maxRestMs, FIRST_REST_MS));
   }
 
   /** At any of the logs: a broker that restarts often would never get to the last. */
@@ -60,32 +73,33 @@ public final class Scrubber {
     waiting.addAll(all);
     passMs = 0;
     minPauseMs = 1_000 * Math.min(STEP_BYTES, all.size() * STEP_BYTES_PER_LOG) / bytesPerSecond;
-    nextLog();
+    steps.runNow();
   }
 
-  private void nextLog() {
+  private long nextLog() {
     PartitionLog log = waiting.poll();
     if (log == null) {
-      shard
-          .timers()
-          .schedule(
-              Math.min(maxRestMs, Math.max(MIN_REST_MS, REST_FACTOR * passMs)), this::beginPass);
-    } else {
-      step(log, log.scrub());
+      passes.runIn(Math.min(maxRestMs, Math.max(MIN_REST_MS, REST_FACTOR * passMs)));
+      return Task.IDLE;
     }
+    job = new Job(log, log.scrub());
+    return 0;
   }
 
-  private void step(PartitionLog log, LogScrub scrub) {
-    if (scrub.isDone() || log.unavailable().isPresent()) {
-      shard.execute(this::nextLog);
-      return;
+  private CompletionStage<Long> step() {
+    Job current = job;
+    job = null; // a step that throws must not starve the other logs
+    if (current == null || current.scrub().isDone() || current.log().unavailable().isPresent()) {
+      return CompletableFuture.completedStage(nextLog());
     }
-    Stages.onSuccess(
-        scrub.step(shard.disk().coldLane(shard.index()), STEP_BYTES),
+    CompletionStage<Long> read =
+        current.scrub().step(shard.disk().coldLane(shard.index()), STEP_BYTES);
+    return read.thenApply(
         bytes -> {
           long pauseMs = Math.ceilDiv(1_000 * Math.max(bytes, MIN_STEP_BYTES), bytesPerSecond);
           passMs += pauseMs;
-          shard.timers().schedule(Math.max(minPauseMs, pauseMs), () -> step(log, scrub));
+          job = current;
+          return Math.max(minPauseMs, pauseMs);
         });
   }
 }

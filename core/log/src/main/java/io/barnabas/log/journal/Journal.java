@@ -1,7 +1,5 @@
 package io.barnabas.log.journal;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Shard;
@@ -141,7 +139,7 @@ public final class Journal {
     kept = new HashSet<>(keys); // Set.copyOf is quadratic on the dense hash codes of partitions
     recovered.keys().stream()
         .filter(key -> !keys.contains(key))
-        .forEach(key -> Stages.watch(forget(caller, key).exceptionally(recovery(_ -> 0L))));
+        .forEach(key -> Stages.watch(forget(caller, key)));
     return lane.submit(caller, new JournalRequest.ReleaseOthers(keys, foundSequence));
   }
 

@@ -1,58 +1,50 @@
 package io.barnabas.log.retention;
 
+import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Lane;
-import io.barnabas.environment.Timers;
-import io.barnabas.environment.task.Stages;
-import io.barnabas.log.FileChange;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogState;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Deletes files that have left the log, named {@code .deleted}, some time later ({@code
  * file.delete.delay.ms}). What is not deleted when the log is closed goes when it is opened.
  */
 public final class DelayedDeletion {
+  private static final Backoff RETRY = new Backoff(1_000, 60_000);
+
   private final LogState state;
   private final Lane lane;
-  private final Set<Pending> waiting = new HashSet<>();
+
+  /** Null until there is something to delete. */
+  private @Nullable Tasks tasks;
 
   public DelayedDeletion(LogState state, Lane lane) {
     this.state = state;
     this.lane = lane;
   }
 
-  /** Compared by identity. */
-  private static final class Pending {
-    private Timers.Timer timer = () -> false;
-  }
-
   public void deleteLater(List<Path> files) {
-    Pending pending = new Pending();
-    waiting.add(pending);
-    pending.timer =
-        state
-            .shard()
-            .timers()
-            .schedule(state.config().fileDeleteDelayMs(), () -> delete(pending, files));
-  }
-
-  private void delete(Pending pending, List<Path> files) {
-    waiting.remove(pending);
-    Stages.watch(
-        lane.submit(
-            FileChange.work(
-                volume -> {
-                  for (Path file : files) {
-                    volume.delete(file);
-                  }
-                })));
+    DiskWork<Long> deletion =
+        volume -> {
+          for (Path file : files) {
+            volume.delete(file);
+          }
+          return Task.IDLE;
+        };
+    tasks = tasks == null ? new Tasks(state.shard()) : tasks;
+    Task task = tasks.loop("segment deletion", RETRY, () -> lane.submit(deletion));
+    task.runIn(state.config().fileDeleteDelayMs());
   }
 
   void cancel() {
-    waiting.forEach(pending -> pending.timer.cancel());
-    waiting.clear();
+    if (tasks != null) {
+      tasks.close();
+      tasks = null;
+    }
   }
 }

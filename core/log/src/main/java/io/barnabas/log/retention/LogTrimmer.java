@@ -1,9 +1,8 @@
 package io.barnabas.log.retention;
 
-import static io.barnabas.environment.task.Stages.outcome;
-
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogState;
 import io.barnabas.log.segment.LogFolder;
@@ -74,7 +73,7 @@ public final class LogTrimmer {
   private CompletionStage<Void> removeSegments() {
     CompletionStage<Void> replacement = state.segments().replacement();
     if (replacement != null) {
-      return replacement.handle(outcome((_, _) -> true)).thenCompose(_ -> removeSegments());
+      return Stages.settled(replacement).thenCompose(_ -> removeSegments());
     }
     removals++;
     List<Path> doomed = new ArrayList<>();

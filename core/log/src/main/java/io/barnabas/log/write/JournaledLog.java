@@ -1,6 +1,5 @@
 package io.barnabas.log.write;
 
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Shard;
@@ -179,8 +178,7 @@ public final class JournaledLog {
 
   private void release(long sequence) {
     if (sequence > 0) {
-      Stages.watch(
-          journal.release(shard, key, sequence, flushedOffset).exceptionally(recovery(_ -> 0L)));
+      Stages.watch(journal.release(shard, key, sequence, flushedOffset));
       owner.noteReleased(this);
     }
   }
@@ -196,9 +194,8 @@ public final class JournaledLog {
         isUsed || journal.recovered(key).flushedOffset() > 0
             ? journal.forget(shard, key)
             : CompletableFuture.completedStage(0L);
-    return forgotten
-        .exceptionallyCompose(recovery(_ -> journal.release(shard, key, ALL)))
-        .handle(outcome((_, _) -> null));
+    return Stages.settled(
+        forgotten.exceptionallyCompose(recovery(_ -> journal.release(shard, key, ALL))));
   }
 
   CompletionStage<Void> flush() {

@@ -1,7 +1,6 @@
 package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -58,7 +57,7 @@ public final class ShardJournal {
   /** Begins to use a journal on a shard; to be called on it. */
   public static ShardJournal of(Shard shard, Journal journal, TailMemory memory) {
     ShardJournal begun = new ShardJournal(shard, journal, memory);
-    Stages.watch(journal.subscribe(shard, begun::onFileBegun).exceptionally(recovery(_ -> 0L)));
+    Stages.watch(journal.subscribe(shard, begun::onFileBegun));
     return begun;
   }
 
@@ -143,7 +142,7 @@ public final class ShardJournal {
   /** A log that can't be opened is deleted; completes when nothing of it can come back. */
   public CompletionStage<Void> forgetFound(LogIdentity identity) {
     settle(identity);
-    return journal.forget(shard, key(identity)).handle(outcome((_, _) -> null));
+    return Stages.settled(journal.forget(shard, key(identity)));
   }
 
   /**

@@ -1,7 +1,6 @@
 package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.outcome;
-import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
@@ -47,12 +46,7 @@ public final class TailWriter {
     if (known != null) {
       known.free();
     }
-    SegmentTail begun =
-        new SegmentTail(
-            memory,
-            appendedTo,
-            position,
-            () -> Stages.watch(settle().exceptionally(recovery(_ -> null))));
+    SegmentTail begun = new SegmentTail(memory, appendedTo, position, () -> Stages.watch(settle()));
     appendedTo.keepTail(begun);
     return begun;
   }

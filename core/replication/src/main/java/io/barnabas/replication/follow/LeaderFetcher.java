@@ -1,9 +1,11 @@
 package io.barnabas.replication.follow;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.LentAnswer;
@@ -27,16 +29,16 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * Fetches from one leader for all partitions of a shard that follow it, one request after the
  * other: the next one goes out when what the last one brought is durable. One shard.
  */
 final class LeaderFetcher {
-  private static final Logger LOG = LoggerFactory.getLogger(LeaderFetcher.class);
   private static final int RETRY_MS = 50;
+
+  /** Within one run of the task, a fetch follows the last without a timer in between. */
+  private static final long RUN_NS = 1_000_000_000;
 
   private final Shard shard;
   private final Transport transport;
@@ -45,9 +47,8 @@ final class LeaderFetcher {
   private final int leader;
   private final Map<FetchKey, PartitionFollower> followers = new LinkedHashMap<>();
   private final FollowerSession session = new FollowerSession();
+  private final Task fetches;
   private @Nullable RequestChannel channel;
-  private @Nullable Timer retry;
-  private boolean underWay;
 
   /** Whether a fetch waits at the leader, and nothing behind it. */
   private boolean awaitsAnswer;
@@ -59,6 +60,7 @@ final class LeaderFetcher {
     this.brokers = brokers;
     this.settings = settings;
     this.leader = leader;
+    fetches = new Tasks(shard).loop("replica fetch", Backoff.fixed(RETRY_MS), () -> fetch(nowNs()));
   }
 
   void add(PartitionFollower follower) {
@@ -68,9 +70,9 @@ final class LeaderFetcher {
       awaitsAnswer = false;
       Stages.watch(
           channel.ask(new ApiVersionsRequest(), ApiVersionsResponse.class, settings.timeoutMs()));
-    } else if (!underWay) {
+    } else {
       // Others may come in the same turn.
-      fetchIn(0);
+      fetches.runWithin(0);
     }
   }
 
@@ -82,23 +84,13 @@ final class LeaderFetcher {
     }
   }
 
-  private void fetchIn(long delayMs) {
-    if (retry == null) {
-      retry =
-          shard
-              .timers()
-              .schedule(
-                  delayMs,
-                  () -> {
-                    retry = null;
-                    fetch();
-                  });
-    }
+  private long nowNs() {
+    return shard.clock().monotonicNs();
   }
 
-  private void fetch() {
-    if (underWay || followers.isEmpty()) {
-      return;
+  private CompletionStage<Long> fetch(long runBeganNs) {
+    if (followers.isEmpty() || nowNs() - runBeganNs > RUN_NS) {
+      return CompletableFuture.completedStage(followers.isEmpty() ? Task.IDLE : 0);
     }
     List<FetchPartition> wanted = new ArrayList<>();
     for (PartitionFollower follower : followers.values()) {
@@ -109,13 +101,14 @@ final class LeaderFetcher {
     }
     RequestChannel open = wanted.isEmpty() ? null : channel();
     if (open == null) {
-      fetchIn(RETRY_MS);
-      return;
+      return CompletableFuture.completedStage((long) RETRY_MS);
     }
-    underWay = true;
     awaitsAnswer = true;
-    Stages.whenDone(
-        open.borrow(request(wanted), FetchResponse.class, settings.timeoutMs()), this::onAnswer);
+    return open.borrow(request(wanted), FetchResponse.class, settings.timeoutMs())
+        .whenComplete(this::onAnswer)
+        .thenCompose(
+            answer -> workIn(answer.message()).whenComplete((_, _) -> answer.release().run()))
+        .thenCompose(_ -> fetch(runBeganNs));
   }
 
   /** The address may be another one since the last connection. */
@@ -162,27 +155,12 @@ final class LeaderFetcher {
 
   private void onAnswer(@Nullable LentAnswer<FetchResponse> answer, @Nullable Throwable failure) {
     awaitsAnswer = false;
-    if (answer == null) {
-      LOG.debug("Broker {} can't be fetched from: {}", leader, String.valueOf(failure));
-      underWay = false;
-      session.reset();
-      fetchIn(RETRY_MS);
-      return;
-    }
-    FetchResponse response = answer.message();
-    if (response.errorCode() == ErrorCode.NONE.code()) {
-      session.answered(response.sessionId());
+    if (answer != null && answer.message().errorCode() == ErrorCode.NONE.code()) {
+      session.answered(answer.message().sessionId());
     } else {
-      // The session was pushed out, or its connection is served by another shard now.
+      // The session was pushed out, or its connection is lost or served by another shard now.
       session.reset();
     }
-    Stages.runAfter(
-        workIn(response),
-        () -> {
-          answer.release().run();
-          underWay = false;
-          fetch();
-        });
   }
 
   private CompletionStage<Void> workIn(FetchResponse response) {
@@ -210,6 +188,6 @@ final class LeaderFetcher {
           .find(follower);
     }
     follower.onRefused(error == null ? ErrorCode.UNKNOWN_SERVER_ERROR : error);
-    return CompletableFuture.completedStage(null);
+    return Stages.done();
   }
 }

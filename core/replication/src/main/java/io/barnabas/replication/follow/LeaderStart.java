@@ -2,6 +2,7 @@ package io.barnabas.replication.follow;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.ListOffsetsRequest;
@@ -10,7 +11,6 @@ import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResp
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.fetch.LogBound;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -42,6 +42,6 @@ record LeaderStart(RequestChannel channel, int self, int timeoutMs, boolean isTi
     } else {
       return follower.beginAt(answer.offset());
     }
-    return CompletableFuture.completedStage(null);
+    return Stages.done();
   }
 }

@@ -1,8 +1,9 @@
 package io.barnabas.replication.follow;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
@@ -13,11 +14,10 @@ import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.replication.Brokers;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.remote.Permits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.ArrayDeque;
 import java.util.List;
-import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -35,9 +35,9 @@ final class PeerReader {
   private final Brokers brokers;
   private final FetchSettings settings;
   private final int peer;
-  private final Queue<Runnable> waiting = new ArrayDeque<>();
+  private final Permits turns;
+  private final Task idle;
   private @Nullable RequestChannel channel;
-  private @Nullable Timer idle;
 
   PeerReader(Shard shard, Transport transport, Brokers brokers, FetchSettings settings, int peer) {
     this.shard = shard;
@@ -45,33 +45,14 @@ final class PeerReader {
     this.brokers = brokers;
     this.settings = settings;
     this.peer = peer;
+    turns = new Permits(shard, 1);
+    idle = new Tasks(shard).timer("repair disconnect", this::disconnect);
   }
 
   <T> CompletionStage<T> read(
       Reader reader, FetchPartition wanted, Function<PartitionData, CompletionStage<T>> use) {
-    CompletableFuture<Void> turn = new CompletableFuture<>();
-    CompletionStage<T> done =
-        turn.thenCompose(_ -> fetch(reader, wanted))
-            .thenCompose(use)
-            .whenComplete((_, _) -> shard.execute(this::next));
-    waiting.add(() -> turn.complete(null));
-    if (waiting.size() == 1) {
-      if (idle != null) {
-        idle.cancel();
-      }
-      turn.complete(null);
-    }
-    return done;
-  }
-
-  /** The head of the queue is the one under way. */
-  private void next() {
-    waiting.remove();
-    if (waiting.isEmpty()) {
-      idle = shard.timers().schedule(IDLE_MS, this::disconnect);
-    } else {
-      waiting.element().run();
-    }
+    return turns.run(
+        () -> fetch(reader, wanted).thenCompose(use).whenComplete((_, _) -> idle.runIn(IDLE_MS)));
   }
 
   private void disconnect() {
@@ -82,6 +63,7 @@ final class PeerReader {
   }
 
   private CompletionStage<PartitionData> fetch(Reader reader, FetchPartition wanted) {
+    idle.cancel();
     InetSocketAddress address = brokers.addressOf(peer);
     if (address == null || !brokers.isInService(peer)) {
       return CompletableFuture.failedStage(new IOException("broker " + peer + " is fenced"));

@@ -1,8 +1,12 @@
 package io.barnabas.replication.mirror;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
-import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.MetadataResponse;
@@ -18,6 +22,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -34,13 +40,14 @@ final class LinkFetchers {
   private final IntSupplier maxBytes;
   private final Map<PartitionMirror, Place> places = new LinkedHashMap<>();
   private final Map<InetSocketAddress, SourceFetcher> fetchers = new LinkedHashMap<>();
+  private final Tasks tasks;
+  private final Task ticks;
+  private final Task refreshes;
   private SourceLink link;
   private SourceCluster source;
-  private boolean isRefreshing;
+  private boolean isStale;
   private long refreshedNs;
-  private boolean isSoon;
   private boolean hasProblem;
-  private Timer timer;
 
   private static final class Place {
     @Nullable SourceFetcher fetcher;
@@ -55,7 +62,9 @@ final class LinkFetchers {
     this.link = link;
     this.maxBytes = maxBytes;
     this.source = new SourceCluster(shard, link);
-    this.timer = shard.timers().schedule(TICK_MS, this::tick);
+    tasks = new Tasks(shard);
+    ticks = tasks.loop("mirror check", Backoff.fixed(TICK_MS), this::tick).runIn(TICK_MS);
+    refreshes = tasks.loop("mirror metadata", Backoff.fixed(TICK_MS), this::refresh);
   }
 
   void configure(SourceLink next) {
@@ -63,7 +72,7 @@ final class LinkFetchers {
       disconnect();
       link = next;
       source = new SourceCluster(shard, next);
-      soon();
+      ticks.runWithin(SOON_MS);
     }
   }
 
@@ -73,7 +82,7 @@ final class LinkFetchers {
     if (!partition.terms().isFetching()) {
       detach(partition, place);
     }
-    soon();
+    ticks.runWithin(SOON_MS);
   }
 
   void remove(PartitionMirror partition) {
@@ -89,7 +98,7 @@ final class LinkFetchers {
   }
 
   void close() {
-    timer.cancel();
+    tasks.close();
     disconnect();
   }
 
@@ -114,35 +123,24 @@ final class LinkFetchers {
       place.fencedEpoch =
           error == ErrorCode.FENCED_LEADER_EPOCH ? place.leaderEpoch : place.fencedEpoch;
       detach(partition, place);
-      soon();
+      ticks.runWithin(SOON_MS);
     }
   }
 
-  private void soon() {
-    if (!isSoon) {
-      isSoon = true;
-      timer.cancel();
-      timer = shard.timers().schedule(SOON_MS, this::tick);
-    }
-  }
-
-  private void tick() {
-    isSoon = false;
+  private CompletionStage<Long> tick() {
     boolean isSettled =
         fetchers.values().stream().mapToInt(SourceFetcher::size).sum() == places.size();
-    timer =
-        shard
-            .timers()
-            .schedule(isSettled ? SourceFetcher.idlePauseMs(places.size()) : TICK_MS, this::tick);
-    boolean isStale = shard.clock().monotonicNs() - refreshedNs > MAX_METADATA_AGE_NS;
+    isStale = shard.clock().monotonicNs() - refreshedNs > MAX_METADATA_AGE_NS;
     for (SourceFetcher fetcher : fetchers.values()) {
       isStale |= fetcher.checkSilence();
     }
-    List.copyOf(places.keySet()).forEach(PartitionMirror::maintain);
+    Defects.guardEach(List.copyOf(places.keySet()), PartitionMirror::maintain);
     logProblem();
-    if (!isRefreshing) {
-      refresh(isStale);
+    if (!refreshes.isActive()) {
+      refreshes.runNow();
     }
+    return CompletableFuture.completedStage(
+        isSettled ? SourceFetcher.idlePauseMs(places.size()) : TICK_MS);
   }
 
   /** Once for each outage, not for each partition. */
@@ -161,7 +159,7 @@ final class LinkFetchers {
     hasProblem = first.isPresent();
   }
 
-  private void refresh(boolean isStale) {
+  private CompletionStage<Long> refresh() {
     List<PartitionMirror> due = new ArrayList<>();
     places.forEach(
         (partition, place) -> {
@@ -172,21 +170,23 @@ final class LinkFetchers {
     if (due.isEmpty()) {
       fetchers.values().stream().filter(SourceFetcher::isEmpty).forEach(SourceFetcher::close);
       fetchers.values().removeIf(SourceFetcher::isEmpty);
-      return;
+      return CompletableFuture.completedStage(Task.IDLE);
     }
-    isRefreshing = true;
     refreshedNs = isStale ? shard.clock().monotonicNs() : refreshedNs;
-    Stages.whenDone(
-        source.metadata(due.stream().map(it -> it.name().topic()).distinct().toList()),
-        (response, failure) -> {
-          isRefreshing = false;
-          due.removeIf(it -> !places.containsKey(it) || !it.terms().isFetching());
-          if (failure == null) {
-            route(due, response);
-          } else {
-            due.forEach(it -> unrouted(it, SourceLink.messageOf(failure)));
-          }
-        });
+    List<String> topics = due.stream().map(it -> it.name().topic()).distinct().toList();
+    return source
+        .metadata(topics)
+        .handle(
+            outcome(
+                (response, failure) -> {
+                  due.removeIf(it -> !places.containsKey(it) || !it.terms().isFetching());
+                  if (failure == null) {
+                    route(due, response);
+                  } else {
+                    due.forEach(it -> unrouted(it, SourceLink.messageOf(failure)));
+                  }
+                  return Task.IDLE;
+                }));
   }
 
   private void route(List<PartitionMirror> due, MetadataResponse response) {

@@ -1,8 +1,7 @@
 package io.barnabas.replication.mirror;
 
-import static io.barnabas.environment.task.Stages.outcome;
-
 import io.barnabas.environment.Clock;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
@@ -173,11 +172,11 @@ final class PartitionMirror {
     if (isLoading || log().writtenOffset() < endOffset) {
       return;
     }
-    isLoading = true;
     CompletionStage<ByteBuffer> read =
         endOffset == log().logStartOffset()
             ? CompletableFuture.completedStage(ByteBuffer.allocate(0))
             : log().readBytes(endOffset - 1, 1, endOffset, true);
+    isLoading = true;
     Stages.whenDone(
         read.thenAccept(
             bytes -> {
@@ -341,12 +340,8 @@ final class PartitionMirror {
       setbacks.clearFailure();
     }
     onSuccess();
-    return written.handle(
-        outcome(
-            (_, cause) -> {
-              retryIf(cause);
-              return null;
-            }));
+    Stages.onFailure(written, this::retryIf);
+    return Stages.settled(written);
   }
 
   private void onSuccess() {
@@ -402,7 +397,7 @@ final class PartitionMirror {
 
   private void retryIf(@Nullable Throwable cause) {
     if (cause != null) {
-      setbacks.retry(SourceLink.messageOf(cause));
+      setbacks.retry(SourceLink.messageOf(Defects.check(cause)));
     }
   }
 

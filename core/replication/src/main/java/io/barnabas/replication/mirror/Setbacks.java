@@ -1,5 +1,6 @@
 package io.barnabas.replication.mirror;
 
+import io.barnabas.environment.task.Backoff;
 import java.util.function.LongSupplier;
 
 /** What keeps a partition from being copied, and when it tries again. */
@@ -7,8 +8,7 @@ final class Setbacks {
   /** An election on either side is no problem to tell of. */
   static final long GRACE_MS = 3_000;
 
-  private static final long FIRST_BACKOFF_MS = 25;
-  private static final long MAX_BACKOFF_MS = 1_000;
+  private static final Backoff BACKOFF = new Backoff(25, 1_000);
   private static final long RECHECK_MS = 5_000;
 
   private final LongSupplier nowMs;
@@ -23,7 +23,7 @@ final class Setbacks {
 
   private long problemSinceMs;
   private long notBeforeMs = Long.MIN_VALUE;
-  private long backoffMs = FIRST_BACKOFF_MS;
+  private int retries;
 
   Setbacks(LongSupplier nowMs) {
     this.nowMs = nowMs;
@@ -38,10 +38,10 @@ final class Setbacks {
     problem = why;
   }
 
+  /** Without jitter, so that partitions which failed together share their next request. */
   void retry(String why) {
     note(why);
-    notBeforeMs = nowMs.getAsLong() + backoffMs;
-    backoffMs = Math.min(2 * backoffMs, MAX_BACKOFF_MS);
+    notBeforeMs = nowMs.getAsLong() + BACKOFF.nominalMs(++retries);
   }
 
   /** Empty unless it has lasted for a while. */
@@ -51,7 +51,7 @@ final class Setbacks {
 
   void clearProblem() {
     problem = "";
-    backoffMs = FIRST_BACKOFF_MS;
+    retries = 0;
   }
 
   void fail(String why, boolean isByCurrentLeader) {

@@ -1,7 +1,12 @@
 package io.barnabas.replication.mirror;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -63,11 +68,10 @@ final class SourceFetcher {
    */
   private final Set<Route> active = new LinkedHashSet<>();
 
+  private final Task fetches;
   private long lookAtAllNs = Long.MIN_VALUE;
-  private boolean isUnderWay;
-  private boolean isScheduled;
   private int writing;
-  private long askedNs;
+  private long silentAfterNs = Long.MAX_VALUE;
   private long notBeforeNs = Long.MIN_VALUE;
 
   private static final class Route {
@@ -99,6 +103,7 @@ final class SourceFetcher {
     this.channel = link.open(shard, address);
     this.maxBytes = maxBytes;
     this.onLost = onLost;
+    fetches = new Tasks(shard).loop("mirror fetch", Backoff.fixed(MAX_WAIT_MS), this::fetch);
   }
 
   void add(PartitionMirror partition, Uuid topicId, int leaderEpoch) {
@@ -108,7 +113,7 @@ final class SourceFetcher {
         new Route(partition, new FetchKey(topicId, name.topic(), name.partition()), leaderEpoch));
     names.put(topicId, name.topic());
     lookAtAllNs = Long.MIN_VALUE;
-    fetchIn(0);
+    fetches.runWithin(0);
   }
 
   void remove(PartitionMirror partition) {
@@ -134,7 +139,7 @@ final class SourceFetcher {
 
   /** Whether the broker may be gone without a word; its partitions then say so. */
   boolean checkSilence() {
-    boolean isSilent = isUnderWay && shard.clock().monotonicNs() - askedNs > SILENCE_NS;
+    boolean isSilent = shard.clock().monotonicNs() > silentAfterNs;
     if (isSilent) {
       String why = SourceLink.describe(channel.address(), new IOException("no response"));
       routes.values().forEach(it -> it.partition.setbacks().note(why));
@@ -147,28 +152,13 @@ final class SourceFetcher {
     channel.close();
   }
 
-  private void fetchIn(long delayMs) {
-    if (!isScheduled) {
-      isScheduled = true;
-      shard
-          .timers()
-          .schedule(
-              delayMs,
-              () -> {
-                isScheduled = false;
-                fetch();
-              });
-    }
-  }
-
-  private void fetch() {
-    if (isUnderWay || writing >= MAX_RESPONSES || routes.isEmpty()) {
-      return;
+  private CompletionStage<Long> fetch() {
+    if (writing >= MAX_RESPONSES || routes.isEmpty()) {
+      return CompletableFuture.completedStage(Task.IDLE);
     }
     long nowNs = shard.clock().monotonicNs();
     if (nowNs < notBeforeNs || !link.limit().admits(nowNs)) {
-      fetchIn(RETRY_MS);
-      return;
+      return CompletableFuture.completedStage((long) RETRY_MS);
     }
     boolean isAll = nowNs >= lookAtAllNs || !session.isOpen();
     List<Route> seen = List.copyOf(isAll ? routes.values() : active);
@@ -176,8 +166,7 @@ final class SourceFetcher {
     List<FetchPartition> wanted = wanted(seen, bytes);
     int retryMs = Math.clamp(active.size() / 20, RETRY_MS, MAX_WAIT_MS);
     if (active.size() == routes.size()) {
-      fetchIn(retryMs);
-      return;
+      return CompletableFuture.completedStage((long) retryMs);
     }
     FetchRequest request =
         new FetchRequest()
@@ -190,23 +179,23 @@ final class SourceFetcher {
     } else {
       session.change(request, wanted, active.stream().map(it -> it.key).toList(), _ -> -1);
     }
-    isUnderWay = true;
-    askedNs = nowNs;
+    silentAfterNs = nowNs + SILENCE_NS;
     short version =
         names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
-    Stages.whenDone(
-        channel
-            .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
-            .thenCompose(answer -> onResponse(answer, seen)),
-        (_, failure) -> {
-          if (failure != null) {
-            session.replace();
-            String why = SourceLink.describe(channel.address(), failure);
-            List.copyOf(routes.values()).forEach(it -> lose(it, ErrorCode.NETWORK_EXCEPTION, why));
-          }
-          isUnderWay = false;
-          fetch();
-        });
+    return channel
+        .borrow(request, version, FetchResponse.class, (long) link.timeoutMs() + MAX_WAIT_MS)
+        .thenCompose(answer -> onResponse(answer, seen))
+        .handle(outcome((_, failure) -> onFetched(failure)));
+  }
+
+  private long onFetched(@Nullable Throwable failure) {
+    silentAfterNs = Long.MAX_VALUE;
+    if (failure != null) {
+      session.replace();
+      String why = SourceLink.describe(channel.address(), failure);
+      List.copyOf(routes.values()).forEach(it -> lose(it, ErrorCode.NETWORK_EXCEPTION, why));
+    }
+    return 0;
   }
 
   /** Between two looks at so many partitions that have no news. */
@@ -241,7 +230,7 @@ final class SourceFetcher {
       return CompletableFuture.failedStage(new IOException(nameOf(response.errorCode())));
     }
     session.answered(response.sessionId());
-    List<CompletableFuture<?>> writes = new ArrayList<>();
+    List<CompletionStage<?>> writes = new ArrayList<>();
     Map<TopicPartition, Route> outOfRange = new LinkedHashMap<>();
     for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
       String name =
@@ -257,7 +246,7 @@ final class SourceFetcher {
         } else if (data.errorCode() != ErrorCode.NONE.code()) {
           refused(route, data.errorCode());
         } else {
-          writes.add(take(route, route.asked, data).toCompletableFuture());
+          writes.add(take(route, route.asked, data));
         }
       }
     }
@@ -265,14 +254,12 @@ final class SourceFetcher {
       noteUnchanged(seen);
     }
     writing++;
-    CompletionStage<Void> written =
-        CompletableFuture.allOf(writes.toArray(CompletableFuture[]::new));
-    Stages.runAfter(
-        written,
-        () -> {
-          answer.release().run();
+    Stages.whenDone(
+        Stages.all(writes),
+        (_, _) -> {
           writing--;
-          fetch();
+          fetches.runWithin(0);
+          answer.release().run();
         });
     return outOfRange.isEmpty() ? Stages.done() : findStarts(outOfRange);
   }

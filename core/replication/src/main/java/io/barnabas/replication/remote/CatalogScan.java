@@ -1,10 +1,10 @@
 package io.barnabas.replication.remote;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import java.nio.ByteBuffer;
@@ -13,17 +13,17 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Queue;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /** Reads all batches of a catalog in order, a few requests ahead. One shard. */
 record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog) {
   private static final int AHEAD = 8;
-  private static final long FIRST_RETRY_MS = 200;
-  private static final long LAST_RETRY_MS = 15_000;
+  private static final Backoff RETRY = new Backoff(200, 15_000);
+  private static final int ATTEMPTS = 8;
 
   private record Piece(Extent segment, Manifest.Block block) {}
 
@@ -92,22 +92,17 @@ record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog) {
         item -> {
           while (asked.size() < AHEAD && unasked.hasNext()) {
             T next = unasked.next();
-            asked.add(retrying(() -> load.apply(next), FIRST_RETRY_MS));
+            asked.add(retrying(() -> load.apply(next)));
           }
           return asked.remove().thenCompose(loaded -> visit.apply(item, loaded));
         });
   }
 
   /** Under throttling a large log would never be read as a whole. */
-  private <R> CompletionStage<R> retrying(Supplier<CompletionStage<R>> request, long pauseMs) {
-    return request
-        .get()
-        .exceptionallyCompose(
-            recovery(
-                failure ->
-                    pauseMs > LAST_RETRY_MS || ObjectStoreException.isLoss(failure)
-                        ? CompletableFuture.failedStage(failure)
-                        : Stages.after(shard, pauseMs)
-                            .thenCompose(_ -> retrying(request, 2 * pauseMs))));
+  private <R> CompletionStage<R> retrying(Supplier<CompletionStage<R>> request) {
+    int[] failures = {0};
+    Predicate<Throwable> isRetriable =
+        it -> ++failures[0] < ATTEMPTS && !ObjectStoreException.isLoss(it);
+    return new Tasks(shard).retry("bucket read", RETRY, Long.MAX_VALUE, isRetriable, request);
   }
 }

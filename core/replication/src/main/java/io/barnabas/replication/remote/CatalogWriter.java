@@ -364,9 +364,7 @@ final class CatalogWriter {
 
   /** What can't be deleted now expires with its number. */
   private CompletionStage<Void> deleteRivals(Catalog committed) {
-    return log.objects()
-        .deleteRivals(committed.author().attempt(), "")
-        .exceptionally(recovery(_ -> null));
+    return Stages.settled(log.objects().deleteRivals(committed.author().attempt(), ""));
   }
 
   private CompletionStage<Void> sweep() {

@@ -4,6 +4,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
@@ -56,35 +57,17 @@ public final class LogDownload {
 
   /** Completes with nothing if the replica has files, or a leader has written since the restore. */
   public CompletionStage<Optional<StartPoint>> run() {
-    Path folder = log.folder();
-    Stages.whenDone(
+    CompletionStage<Void> done =
         lane()
-            .submit(
-                volume ->
-                    volume.exists(folder)
-                        && volume.list(folder).stream()
-                            .anyMatch(it -> it.name().endsWith(SegmentPaths.LOG)))
-            .thenCompose(
-                exists ->
-                    exists
-                        ? Stages.done()
-                        : remote
-                            .downloads()
-                            .acquire()
-                            .thenCompose(_ -> remote.generation())
-                            .thenCompose(_ -> objects.latest())
-                            .thenCompose(
-                                catalog ->
-                                    CatalogSeal.isSealed(catalog) ? fetch(catalog) : Stages.done())
-                            .whenComplete((_, _) -> remote.downloads().release())),
-        (_, failure) -> {
-          if (failure == null) {
-            result.complete(Optional.empty());
-          } else {
-            result.completeExceptionally(failure);
-          }
-        });
+            .submit(this::hasSegments)
+            .thenCompose(exists -> exists ? Stages.done() : remote.downloads().run(this::fetch));
+    Stages.forward(done.thenApply(_ -> Optional.empty()), result);
     return result;
+  }
+
+  private boolean hasSegments(Volume volume) throws IOException {
+    return volume.exists(log.folder())
+        && volume.list(log.folder()).stream().anyMatch(it -> it.name().endsWith(SegmentPaths.LOG));
   }
 
   /** Fails it without waiting for the store. */
@@ -94,7 +77,14 @@ public final class LogDownload {
     }
   }
 
+  private CompletionStage<Void> fetch() {
+    return remote.generation().thenCompose(_ -> objects.latest()).thenCompose(this::fetch);
+  }
+
   private CompletionStage<Void> fetch(Catalog catalog) {
+    if (!CatalogSeal.isSealed(catalog)) {
+      return Stages.done();
+    }
     if (!remote.host().termsOf(log.topicId()).isTiered() || catalog.extents().isEmpty()) {
       return download(catalog);
     }

@@ -1,34 +1,36 @@
 package io.barnabas.replication.remote;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 
 /** Lets so many pieces of work run at a time, in order of arrival. One shard. */
-final class Permits {
+public final class Permits {
   private final Shard shard;
   private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
   private int free;
 
-  Permits(Shard shard, int count) {
+  public Permits(Shard shard, int count) {
     this.shard = shard;
     this.free = count;
   }
 
-  CompletionStage<Void> acquire() {
+  /** Starts the work in its turn, which ends with the work, however that ends. */
+  public <T> CompletionStage<T> run(Supplier<CompletionStage<T>> work) {
+    CompletableFuture<Void> turn = new CompletableFuture<>();
     if (free > 0) {
       free--;
-      return Stages.done();
+      turn.complete(null);
+    } else {
+      waiting.add(turn);
     }
-    CompletableFuture<Void> turn = new CompletableFuture<>();
-    waiting.add(turn);
-    return turn;
+    return turn.thenCompose(_ -> work.get()).whenComplete((_, _) -> release());
   }
 
-  void release() {
+  private void release() {
     CompletableFuture<Void> next = waiting.poll();
     if (next == null) {
       free++;

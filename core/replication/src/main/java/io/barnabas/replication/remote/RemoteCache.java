@@ -232,7 +232,7 @@ final class RemoteCache {
     loads++;
     file(slot, 1);
     Stages.whenDone(
-        item.load().get(),
+        Stages.attempt(item.load()),
         (value, failure) -> {
           loads--;
           slot.isUnread = failure == null && item.isLeased();

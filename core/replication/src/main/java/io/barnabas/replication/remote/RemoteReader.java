@@ -89,7 +89,7 @@ final class RemoteReader {
             .exceptionally(
                 recovery(
                     failure -> {
-                      if (isBusy(failure)) {
+                      if (failure instanceof RemoteCache.Busy) {
                         return NOTHING;
                       }
                       throw offset < log.startOffset()
@@ -292,7 +292,7 @@ final class RemoteReader {
         .exceptionallyCompose(
             recovery(
                 failure ->
-                    (isBusy(failure) || startOffset != log.startOffset())
+                    (failure instanceof RemoteCache.Busy || startOffset != log.startOffset())
                             && remote.nowNs() < deadlineNs
                         ? Stages.after(remote.shard(), BUSY_RETRY_MS)
                             .thenCompose(_ -> lookUp(timestampMs, deadlineNs))
@@ -399,15 +399,10 @@ final class RemoteReader {
         : CompletableFuture.failedStage(new RemoteCache.Busy());
   }
 
-  private static boolean isBusy(Throwable failure) {
-    return Stages.causeOf(failure) instanceof RemoteCache.Busy;
-  }
-
   /**
    * Consumers give up at CORRUPT_MESSAGE. With an outdated catalog, the object may have expired.
    */
-  private RefusedException refusal(Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
+  private RefusedException refusal(Throwable cause) {
     if (cause instanceof RefusedException refused) {
       return refused;
     }

@@ -1,6 +1,9 @@
 package io.barnabas.replication.remote;
 
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
@@ -8,6 +11,7 @@ import io.barnabas.replication.CopyLimit;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What the partitions of one shard share for remote storage: memory, turns and settings. */
@@ -22,7 +26,8 @@ public final class RemoteShard {
   private final ShardStore store;
   private final RemoteCache blocks;
   private final RemoteCache indexes;
-  private final Permits tasks;
+  private final Tasks tasks;
+  private final Permits rounds;
   private final Permits uploads;
   private final Permits downloads;
   private final int objectBytes;
@@ -88,10 +93,9 @@ public final class RemoteShard {
     objectBytes = Math.clamp(memoryBytes / 8, 1, MAX_OBJECT_BYTES);
     uploads =
         new Permits(shard, Math.clamp(memoryBytes / 4 / objectBytes, 1, MAX_OBJECTS_IN_FLIGHT));
-    tasks = new Permits(shard, MAX_TASKS);
-
+    tasks = new Tasks(shard);
+    rounds = new Permits(shard, MAX_TASKS);
     downloads = new Permits(shard, Math.clamp(memoryBytes / DOWNLOAD_BYTES, 1, MAX_TASKS));
-
     blocks = new RemoteCache(shard, memoryBytes * 5 / 8, () -> host.settings().fetchMaxWaitMs());
     indexes = new RemoteCache(shard, memoryBytes / 8, () -> host.settings().fetchMaxWaitMs());
   }
@@ -99,16 +103,24 @@ public final class RemoteShard {
   /** To be called when the broker's metadata is current: outdated settings must delete nothing. */
   public void start() {
     isStarted = true;
+    tasks.loop("remote storage check", backoff(), this::check).runNow();
+  }
+
+  private CompletionStage<Long> check() {
     blocks.dropIdle();
     indexes.dropIdle();
-    List.copyOf(logs).forEach(TieredLog::wake);
+    Defects.guardEach(List.copyOf(logs), TieredLog::wake);
     long sum =
         logs.stream().filter(TieredLog::isLeader).mapToLong(it -> it.local().highWatermark()).sum();
     if (sum != highWatermarkSum) {
       highWatermarkSum = sum;
       host.onAppends();
     }
-    shard.timers().schedule(host.settings().taskIntervalMs(), this::start);
+    return CompletableFuture.completedStage(host.settings().taskIntervalMs());
+  }
+
+  Backoff backoff() {
+    return new Backoff(500, host.settings().taskIntervalMs());
   }
 
   /** The open logs that use the bucket. */
@@ -146,8 +158,12 @@ public final class RemoteShard {
     return downloads;
   }
 
-  Permits tasks() {
+  Tasks tasks() {
     return tasks;
+  }
+
+  Permits rounds() {
+    return rounds;
   }
 
   /** One for each object in memory. */

@@ -2,12 +2,12 @@ package io.barnabas.replication.remote;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogException;
 import io.barnabas.log.retention.LogRetention;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -23,18 +23,17 @@ import org.slf4j.LoggerFactory;
 final class RemoteTask {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteTask.class);
   private static final long MS = 1_000_000;
-  private static final long FIRST_RETRY_MS = 500;
+  private static final long CONFIRM_DELAY_MS = 500;
   private static final long MAX_POLL_MS = 3_600_000;
 
   private final TieredLog log;
   private final RemoteShard remote;
   private final int leaderEpoch;
   private final @Nullable CatalogWriter writer;
-  private boolean isRunning;
-  private boolean isWokenAgain;
+  private final Task rounds;
+  private boolean isWoken;
   private boolean isEnded;
   private boolean isAskedToConfirm;
-  private long retryMs = FIRST_RETRY_MS;
   private @Nullable String trouble;
 
   // A replica that waits for an upload asks ever more rarely while its log and the catalog rest.
@@ -47,6 +46,8 @@ final class RemoteTask {
     this.remote = log.remote();
     this.leaderEpoch = leaderEpoch;
     writer = leaderEpoch == TieredLog.FOLLOWING ? null : new CatalogWriter(log, this);
+    rounds = remote.tasks().loop("remote storage", remote.backoff(), this::run);
+    rounds.mayTake(Long.MAX_VALUE); // it waits for its turn, and for a throttle
   }
 
   int leaderEpoch() {
@@ -59,6 +60,7 @@ final class RemoteTask {
 
   void end() {
     isEnded = true;
+    rounds.cancel();
   }
 
   void requireCurrent() {
@@ -70,63 +72,42 @@ final class RemoteTask {
   boolean confirm() {
     if (!isAskedToConfirm) {
       isAskedToConfirm = true;
-      remote.shard().timers().schedule(FIRST_RETRY_MS, log::wake);
+      remote.tasks().timer("remote storage check", log::wake).runIn(CONFIRM_DELAY_MS);
     }
     return writer != null && writer.isCurrent();
   }
 
+  /** It does not cut a back-off short. */
   void wake() {
-    isWokenAgain = isRunning;
-    if (!isRunning) {
-      isRunning = true;
-      if (writer != null) {
-        writer.onWake();
-      }
-      run();
+    isWoken = true;
+    if (!rounds.isActive()) {
+      rounds.runNow();
     }
   }
 
-  private void run() {
-    Stages.whenDone(
-        remote
-            .tasks()
-            .acquire()
-            .thenCompose(_ -> remote.store().here(Stages.done()))
-            .thenCompose(_ -> round()),
-        (hasMore, failure) -> {
-          remote.tasks().release();
-          if (isEnded) {
-            return;
-          }
-          if (failure != null) {
-            note(failure);
-            long pauseMs = Math.min(retryMs, remote.host().settings().taskIntervalMs());
-            retryMs = 2 * pauseMs;
-            remote.shard().timers().schedule(pauseMs, () -> goOn(true));
-            return;
-          }
-          if (trouble != null) {
-            LOG.info("Partition {} uses remote storage again", log.local().topicPartition());
-          }
-          trouble = null;
-          retryMs = FIRST_RETRY_MS;
-          goOn(hasMore);
-        });
+  private CompletionStage<Long> run() {
+    if (isWoken && writer != null) {
+      writer.onWake();
+    }
+    isWoken = false;
+    CompletionStage<Boolean> round =
+        remote.rounds().run(() -> remote.store().here(Stages.done()).thenCompose(_ -> round()));
+    Stages.onFailure(round, this::note);
+    return round.thenApply(this::onRound);
   }
 
-  private void goOn(boolean hasMore) {
-    isRunning = hasMore && !isWokenAgain;
-    if (isWokenAgain) {
-      wake();
-    } else if (hasMore) {
-      run();
+  private long onRound(boolean hasMore) {
+    if (trouble != null && !isEnded) {
+      LOG.info("Partition {} uses remote storage again", log.local().topicPartition());
     }
+    trouble = null;
+    return hasMore || isWoken ? 0 : Task.IDLE;
   }
 
   /** A log that is moved, truncated or trimmed during a round is no trouble. */
-  void note(Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
-    if (cause instanceof LogException.Unavailable
+  void note(Throwable cause) {
+    if (isEnded
+        || cause instanceof LogException.Unavailable
         || cause instanceof LogException.OffsetOutOfRange) {
       return;
     }
@@ -138,13 +119,9 @@ final class RemoteTask {
   }
 
   static String textOf(Throwable cause) {
-    if (cause instanceof ObjectStoreException || cause instanceof RefusedException) {
-      return String.valueOf(cause.getMessage());
-    }
-    if (!(cause instanceof IOException)) {
-      LOG.error("Remote storage failed", cause);
-    }
-    return cause.toString();
+    return cause instanceof ObjectStoreException || cause instanceof RefusedException
+        ? String.valueOf(cause.getMessage())
+        : cause.toString();
   }
 
   /** Completes with whether more is to be done at once. */

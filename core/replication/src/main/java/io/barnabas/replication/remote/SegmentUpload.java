@@ -1,6 +1,5 @@
 package io.barnabas.replication.remote;
 
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.task.Stages;
@@ -44,8 +43,8 @@ final class SegmentUpload {
       new TreeSet<>(Comparator.comparingLong(AbortedTransaction::lastOffset));
   private final List<String> keys = new ArrayList<>();
   private final List<CompletionStage<Void>> puts = new ArrayList<>();
-  private final CompletableFuture<Void> read = new CompletableFuture<>();
   private long nextOffset;
+  private boolean hasFailed;
 
   /**
    * @param requireCurrent throws once the replica has another role
@@ -64,80 +63,76 @@ final class SegmentUpload {
   /** The segment may end before the end offset. After a failure it deletes what it can. */
   CompletionStage<Extent> run() {
     log.count(RemoteShard.Event.COPY_REQUESTS, 1);
-    next();
-    return read.thenCompose(_ -> Stages.all(puts))
+    return Stages.repeat(remote.shard(), this::next)
+        .thenCompose(_ -> Stages.all(puts))
         .thenCompose(
             _ ->
                 remote
                     .uploads()
-                    .acquire()
-                    .thenCompose(_ -> log.tier().producersAt(nextOffset))
-                    .thenCompose(this::putManifest)
-                    .whenComplete((_, _) -> remote.uploads().release()))
-        .exceptionallyCompose(
-            recovery(
-                failure ->
-                    Stages.all(puts)
-                        .handle(outcome((_, _) -> keys))
-                        .thenCompose(log.objects()::delete)
-                        .handle(outcome((_, _) -> failure))
-                        .thenCompose(CompletableFuture::failedStage)));
+                    .run(() -> log.tier().producersAt(nextOffset).thenCompose(this::putManifest)))
+        .exceptionallyCompose(recovery(this::deleteAll));
   }
 
-  private void next() {
-    if (read.isDone()
+  private CompletionStage<Extent> deleteAll(Throwable failure) {
+    return Stages.settled(Stages.all(puts))
+        .thenCompose(_ -> Stages.settled(log.objects().delete(keys)))
+        .thenCompose(_ -> CompletableFuture.failedStage(failure));
+  }
+
+  /** Completes when an object is read: the next one is read while it is uploaded. */
+  private CompletionStage<Boolean> next() {
+    if (hasFailed
         || nextOffset >= endOffset
         || blocks.size() >= MAX_BLOCKS
         || aborted.size() >= MAX_ABORTED) {
-      read.complete(null);
-    } else if (!remote.host().settings().copies().admits(remote.nowNs())) {
-      remote.shard().timers().schedule(THROTTLE_MS, this::next);
-    } else {
-      puts.add(
-          remote
-              .uploads()
-              .acquire()
-              .thenRun(requireCurrent)
-              .thenCompose(_ -> log.local().readStable(nextOffset, remote.objectBytes()))
-              .thenCompose(this::upload)
-              .whenComplete(
-                  (_, failure) -> {
-                    remote.uploads().release();
-                    if (failure != null) {
-                      read.completeExceptionally(failure);
-                    }
-                  }));
+      return CompletableFuture.completedStage(false);
     }
+    if (!remote.host().settings().copies().admits(remote.nowNs())) {
+      return Stages.after(remote.shard(), THROTTLE_MS).thenApply(_ -> true);
+    }
+    CompletableFuture<Boolean> read = new CompletableFuture<>();
+    puts.add(remote.uploads().run(() -> copyObject(read)));
+    Stages.onFailure(
+        puts.getLast(),
+        _ -> {
+          hasFailed = true;
+          read.complete(false);
+        });
+    return read;
   }
 
-  private CompletionStage<Void> upload(ReadResult found) {
+  private CompletionStage<Void> copyObject(CompletableFuture<Boolean> read) {
+    requireCurrent.run();
+    return log.local()
+        .readStable(nextOffset, remote.objectBytes())
+        .thenCompose(
+            found -> log.tier().load(found).thenCompose(bytes -> upload(found, bytes, read)));
+  }
+
+  private CompletionStage<Void> upload(
+      ReadResult found, ByteBuffer bytes, CompletableFuture<Boolean> read) {
     long offset = nextOffset;
     return log.tier()
-        .load(found)
+        .coldLane()
+        .submit(_ -> split(bytes, offset, endOffset))
         .thenCompose(
-            bytes ->
-                log.tier()
-                    .coldLane()
-                    .submit(_ -> split(bytes, offset, endOffset))
-                    .thenCompose(
-                        added -> {
-                          requireCurrent.run();
-                          remote.shard().execute(this::next);
-                          nextOffset = added.isEmpty() ? endOffset : added.getLast().endOffset();
-                          if (added.isEmpty()) {
-                            return Stages.done(); // compaction has left nothing here
-                          }
-                          blocks.addAll(added);
-                          found.aborted().stream()
-                              .filter(it -> it.firstOffset() < nextOffset)
-                              .forEach(aborted::add);
-                          int sizeBytes = added.getLast().position() + added.getLast().sizeBytes();
-                          remote.host().settings().copies().count(sizeBytes, remote.nowNs());
-                          return put(
-                                  log.objects().key(attempt, offset, SegmentPaths.LOG),
-                                  bytes.slice(0, sizeBytes))
-                              .thenRun(() -> log.count(RemoteShard.Event.COPY_BYTES, sizeBytes));
-                        }));
+            added -> {
+              requireCurrent.run();
+              nextOffset = added.isEmpty() ? endOffset : added.getLast().endOffset();
+              read.complete(true);
+              if (added.isEmpty()) {
+                return Stages.done(); // compaction has left nothing here
+              }
+              blocks.addAll(added);
+              found.aborted().stream()
+                  .filter(it -> it.firstOffset() < nextOffset)
+                  .forEach(aborted::add);
+              int sizeBytes = added.getLast().position() + added.getLast().sizeBytes();
+              remote.host().settings().copies().count(sizeBytes, remote.nowNs());
+              String key = log.objects().key(attempt, offset, SegmentPaths.LOG);
+              return put(key, bytes.slice(0, sizeBytes))
+                  .thenRun(() -> log.count(RemoteShard.Event.COPY_BYTES, sizeBytes));
+            });
   }
 
   /** Verifies the very bytes that are uploaded: they will be the only copy. */

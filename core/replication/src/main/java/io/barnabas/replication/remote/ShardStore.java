@@ -1,36 +1,29 @@
 package io.barnabas.replication.remote;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** An object store whose stages complete on one shard. */
 public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore {
-  private static final long FIRST_RETRY_MS = 100;
-  private static final long LAST_RETRY_MS = 1_600;
-
-  @Override
-  public CompletionStage<Void> put(String key, ByteBuffer content) {
-    return put(key, content, FIRST_RETRY_MS);
-  }
+  private static final Backoff RETRY = new Backoff(300, 1_200);
+  private static final int PUT_ATTEMPTS = 4;
 
   /** A segment has many objects: under throttling it would never get through as a whole. */
-  private CompletionStage<Void> put(String key, ByteBuffer content, long retryMs) {
-    return here(store.put(key, content.duplicate()))
-        .exceptionallyCompose(
-            recovery(
-                failure ->
-                    retryMs > LAST_RETRY_MS
-                        ? CompletableFuture.failedStage(failure)
-                        : Stages.after(shard, retryMs)
-                            .thenCompose(_ -> put(key, content, 4 * retryMs))));
+  @Override
+  public CompletionStage<Void> put(String key, ByteBuffer content) {
+    int[] failures = {0};
+    Supplier<CompletionStage<Void>> put = () -> here(store.put(key, content.duplicate()));
+    return new Tasks(shard)
+        .retry("bucket write", RETRY, Long.MAX_VALUE, _ -> ++failures[0] < PUT_ATTEMPTS, put);
   }
 
   @Override
@@ -71,17 +64,7 @@ public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore 
   /** A shard that has ended leaves the stage incomplete, so nothing runs on another thread. */
   <T> CompletionStage<T> here(CompletionStage<T> stage) {
     CompletableFuture<T> result = new CompletableFuture<>();
-    Stages.whenDone(
-        stage,
-        (value, failure) ->
-            shard.execute(
-                () -> {
-                  if (failure == null) {
-                    result.complete(value);
-                  } else {
-                    result.completeExceptionally(failure);
-                  }
-                }));
+    Stages.whenDone(stage, (_, _) -> shard.execute(() -> Stages.forward(stage, result)));
     return result;
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.replication.remote;
 
-import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.ObjectStoreException;
@@ -88,17 +87,12 @@ public final class TieredLog extends WholeLog {
               }
               return log;
             })
-        .exceptionallyCompose(
-            recovery(
-                failure ->
-                    local
-                        .close()
-                        .handle(
-                            outcome(
-                                (_, _) -> {
-                                  throw new LogException.StorageFailure(
-                                      "The log can't be opened: " + failure, failure);
-                                }))));
+        .exceptionallyCompose(recovery(failure -> notOpened(local, failure)));
+  }
+
+  private static CompletionStage<WholeLog> notOpened(PartitionLog local, Throwable cause) {
+    var failure = new LogException.StorageFailure("The log can't be opened: " + cause, cause);
+    return Stages.settled(local.close()).thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
   /**
@@ -298,17 +292,11 @@ public final class TieredLog extends WholeLog {
     }
     count(RemoteShard.Event.BUILD_AUX_STATE_REQUESTS, 1);
     return remote
-        .tasks()
-        .acquire()
-        .thenCompose(_ -> objects().latest())
-        .thenCompose(catalog -> RemoteSeed.find(objects(), catalog, offset))
-        .handle(
-            outcome(
-                (seed, failure) -> {
-                  remote.tasks().release();
-                  if (failure == null) {
-                    return seed;
-                  }
+        .rounds()
+        .run(() -> objects().latest().thenCompose(it -> RemoteSeed.find(objects(), it, offset)))
+        .exceptionally(
+            recovery(
+                failure -> {
                   count(RemoteShard.Event.BUILD_AUX_STATE_ERRORS, 1);
                   current.note(failure);
                   return Optional.empty();

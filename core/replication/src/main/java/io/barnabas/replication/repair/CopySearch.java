@@ -44,6 +44,9 @@ final class CopySearch {
   private boolean hasLeaderAnswered;
   private int lacking;
 
+  /** Of the latest response in a pass. Passes do not overlap. */
+  private ErrorCode passError = ErrorCode.NONE;
+
   /**
    * This replica's log.
    *
@@ -219,32 +222,22 @@ final class CopySearch {
 
   /** Completes with the error that has ended it. */
   private CompletionStage<ErrorCode> pass(int peer, SegmentPatch patch) {
-    CompletableFuture<ErrorCode> ended = new CompletableFuture<>();
-    step(peer, patch, ended);
-    return ended;
+    return Stages.repeat(
+            world.shard(), () -> fetch(peer, patch.nextOffset(), it -> take(peer, patch, it)))
+        .thenApply(_ -> passError)
+        .exceptionallyCompose(recovery(CopySearch::unlessCorrupt));
   }
 
-  private void step(int peer, SegmentPatch patch, CompletableFuture<ErrorCode> ended) {
-    Stages.whenDone(
-        fetch(peer, patch.nextOffset(), answer -> take(peer, patch, answer, ended)),
-        (goesOn, failure) -> {
-          if (failure == null && goesOn) {
-            step(peer, patch, ended);
-          } else if (failure == null) {
-            ended.complete(ErrorCode.NONE);
-          } else if (Corruption.in(failure).isPresent()) {
-            ended.complete(ErrorCode.CORRUPT_MESSAGE); // Kafka sends what it has
-          } else {
-            ended.completeExceptionally(failure);
-          }
-        });
+  /** Kafka sends what it has. */
+  private static CompletionStage<ErrorCode> unlessCorrupt(Throwable failure) {
+    return Corruption.in(failure).isPresent()
+        ? CompletableFuture.completedStage(ErrorCode.CORRUPT_MESSAGE)
+        : CompletableFuture.failedStage(failure);
   }
 
-  private CompletionStage<Boolean> take(
-      int peer, SegmentPatch patch, PartitionData answer, CompletableFuture<ErrorCode> ended) {
-    ErrorCode error = errorOf(peer, answer);
-    if (error != ErrorCode.NONE || answer.records() == null) {
-      ended.complete(error);
+  private CompletionStage<Boolean> take(int peer, SegmentPatch patch, PartitionData answer) {
+    passError = errorOf(peer, answer);
+    if (passError != ErrorCode.NONE || answer.records() == null) {
       return CompletableFuture.completedStage(false);
     }
     ByteBuffer batches = answer.records().bytes().slice();

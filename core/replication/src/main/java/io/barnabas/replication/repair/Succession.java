@@ -102,24 +102,22 @@ final class Succession {
     if (isProposing) {
       return;
     }
-    isProposing = true;
     Reader follower = candidate.follower();
     List<InSyncChanges.Member> isr =
         List.of(
             new InSyncChanges.Member(
                 assignment.leader(), world.brokers().epochOf(assignment.leader())),
             new InSyncChanges.Member(follower.brokerId(), follower.brokerEpoch()));
+    var proposal =
+        new InSyncChanges.Proposal(
+            log.topicId(),
+            log.topicPartition().partition(),
+            assignment.leaderEpoch(),
+            assignment.partitionEpoch(),
+            isr);
+    isProposing = true;
     Stages.whenDone(
-        world
-            .inSyncChanges()
-            .propose(
-                world.shard(),
-                new InSyncChanges.Proposal(
-                    log.topicId(),
-                    log.topicPartition().partition(),
-                    assignment.leaderEpoch(),
-                    assignment.partitionEpoch(),
-                    isr)),
+        Stages.attempt(() -> world.inSyncChanges().propose(world.shard(), proposal)),
         (decision, _) -> {
           isProposing = false;
           if (decision != null) {
