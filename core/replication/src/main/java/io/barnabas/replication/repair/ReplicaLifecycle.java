@@ -6,8 +6,11 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
@@ -22,12 +25,10 @@ import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.log.integrity.SegmentPatch;
-import io.barnabas.log.integrity.TailCut;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Assignment;
-import io.barnabas.replication.MirrorTerms;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaRead;
@@ -35,20 +36,15 @@ import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.remote.LogDownload;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.repair.CopySearch.Result;
 import io.barnabas.replication.repair.Verdict.Finding;
-import io.barnabas.replication.repair.Verdict.Peers;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -59,9 +55,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Owns a replica from its first opening to its end. Events only change the evidence and call {@link
- * #review}, which asks {@link Verdict} and takes the next step. To be used on the partition's
- * shard.
+ * Owns a replica from its first opening to its end. Events only change the {@link Evidence} and
+ * call {@link #review}, which asks for its {@link Verdict} and takes the next step. To be used on
+ * the partition's shard.
  *
  * <pre>
  * Opening -> Online <-> Suspended      the disk is full, hangs or fails
@@ -79,16 +75,12 @@ import org.slf4j.event.Level;
 @Internal
 public final class ReplicaLifecycle {
   private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
-  private static final long FIRST_RETRY_MS = 1_000;
-  private static final long MAX_RETRY_MS = 30_000;
-  private static final long CUT_RETRY_MS = 100;
+  private static final Backoff RETRY = new Backoff(1_000, 30_000);
+  private static final CompletionStage<Long> IDLE = CompletableFuture.completedStage(Task.IDLE);
   private static final long NS_PER_MS = 1_000_000;
 
   /** Longer than a follower's fetch waits by default. */
   private static final long LAST_FETCH_MS = 550;
-
-  /** How long readers below a missing start wait for a replica that has it. */
-  private static final long LOST_START_PATIENCE_MS = 30_000;
 
   /** A fruitless search is followed by a rest of so many times its duration, as a scrub is. */
   private static final int SEARCH_REST_FACTOR = 20;
@@ -102,6 +94,9 @@ public final class ReplicaLifecycle {
   private final Shard shard;
   private final int self;
   private final Host host;
+  private final Evidence evidence;
+  private final Restore restore;
+  private final Failback failback;
   private ReplicaTerms terms;
   private ReplicaState state = new ReplicaState.Opening();
   private Optional<ReplicaFault> published = Optional.empty();
@@ -117,36 +112,11 @@ public final class ReplicaLifecycle {
   /** Requests, in the order in which they came: an idempotent producer needs that. */
   private List<CompletableFuture<Void>> waiting = new ArrayList<>();
 
-  /** Until a restored log is open, which takes too long for requests to wait. */
-  private @Nullable LogDownload download;
-
-  private final VoidTail voidTail;
-
-  /** From a cut until the log is open again. */
-  private boolean isCutting;
-
-  private @Nullable Timer cutRetry;
-
   private boolean isMoving;
   private @Nullable RefusedException moveFailure;
 
-  private DataLoss doubt = DataLoss.NONE;
-  private @Nullable Damage damage;
-  private @Nullable Succession comparison;
-
-  /** When the open log was found to lack its first segments; other damage may come after that. */
-  private OptionalLong lostStartNs = OptionalLong.empty();
-
-  /** The leader epoch in which this log may lack what others have: by request, or as compared. */
-  private int lossAcceptedEpoch = -1;
-
   /** One step of a verdict is under way at a time. */
   private boolean isBusy;
-
-  private long nextSearchNs;
-
-  /** Damaged ones that no peer had. Reads report them again and again, and must not hide others. */
-  private Set<Long> soughtSegments = Set.of();
 
   /**
    * A segment that is corrupt again after its repair has a fault that fetching it does not cure.
@@ -161,9 +131,12 @@ public final class ReplicaLifecycle {
 
   private int unreadableChecks;
   private int readFailures;
-  private long retryMs = FIRST_RETRY_MS;
-  private @Nullable Timer retry;
-  private @Nullable Timer lastFetch;
+
+  // Made when needed: most replicas never wait for anything.
+  private @Nullable Tasks tasks;
+  private @Nullable Task lastFetch;
+  private @Nullable Task retry;
+  private Supplier<CompletionStage<Long>> nextAttempt = () -> IDLE;
 
   /** The broker around the replica. */
   public interface Host {
@@ -217,57 +190,6 @@ public final class ReplicaLifecycle {
   }
 
   /**
-   * A corrupt or diverged log, and how far its repair is.
-   *
-   * @param finding DAMAGED, KEPT or REPAIRED. A KEPT log has opened since it was found damaged
-   * @param epochs of a log that the damage keeps from opening; null for one that opens
-   * @param oldEndOffset until a REPAIRED log is that long, a late fetch could get it into the ISR
-   */
-  private record Damage(
-      Fault fault,
-      Finding finding,
-      long foundMs,
-      @Nullable LeaderEpochs epochs,
-      long oldEndOffset) {
-    Damage {
-      if (finding == Finding.NONE
-          || finding == Finding.INCOMPLETE
-          || (epochs != null && finding != Finding.DAMAGED)) {
-        throw new IllegalStateException("Invariant violated: " + fault + " is " + finding);
-      }
-    }
-
-    Damage as(Finding next) {
-      return new Damage(fault, next, foundMs, null, oldEndOffset);
-    }
-
-    Corruption corruption() {
-      return fault instanceof Fault.Corrupt(Corruption found)
-          ? found
-          : new Corruption.WholeLog(fault.text());
-    }
-
-    /** From here on the leader lacks this log's records. */
-    long ownFromOffset() {
-      return fault instanceof Fault.Diverged(long offset, String _) ? offset : Long.MAX_VALUE;
-    }
-
-    /** Whether the log's end and epochs are sound, so that it can follow a leader as it is. */
-    boolean isLocal() {
-      return epochs == null && (isAtStart() || corruption() instanceof Corruption.InSegment);
-    }
-
-    boolean liesFrom(long offset) {
-      return (fault instanceof Fault.Diverged && ownFromOffset() >= offset)
-          || (corruption() instanceof Corruption.InSegment found && found.baseOffset() >= offset);
-    }
-
-    boolean isAtStart() {
-      return finding != Finding.REPAIRED && corruption() instanceof Corruption.MissingStart;
-    }
-  }
-
-  /**
    * @param loss what the broker's start has found that may have cost the log its end
    */
   public ReplicaLifecycle(
@@ -278,9 +200,9 @@ public final class ReplicaLifecycle {
     this.stored = stored;
     this.host = host;
     this.terms = terms;
-    this.voidTail = new VoidTail(terms.assignment().leaderEpoch());
-    this.nextSearchNs = shard.clock().monotonicNs();
-    noteUnclean();
+    this.evidence = new Evidence(world, this::identity, terms.assignment());
+    this.restore = new Restore(this, evidence, host);
+    this.failback = new Failback(world, this, evidence, host);
     suspect(loss);
   }
 
@@ -290,7 +212,7 @@ public final class ReplicaLifecycle {
     return stored.identity();
   }
 
-  private TopicPartition partition() {
+  TopicPartition partition() {
     return identity().topicPartition();
   }
 
@@ -298,7 +220,7 @@ public final class ReplicaLifecycle {
     return terms;
   }
 
-  private Assignment assignment() {
+  Assignment assignment() {
     return terms.assignment();
   }
 
@@ -319,7 +241,7 @@ public final class ReplicaLifecycle {
 
   /** Whether the log has yet to be compared with other replicas; a restart must not forget that. */
   public boolean isInDoubt() {
-    return !doubt.isNone();
+    return !evidence.doubt().isNone();
   }
 
   /** What the checkpoints are to say. */
@@ -327,35 +249,44 @@ public final class ReplicaLifecycle {
     return replica == null || isInDoubt() ? stored : Stored.of(replica.log(), false);
   }
 
+  /** What the checkpoints are to say of the closed log, whose files have changed. */
+  void store(StartPoint start, long highWatermark) {
+    stored = new Stored(identity(), start, highWatermark);
+  }
+
+  Tasks tasks() {
+    tasks = tasks == null ? new Tasks(shard) : tasks;
+    return tasks;
+  }
+
+  /** Whether nothing is being done to the log. */
+  boolean isAtRest(PartitionLog log) {
+    return !isClosed()
+        && !isMoving
+        && !isBusy
+        && log.unavailable().isEmpty()
+        && log.writtenOffset() == log.logEndOffset();
+  }
+
+  /** No other step begins until this one has ended, however it ends. */
+  <T> void step(Supplier<CompletionStage<T>> work, Stages.Callback<T> then) {
+    isBusy = true;
+    Stages.whenDone(
+        Stages.attempt(work),
+        (result, failure) -> {
+          isBusy = false;
+          then.done(result, failure);
+        });
+  }
+
   private boolean isClosed() {
     return state instanceof ReplicaState.Closed;
   }
 
-  private boolean isReplaceable() {
-    return assignment().hasCompleteReplicaBesides(self);
-  }
-
-  private boolean hasInSyncPeer() {
-    return assignment().isr().stream()
-        .anyMatch(id -> id != self && !assignment().eligibility().isOffline(id));
-  }
-
   // Evidence, verdict, state
 
-  private Finding finding() {
-    Finding found = damage == null ? Finding.NONE : damage.finding();
-    return found != Finding.DAMAGED && isInDoubt() ? Finding.INCOMPLETE : found;
-  }
-
   private Verdict verdict() {
-    return Verdict.of(finding(), Peers.of(assignment(), self, staysEligible()), replica != null);
-  }
-
-  private @Nullable Fault logFault() {
-    if (finding() == Finding.INCOMPLETE) {
-      return new Fault.Incomplete(doubt);
-    }
-    return damage == null ? null : damage.fault();
+    return evidence.verdict(replica != null);
   }
 
   /** A write that fails after followers got its records counts until the leader epoch ends. */
@@ -379,22 +310,25 @@ public final class ReplicaLifecycle {
 
   /** A log that has a cut takes no role before it is open, and known to have no void records. */
   private ReplicaTerms allowedTerms() {
-    boolean awaitsCut = replica == null ? cut() != null : hasVoidTail(replica);
-    return verdict().allowsRole() && !awaitsCut ? terms : terms.withoutLeader();
+    return !failback.awaitsCut(replica) && verdict().allowsRole() ? terms : terms.withoutLeader();
   }
 
-  private void review() {
+  void review() {
     if (isClosed()) {
       return;
     }
-    reviseDamage();
+    if (replica != null) {
+      evidence.revise(replica.log());
+    }
     Verdict verdict = verdict();
     enter(stateOf(verdict), verdict);
     if (replica != null) {
       replica.apply(allowedTerms());
     }
     publish(false);
-    cutIfDue();
+    if (replica != null) {
+      failback.cutIfDue(replica);
+    }
     if (!isBusy && isSettled()) {
       switch (verdict()) {
         case SERVE, WAIT -> {}
@@ -406,26 +340,8 @@ public final class ReplicaLifecycle {
     }
   }
 
-  /** Damage can pass, or change its meaning, with the metadata and the log's start. */
-  private void reviseDamage() {
-    if (damage == null || replica == null || damage.finding() == Finding.REPAIRED) {
-      return;
-    }
-    Peers peers = Peers.of(assignment(), self);
-    if (damage.isAtStart() && !hasInSyncPeer()) {
-      damage = damage.as(Finding.KEPT); // it has all recent records, so it waits for nobody
-    } else if (damage.finding() == Finding.KEPT) {
-      if (damage.corruption() instanceof Corruption.InSegment(long base, String _)
-          && base < replica.log().segments().first().baseOffset()) {
-        damage = null; // retention has deleted it
-      } else if (!damage.isLocal() && peers != Peers.NONE && peers != Peers.BEHIND) {
-        damage = damage.as(Finding.DAMAGED);
-      }
-    }
-  }
-
   private ReplicaState stateOf(Verdict verdict) {
-    Fault ofLog = logFault();
+    Fault ofLog = evidence.logFault();
     Fault ofDisk = diskFault();
     if (ofLog != null && !verdict.allowsRole() && verdict != Verdict.REPAIR) {
       return new ReplicaState.AwaitingComparison(ofLog);
@@ -481,11 +397,10 @@ public final class ReplicaLifecycle {
   private Standing standing() {
     return switch (state) {
       case ReplicaState.Suspended _ ->
-          (hasFailed() ? assignment().replicas().size() > 1 : hasInSyncPeer())
+          (hasFailed() ? assignment().replicas().size() > 1 : evidence.hasInSyncPeer())
               ? Standing.SUSPENDED
               : Standing.ONLINE;
-      case ReplicaState.AwaitingComparison _, ReplicaState.Repairing _ ->
-          !isReplaceable() ? Standing.ONLINE : staysEligible() ? Standing.SUSPENDED : Standing.LOST;
+      case ReplicaState.AwaitingComparison _, ReplicaState.Repairing _ -> evidence.standing();
       case ReplicaState.Opening _,
           ReplicaState.Online _,
           ReplicaState.LastCopy _,
@@ -493,11 +408,6 @@ public final class ReplicaLifecycle {
           ReplicaState.Closed _ ->
           Standing.ONLINE;
     };
-  }
-
-  /** A log that lacks only its start has all recent records, and may lead if its peers fail. */
-  private boolean staysEligible() {
-    return damage != null && isLostStart(damage.fault()) && !isInDoubt();
   }
 
   private void publish(boolean isOverdue) {
@@ -508,7 +418,7 @@ public final class ReplicaLifecycle {
     if (isFullLeader && !isOverdue && published.isEmpty()) {
       // Followers learn the high watermark first: with their disks full too, none could advance it.
       if (lastFetch == null) {
-        lastFetch = shard.timers().schedule(LAST_FETCH_MS, () -> publish(true));
+        lastFetch = tasks().timer("leader handover", () -> publish(true)).runIn(LAST_FETCH_MS);
       }
       return;
     }
@@ -524,9 +434,9 @@ public final class ReplicaLifecycle {
     }
   }
 
-  private static @Nullable Timer cancel(@Nullable Timer timer) {
-    if (timer != null) {
-      timer.cancel();
+  private static @Nullable Task cancel(@Nullable Task task) {
+    if (task != null) {
+      task.cancel();
     }
     return null;
   }
@@ -560,7 +470,7 @@ public final class ReplicaLifecycle {
     if (opening != null && opening.isCompletedExceptionally()) {
       return CompletableFuture.failedStage(opening.exceptionNow());
     }
-    if (download != null) {
+    if (restore.isUnderWay()) {
       return CompletableFuture.failedStage(goodbye(partition() + " is being restored"));
     }
     CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -568,7 +478,7 @@ public final class ReplicaLifecycle {
     return turn.thenCompose(_ -> ask(request));
   }
 
-  private void askWaiting() {
+  void askWaiting() {
     List<CompletableFuture<Void>> all = waiting;
     waiting = new ArrayList<>();
     all.forEach(turn -> turn.complete(null));
@@ -589,7 +499,7 @@ public final class ReplicaLifecycle {
               .formatted(follower.brokerId(), highWatermark, identity().folder()));
       review();
     }
-    if (comparison != null && comparison.onFetch(follower, wanted)) {
+    if (evidence.onFetch(follower, wanted)) {
       review();
     }
   }
@@ -600,7 +510,7 @@ public final class ReplicaLifecycle {
         && highWatermark > replica.log().logEndOffset()
         && replica.leader() != null
         && assignment().isr().size() == 1
-        && lossAcceptedEpoch != assignment().leaderEpoch()
+        && !evidence.isLossAccepted()
         && wanted.lastFetchedEpoch() >= ownEnd().epoch();
   }
 
@@ -612,45 +522,24 @@ public final class ReplicaLifecycle {
     }
     if (replica == null
         || isMoving
-        || hasVoidTail(replica)
+        || failback.awaitsCut(replica)
         || (epoch >= 0 && replica.leader() == null)) {
       return CompletableFuture.failedStage(storageError(partition() + " is offline here"));
     }
-    if (hasLostStart() && wanted.fetchOffset() < replica.log().logStartOffset()) {
+    if (evidence.hasLostStart() && wanted.fetchOffset() < replica.log().logStartOffset()) {
       return CompletableFuture.failedStage(
           new RefusedException(ErrorCode.CORRUPT_MESSAGE, "the first segment is missing here too"));
     }
     return replica.readStored(wanted);
   }
 
-  private boolean hasLostStart() {
-    return lostStartNs.isPresent();
-  }
-
   // Events
 
   /** Takes changed terms over, which may be another role. */
   public void apply(ReplicaTerms next) {
-    if (next.assignment().leaderEpoch() != assignment().leaderEpoch()) {
-      comparison = null;
-    }
-    if (next.assignment().partitionEpoch() != assignment().partitionEpoch()) {
-      // Another replica may have come. Those that lack their start fetch it one after the other.
-      int turn =
-          staysEligible() && finding() == Finding.KEPT
-              ? next.assignment().replicas().indexOf(self)
-              : 0;
-      nextSearchNs = shard.clock().monotonicNs() + turn * FIRST_RETRY_MS * NS_PER_MS;
-    }
     terms = next;
-    noteUnclean();
+    evidence.apply(next.assignment());
     review();
-  }
-
-  private void noteUnclean() {
-    if (assignment().eligibility().allowsUnclean()) {
-      lossAcceptedEpoch = assignment().leaderEpoch();
-    }
   }
 
   /** The periodic check, with whether the disk hangs. */
@@ -703,63 +592,18 @@ public final class ReplicaLifecycle {
     suspect(DataLoss.likely(reason));
   }
 
-  /** A partition's only replica goes on with what it has. */
   private void suspect(DataLoss found) {
     if (found.isLikely()) {
       host.onIncident();
     }
-    if (assignment().replicas().size() > 1) {
-      stored = stored();
-      doubt = doubt.or(found);
-    }
+    stored = stored();
+    evidence.suspect(found);
   }
 
-  /**
-   * @param epochs of a log that does not open; else null
-   */
   private void noteDamage(Fault fault, @Nullable LeaderEpochs epochs) {
-    if (isLostStart(fault) && !hasLostStart()) {
-      lostStartNs = OptionalLong.of(shard.clock().monotonicNs());
-    }
-    Damage known = damage;
-    boolean isNews = known == null || known.finding() == Finding.REPAIRED;
-    if (isNews) {
+    if (evidence.noteDamage(fault, epochs, replica != null && replica.leader() != null)) {
       host.onIncident();
-      LOG.error(
-          "Replica of {} is {}: {}. {}",
-          partition(),
-          fault instanceof Fault.Diverged ? "diverged" : "corrupt",
-          fault.text(),
-          isReplaceable()
-              ? "Its files stay as they are until a replica is found that has these records"
-              : "No other replica is known to be complete, so its files stay as they are; see bin/barnabas verify");
     }
-    Finding finding = Finding.DAMAGED;
-    if (known != null && !isNews && epochs == null && !(fault instanceof Fault.Diverged)) {
-      // A peer may have the segment that is found later, though none has the earlier one.
-      if (known.epochs() == null
-          && (known.finding() != Finding.KEPT
-              || (wasSought(fault) && !wasSought(known.fault()) && !known.isAtStart()))) {
-        return;
-      }
-      if (known.isAtStart()) {
-        nextSearchNs = shard.clock().monotonicNs();
-      }
-      finding = known.finding();
-    } else if (epochs == null && replica != null && replica.leader() != null && !isReplaceable()) {
-      finding = Finding.KEPT;
-    }
-    long foundMs = known == null || isNews ? shard.clock().wallMs() : known.foundMs();
-    damage = new Damage(fault, finding, foundMs, epochs, 0);
-  }
-
-  private boolean wasSought(Fault fault) {
-    return fault instanceof Fault.Corrupt(Corruption.InSegment found)
-        && soughtSegments.contains(found.baseOffset());
-  }
-
-  private static boolean isLostStart(Fault fault) {
-    return fault instanceof Fault.Corrupt(Corruption.MissingStart _);
   }
 
   /** Hears of the open log and its role. */
@@ -798,7 +642,7 @@ public final class ReplicaLifecycle {
 
     @Override
     public void onLogStartOffset(PartitionLog log, long logStartOffset) {
-      if (hasLostStart()) {
+      if (evidence.hasLostStart()) {
         acceptStart("the records before it were deleted");
       }
       host.onLogStartOffset();
@@ -811,24 +655,22 @@ public final class ReplicaLifecycle {
 
     @Override
     public boolean isReplaceable() {
-      return ReplicaLifecycle.this.isReplaceable() && finding() != Finding.KEPT;
+      return evidence.isReplaceable() && evidence.finding() != Finding.KEPT;
     }
 
     @Override
     public boolean mayHaveLostStart() {
-      return hasLostStart();
+      return evidence.hasLostStart();
     }
 
     @Override
     public boolean awaitsLostStart() {
-      return hasLostStart()
-          && shard.clock().monotonicNs() - lostStartNs.getAsLong()
-              < LOST_START_PATIENCE_MS * NS_PER_MS;
+      return evidence.awaitsLostStart();
     }
 
     @Override
     public boolean mayTruncateCommitted(long offset) {
-      if (lossAcceptedEpoch == assignment().leaderEpoch()) {
+      if (evidence.isLossAccepted()) {
         return true;
       }
       String text =
@@ -864,10 +706,9 @@ public final class ReplicaLifecycle {
         return;
       }
       LOG.error(
-          "Partition {} is offline: its disk failed ({}); trying again in {} ms",
+          "Partition {} is offline: its disk failed ({}); trying again",
           partition(),
-          failure.getMessage(),
-          retryMs);
+          failure.getMessage());
       replica.role().release(failure);
       host.onStorageFailure();
       retryLater(() -> reopen(log));
@@ -882,66 +723,56 @@ public final class ReplicaLifecycle {
   /** Begins to open the log, unless that has begun or the replica is closed. */
   public void open() {
     if (opening == null && !isClosed()) {
-      load(this::downloadIfRestored);
+      load(restore::downloadIfDue);
     }
-  }
-
-  private CompletionStage<?> downloadIfRestored() {
-    RemoteShard remote = host.remote();
-    if (remote == null || !LogDownload.isDue(remote, identity())) {
-      return CompletableFuture.completedStage(null);
-    }
-    download = new LogDownload(remote, identity(), terms.logConfig(), host::roomBytes);
-    CompletionStage<Optional<StartPoint>> downloaded = download.run();
-    askWaiting();
-    return downloaded.thenAccept(start -> start.ifPresent(this::onDownloaded));
-  }
-
-  /** That its folder was missing is explained now. */
-  private void onDownloaded(StartPoint start) {
-    stored = new Stored(identity(), start, 0);
-    doubt = doubt.isLikely() ? doubt : DataLoss.NONE;
-    host.onLogStartOffset();
   }
 
   /**
    * @param preparation comes first, also in each further attempt, until it has worked
    */
-  private void load(Supplier<CompletionStage<?>> preparation) {
+  void load(Supplier<CompletionStage<?>> preparation) {
+    if (!isClosed()) {
+      Stages.watch(tryToLoad(preparation));
+    }
+  }
+
+  private CompletionStage<Long> tryToLoad(Supplier<CompletionStage<?>> preparation) {
     CompletableFuture<Replica> attempt = new CompletableFuture<>();
     opening = attempt;
     CompletionStage<?> prepared =
         host.roomBytes() < 0
             ? CompletableFuture.failedStage(
                 new IOException(identity().directory() + " can't be used"))
-            : finishCut().thenCompose(_ -> preparation.get());
+            : Stages.done()
+                .thenCompose(_ -> failback.finishCut())
+                .thenCompose(_ -> preparation.get());
     Stages.whenDone(
-        prepared
-            .thenCompose(_ -> confirmedStart())
-            .thenCompose(
-                start ->
-                    Replica.open(
-                        world,
-                        identity(),
-                        start,
-                        stored.highWatermark(),
-                        allowedTerms(),
-                        new Events())),
+        prepared.thenCompose(_ -> confirmedStart()).thenCompose(this::openReplica),
         (opened, failure) -> {
           if (failure == null) {
             onOpened(opened, attempt);
-          } else {
-            Supplier<CompletionStage<?>> rest =
-                prepared.toCompletableFuture().isCompletedExceptionally()
-                    ? preparation
-                    : () -> prepared;
-            Stages.onSuccess(
-                inspect(failure), epochs -> onNotOpened(failure, epochs, attempt, rest));
+            return;
           }
+          boolean isPrepared = !prepared.toCompletableFuture().isCompletedExceptionally();
+          Stages.onSuccess(
+              Stages.attempt(() -> inspect(failure))
+                  .exceptionally(recovery(_ -> new LeaderEpochs())),
+              epochs ->
+                  onNotOpened(failure, epochs, attempt, isPrepared ? Stages::done : preparation));
         });
+    return attempt.thenApply(_ -> Task.IDLE);
   }
 
-  private <T> CompletionStage<T> onLane(DiskWork<T> work) {
+  private CompletionStage<Replica> openReplica(StartPoint start) {
+    return Replica.open(
+        world, identity(), start, stored.highWatermark(), allowedTerms(), new Events());
+  }
+
+  CompletionStage<Boolean> change(FileChange change) {
+    return onLane(FileChange.work(change));
+  }
+
+  <T> CompletionStage<T> onLane(DiskWork<T> work) {
     return shard.disk().lane(partition().hashCode()).submit(work);
   }
 
@@ -965,11 +796,22 @@ public final class ReplicaLifecycle {
       return journal.spill(identity(), stored.start()).thenApply(_ -> new LeaderEpochs());
     }
     Path folder = identity().folder();
-    return onLane(volume -> new EpochCheckpoint(volume, folder).read())
-        .exceptionally(recovery(_ -> new LeaderEpochs()));
+    return onLane(volume -> new EpochCheckpoint(volume, folder).read());
   }
 
   private void onOpened(Replica opened, CompletableFuture<Replica> attempt) {
+    Defects.guard(() -> examine(opened)); // requests and the shutdown wait for the attempt
+    replica = opened;
+    restore.end();
+    attempt.complete(opened);
+    if (!isClosed()) {
+      askWaiting();
+      host.onOpened(opened);
+      review();
+    }
+  }
+
+  private void examine(Replica opened) {
     PartitionLog log = opened.log();
     onWorking();
     long durableOffset =
@@ -986,27 +828,18 @@ public final class ReplicaLifecycle {
       String text = "%s has epoch %d, which never began".formatted(LeaderEpochs.FILE_NAME, epoch);
       noteDamage(new Fault.Corrupt(new Corruption.EpochMismatch(log.logEndOffset(), text)), null);
     }
-    voidTail.onOpened(log);
     // After a cut the role comes with the review, so that the host hears of the election.
-    boolean takesRole = verdict().allowsRole() && !isCutting && !hasVoidTail(opened);
+    boolean takesRole = failback.onOpened(opened) && verdict().allowsRole();
     opened.apply(takesRole ? terms : terms.withoutLeader());
-    isCutting = false;
-    replica = opened;
-    download = null;
-    attempt.complete(opened);
-    if (!isClosed()) {
-      askWaiting();
-      host.onOpened(opened);
-      review();
-    }
   }
 
   /** Damage that kept the log from opening is gone: the operator has put the files right. */
   private void onWorking() {
     diskFailure = null;
     stopRetrying();
+    Damage damage = evidence.damage();
     if (damage != null && damage.epochs() != null) {
-      damage = null;
+      evidence.setDamage(null);
     }
   }
 
@@ -1016,12 +849,11 @@ public final class ReplicaLifecycle {
       CompletableFuture<Replica> attempt,
       Supplier<CompletionStage<?>> preparation) {
     String text = Fault.textOf(failure);
-    LOG.error(
-        "Partition {} can't be opened; trying again in {} ms: {}", partition(), retryMs, text);
+    LOG.error("Partition {} can't be opened; trying again: {}", partition(), text);
+    retryLater(() -> tryToLoad(preparation));
     attempt.completeExceptionally(storageError(text));
     askWaiting();
     host.onStorageFailure();
-    retryLater(() -> load(preparation));
     noteUnopenable(failure, epochs);
   }
 
@@ -1034,162 +866,45 @@ public final class ReplicaLifecycle {
   }
 
   /** A directory that fails may be the mount point of a disk that is gone: it is left alone. */
-  private void reopen(PartitionLog failed) {
-    if (host.roomBytes() < 0) {
-      stopRetrying();
-      retryLater(() -> reopen(failed));
-      return;
+  private CompletionStage<Long> reopen(PartitionLog failed) {
+    if (!hasLog(failed)) {
+      return IDLE;
     }
+    if (host.roomBytes() < 0) {
+      return CompletableFuture.completedStage(RETRY.firstMs());
+    }
+    CompletionStage<Void> reopened = failed.reopen();
     Stages.whenDone(
-        failed.reopen(),
+        reopened,
         (_, failure) -> {
-          if (replica == null || !replica.log().equals(failed)) {
-            return;
-          }
-          if (failure == null) {
+          if (hasLog(failed) && failure == null) {
             LOG.info("Partition {} is online again", partition());
             onWorking();
             review();
-          } else {
-            retryLater(() -> reopen(failed));
+          } else if (hasLog(failed) && failure != null) {
             noteUnopenable(failure, failed.leaderEpochs().forChecks());
           }
         });
+    return reopened.thenApply(_ -> Task.IDLE);
   }
 
-  private void retryLater(Runnable attempt) {
-    retry = cancel(retry);
-    if (!isClosed()) {
-      retry = shard.timers().schedule(retryMs, attempt);
+  private boolean hasLog(PartitionLog log) {
+    return replica != null && replica.log().equals(log);
+  }
+
+  /** An attempt that fails is repeated, until {@link #stopRetrying}. */
+  private void retryLater(Supplier<CompletionStage<Long>> attempt) {
+    nextAttempt = attempt;
+    if (retry == null) {
+      // A recovery or a restore takes as long as its log is large.
+      retry = tasks().loop("log opening", RETRY, () -> nextAttempt.get()).mayTake(Long.MAX_VALUE);
     }
-    retryMs = Math.min(MAX_RETRY_MS, retryMs * 2);
+    retry.runWithin(RETRY.firstMs());
   }
 
   private void stopRetrying() {
     retry = cancel(retry);
-    retryMs = FIRST_RETRY_MS;
-  }
-
-  // A mirror's failback or recovery
-
-  /** Null unless the partition has a cut whose leader epoch has begun. */
-  private @Nullable MirrorTerms cut() {
-    MirrorTerms mirror = world.fetches().mirrors().termsOf(identity());
-    return mirror != null
-            && mirror.cutEpoch() >= 0
-            && mirror.cutEpoch() <= assignment().leaderEpoch()
-        ? mirror
-        : null;
-  }
-
-  private boolean hasVoidTail(Replica open) {
-    MirrorTerms cut = cut();
-    return cut != null
-        && voidTail.isIn(
-            open.whole(),
-            cut,
-            assignment(),
-            self,
-            damage == null || !(damage.corruption() instanceof Corruption.EpochMismatch));
-  }
-
-  /** The journal is to forget the log, so the segments must have all of it first. */
-  private void cutIfDue() {
-    Replica open = replica;
-    if (open == null || !hasVoidTail(open)) {
-      return;
-    }
-    reviewSoon();
-    PartitionLog log = open.log();
-    if (isBusy || !isAtRest(log)) {
-      return;
-    }
-    isBusy = true;
-    long endOffset = log.logEndOffset();
-    Stages.whenDone(
-        log.flush(),
-        (_, failure) -> {
-          isBusy = false;
-          if (failure == null
-              && isAtRest(log)
-              && log.logEndOffset() == endOffset
-              && hasVoidTail(open)) {
-            beginCut(open, Objects.requireNonNull(cut()));
-          } else if (!isClosed()) {
-            reviewSoon();
-          }
-        });
-  }
-
-  private void reviewSoon() {
-    cutRetry = cancel(cutRetry);
-    cutRetry = shard.timers().schedule(CUT_RETRY_MS, this::review);
-  }
-
-  private boolean isAtRest(PartitionLog log) {
-    return !isClosed()
-        && !isMoving
-        && log.unavailable().isEmpty()
-        && log.writtenOffset() == log.logEndOffset();
-  }
-
-  private void beginCut(Replica open, MirrorTerms cut) {
-    isCutting = true;
-    Stages.whenDone(
-        endForRepair(PartitionLog::discard, () -> forgetJournal(true)),
-        (_, _) -> {
-          TailCut tail =
-              new TailCut(
-                  identity(),
-                  shard.clock().wallMs(),
-                  cut.cutOffset(),
-                  VoidTail.restOf(open.whole(), cut.cutOffset()));
-          loadRepaired(() -> onLane(FileChange.work(tail::begin)).thenCompose(_ -> finishCut()));
-        });
-  }
-
-  /** Comes before each opening: a crash or a failure may have interrupted a cut. */
-  private CompletionStage<?> finishCut() {
-    LogIdentity log = identity();
-    MirrorTerms mirror = world.fetches().mirrors().termsOf(log);
-    CompletionStage<Void> done = CompletableFuture.completedStage(null);
-    return mirror == null || mirror.cutEpoch() < 0
-        ? done
-        : onLane(volume -> TailCut.pending(volume, log))
-            .thenCompose(found -> found.map(this::finish).orElse(done));
-  }
-
-  private CompletionStage<Void> finish(TailCut tail) {
-    StartPoint before = stored.start();
-    return forgetJournal(true)
-        .thenCompose(
-            _ ->
-                shard
-                    .disk()
-                    .coldLane(partition().hashCode())
-                    .submit(volume -> tail.run(volume, before)))
-        .thenAccept(result -> onTailCut(tail, result))
-        .thenCompose(_ -> host.checkpoint())
-        .thenCompose(_ -> onLane(FileChange.work(tail::finish)))
-        .thenAccept(_ -> {});
-  }
-
-  private void onTailCut(TailCut tail, TailCut.Result result) {
-    LOG.warn(
-        "Truncated mirror partition {} to offset {} for a failback or recovery; {}",
-        partition(),
-        result.endOffset(),
-        result.hasTail()
-            ? "the later records stay in " + tail.folder() + " until you delete them"
-            : "it had no later records");
-    stored =
-        new Stored(
-            identity(), result.start(), Math.min(stored.highWatermark(), result.endOffset()));
-    if (damage != null
-        && damage.finding() != Finding.REPAIRED
-        && (tail.rest() != TailCut.Rest.PREFIX || damage.liesFrom(tail.offset()))) {
-      damage = null;
-    }
+    nextAttempt = () -> IDLE;
   }
 
   // Comparison
@@ -1205,6 +920,7 @@ public final class ReplicaLifecycle {
   }
 
   private LeaderEpochs ownEpochs() {
+    Damage damage = evidence.damage();
     LeaderEpochs read = damage == null ? null : damage.epochs();
     return replica != null
         ? replica.log().leaderEpochs().forChecks()
@@ -1212,70 +928,47 @@ public final class ReplicaLifecycle {
   }
 
   private void compare() {
-    if (comparison == null) {
-      comparison = new Succession(world, identity());
-      LOG.warn(
-          "Partition {} waits to compare the logs of replicas {}: the last in-sync replica may be incomplete ({}). unclean.leader.election.enable=true on the topic ends the wait",
-          partition(),
-          assignment().replicas(),
-          Objects.requireNonNull(logFault()).text());
-    }
-    Corruption corruption =
-        damage != null && damage.finding() == Finding.DAMAGED ? damage.corruption() : null;
-    var own = new Succession.Own(ownEnd(), replica != null, doubt, corruption);
-    if (comparison.findsNoneBetter(own, assignment()) && replica != null) {
-      if (doubt.isLikely()) {
-        LOG.error(
-            "Partition {} goes on at offset {}, as no replica has more; later records may be lost: {}",
-            partition(),
-            own.end().offset(),
-            doubt.reason());
-      }
-      lossAcceptedEpoch = assignment().leaderEpoch();
+    if (evidence.findsNoneBetter(ownEnd(), replica != null)) {
       accept();
     }
   }
 
   /** The doubt ends only when the checkpoints claim no more than the log has. */
   private void accept() {
-    Damage compared = damage;
+    Damage compared = evidence.damage();
     stored = Stored.of(Objects.requireNonNull(replica).log(), false);
-    isBusy = true;
-    Stages.runAfter(
-        (isInDoubt() ? host.checkpoint() : CompletableFuture.<Void>completedStage(null)),
-        () -> {
-          isBusy = false;
-          doubt = DataLoss.NONE;
-          if (compared != null && compared.finding() == Finding.DAMAGED && damage != null) {
-            damage = damage.as(Finding.KEPT);
+    step(
+        isInDoubt() ? host::checkpoint : Stages::done,
+        (_, failure) -> {
+          if (failure == null) {
+            evidence.onAccepted(compared);
+            review();
           }
-          review();
         });
   }
 
   // Repair
 
   private void search() {
-    Damage sought = Objects.requireNonNull(damage);
+    Damage sought = Objects.requireNonNull(evidence.damage());
     long beganNs = shard.clock().monotonicNs();
     boolean isKept = sought.finding() == Finding.KEPT;
-    if (beganNs < nextSearchNs || (isKept && !sought.isAtStart() && !hasInSyncPeer())) {
+    if (!evidence.isSearchDue() || (isKept && !sought.isAtStart() && !evidence.hasInSyncPeer())) {
       return;
     }
     Assignment asked = assignment();
     CopySearch search = new CopySearch(world, asked, ownLog(sought), () -> !isClosed());
-    isBusy = true;
-    Stages.onSuccess(
-        search.run(),
-        result -> {
-          isBusy = false;
-          long nowNs = shard.clock().monotonicNs();
-          long restNs =
-              Math.max(FIRST_RETRY_MS * NS_PER_MS, SEARCH_REST_FACTOR * (nowNs - beganNs));
+    step(
+        search::run,
+        (found, _) -> {
+          Result result = Objects.requireNonNullElse(found, new Result.NotFound(false));
+          long tookNs = shard.clock().monotonicNs() - beganNs;
+          long restMs = Math.max(Evidence.SEARCH_PAUSE_MS, SEARCH_REST_FACTOR * tookNs / NS_PER_MS);
           boolean isUnanswered = result.equals(new Result.NotFound(false));
           if (asked.partitionEpoch() == assignment().partitionEpoch()) {
-            nextSearchNs = nowNs + (isUnanswered && !isKept ? 0 : restNs) + NS_PER_MS;
+            evidence.searchIn((isUnanswered && !isKept ? 0 : restMs) + 1);
           }
+          Damage damage = evidence.damage();
           if (!isClosed()
               && isSettled()
               && asked.leaderEpoch() == assignment().leaderEpoch()
@@ -1320,21 +1013,20 @@ public final class ReplicaLifecycle {
     } else if (!hasRoom || result instanceof Result.NotFound) {
       boolean isDecided = !result.equals(new Result.NotFound(false));
       if (sought.corruption() instanceof Corruption.InSegment found) {
-        soughtSegments = new HashSet<>(soughtSegments);
-        soughtSegments.add(found.baseOffset());
+        evidence.onNotFound(found.baseOffset());
       }
       if (!hasRoom) {
         LOG.warn("The repair of {} waits for {} bytes of disk space", partition(), neededBytes);
       }
       if (isDecided && sought.isLocal() && replica != null) {
-        damage = sought.as(Finding.KEPT);
+        evidence.setDamage(sought.as(Finding.KEPT));
       } else if (isDecided) {
         search.reportEmpty();
       }
     } else if (sought.finding() == Finding.KEPT) {
-      if (hasInSyncPeer() && (!sought.isAtStart() || isSpare())) {
-        damage = sought.as(Finding.DAMAGED);
-        nextSearchNs = shard.clock().monotonicNs();
+      if (evidence.hasInSyncPeer() && (!sought.isAtStart() || isSpare())) {
+        evidence.setDamage(sought.as(Finding.DAMAGED));
+        evidence.searchIn(0);
       }
     } else if (result instanceof Result.Patchable found && isWorking()) {
       patch(search, sought, found);
@@ -1360,13 +1052,8 @@ public final class ReplicaLifecycle {
     Path folder = identity().folder();
     long offset = Objects.requireNonNull(replica).log().logStartOffset();
     LOG.warn("Partition {} now starts at offset {}: {}", partition(), offset, why);
-    lostStartNs = OptionalLong.empty();
-    if (damage != null && damage.isAtStart()) {
-      damage = null;
-    }
-    Stages.whenDone(
-        onLane(FileChange.work(volume -> MissingSegments.forget(volume, folder))),
-        (_, _) -> review());
+    evidence.onStartAccepted();
+    Stages.whenDone(change(volume -> MissingSegments.forget(volume, folder)), (_, _) -> review());
   }
 
   private void patch(CopySearch search, Damage sought, Result.Patchable found) {
@@ -1377,104 +1064,91 @@ public final class ReplicaLifecycle {
         range.end() - 1,
         partition(),
         found.peer());
-    Damage repaired = repaired(sought);
-    Quarantine aside = quarantine(repaired);
+    Damage repaired = sought.repaired(shard.clock().wallMs(), ownEnd().offset());
+    Quarantine aside = evidence.quarantine(repaired);
     long roomBytes = host.roomBytes() - found.addedBytes();
     Replica old = replica;
-    Stages.whenDone(
-        endForRepair(PartitionLog::close, () -> CompletableFuture.completedStage(null))
-            .thenRun(() -> stored = old == null ? stored : Stored.of(old.log(), true))
-            .thenCompose(
-                _ -> onLane(FileChange.work(it -> aside.copy(it, range.start(), roomBytes))))
-            .thenCompose(_ -> search.patch(found)),
+    step(
+        () ->
+            endForRepair(PartitionLog::close, Stages::done)
+                .thenRun(() -> stored = old == null ? stored : Stored.of(old.log(), true))
+                .thenCompose(_ -> change(it -> aside.copy(it, range.start(), roomBytes)))
+                .thenCompose(_ -> search.patch(found)),
         (_, failure) -> {
           if (failure != null) {
             LOG.warn("The repair of {} failed: {}", partition(), Fault.textOf(failure));
           } else {
             patchedSegment = range.start();
-            damage = repaired;
-            stored = afterPatch(range);
-            nextSearchNs = shard.clock().monotonicNs();
+            evidence.setDamage(repaired);
+            storePatched(range);
+            evidence.searchIn(0);
           }
           boolean isEndReplaced = failure == null && range.place() == SegmentPatch.Place.LAST;
-          loadRepaired(() -> forgetJournal(isEndReplaced).thenCompose(_ -> host.checkpoint()));
+          load(() -> forgetJournal(isEndReplaced).thenCompose(_ -> host.checkpoint()));
         });
   }
 
-  private Stored afterPatch(SegmentPatch.Range range) {
+  private void storePatched(SegmentPatch.Range range) {
     StartPoint start = stored.start();
-    return switch (range.place()) {
+    long committed = stored.highWatermark();
+    switch (range.place()) {
       case BEFORE_START ->
-          new Stored(
-              identity(),
-              new StartPoint(range.start(), start.recoveryPoint(), false),
-              stored.highWatermark());
-      case SEALED -> new Stored(identity(), start.afterCrash(), stored.highWatermark());
+          store(new StartPoint(range.start(), start.recoveryPoint(), false), committed);
+      case SEALED -> store(start.afterCrash(), committed);
       case LAST ->
-          new Stored(
-              identity(),
+          store(
               new StartPoint(start.logStartOffset(), range.start(), false),
-              Math.min(stored.highWatermark(), range.end()));
-    };
+              Math.min(committed, range.end()));
+    }
   }
 
-  private CompletionStage<Void> forgetJournal(boolean isDue) {
+  CompletionStage<Void> forgetJournal(boolean isDue) {
     ShardJournal journal = host.journal();
-    return isDue && journal != null
-        ? journal.forgetFound(identity())
-        : CompletableFuture.completedStage(null);
+    return isDue && journal != null ? journal.forgetFound(identity()) : Stages.done();
   }
 
   /** The checkpoints forget a quarantined log only when it is out of the way. */
   private void replace(Damage sought) {
-    Damage repaired = repaired(sought);
-    Quarantine aside = quarantine(repaired);
+    Damage repaired = sought.repaired(shard.clock().wallMs(), ownEnd().offset());
+    Quarantine aside = evidence.quarantine(repaired);
     LOG.warn(
         "Moving {} to {}, to fetch it again from broker {}",
         identity().folder(),
         aside.folder(),
         assignment().leader());
 
-    Stages.whenDone(
-        endForRepair(PartitionLog::discard, () -> forgetJournal(true)),
-        (_, _) -> {
-          damage = repaired;
-          doubt = DataLoss.NONE;
+    discard(
+        () -> {
+          evidence.setDamage(repaired);
+          evidence.clearDoubt();
           patchedSegment = -1;
-          nextSearchNs = shard.clock().monotonicNs();
-          loadRepaired(
-              () -> {
-                long roomBytes = host.roomBytes();
-                return shard
-                    .disk()
-                    .lane(shard.index())
-                    .submit(
-                        FileChange.work(
-                            volume -> {
-                              aside.make(volume);
-                              aside.shrink(volume, sought.ownFromOffset(), roomBytes);
-                            }))
-                    .thenRun(() -> stored = new Stored(identity(), StartPoint.UNKNOWN, 0))
-                    .thenCompose(_ -> host.checkpoint());
-              });
+          evidence.searchIn(0);
+          load(() -> setAside(aside, sought.ownFromOffset()));
         });
   }
 
-  private Damage repaired(Damage sought) {
-    return new Damage(
-        sought.fault(), Finding.REPAIRED, shard.clock().wallMs(), null, ownEnd().offset());
+  private CompletionStage<Void> setAside(Quarantine aside, long ownFromOffset) {
+    long roomBytes = host.roomBytes();
+    FileChange move =
+        volume -> {
+          aside.make(volume);
+          aside.shrink(volume, ownFromOffset, roomBytes);
+        };
+    return shard
+        .disk()
+        .lane(shard.index())
+        .submit(FileChange.work(move))
+        .thenRun(() -> store(StartPoint.UNKNOWN, 0))
+        .thenCompose(_ -> host.checkpoint());
   }
 
-  private Quarantine quarantine(Damage repaired) {
-    return new Quarantine(
-        identity(),
-        repaired.fault() instanceof Fault.Diverged
-            ? Quarantine.Reason.DIVERGED
-            : Quarantine.Reason.CORRUPT,
-        repaired.foundMs());
+  /** Ends the log and has the journal forget it. What follows is to {@link #load} it. */
+  void discard(Runnable then) {
+    step(
+        () -> endForRepair(PartitionLog::discard, () -> forgetJournal(true)), (_, _) -> then.run());
   }
 
-  /** Until {@link #loadRepaired} the log counts as one that can't be opened. */
+  /** Until {@link #load} the log counts as one that can't be opened. */
   private CompletionStage<Void> endForRepair(
       Function<PartitionLog, CompletionStage<Void>> how, Supplier<CompletionStage<Void>> unopened) {
     String why = partition() + " is being repaired";
@@ -1482,48 +1156,33 @@ public final class ReplicaLifecycle {
     stored = stored();
     CompletionStage<Replica> old = Objects.requireNonNull(opening);
     CompletableFuture<Replica> none = new CompletableFuture<>();
-    isBusy = true;
     replica = null;
     opening = none;
-    soughtSegments = Set.of();
-    lostStartNs = OptionalLong.empty();
+    evidence.onLogEnded();
     return end(old, false, why, how, _ -> unopened.get())
         .whenComplete((_, _) -> none.completeExceptionally(storageError(why)));
   }
 
-  private void loadRepaired(Supplier<CompletionStage<?>> preparation) {
-    isBusy = false;
-    if (!isClosed()) {
-      load(preparation);
-    }
-  }
-
   /** Repairs that began together have each counted on the same free space. */
   private void catchUp() {
-    Damage repaired = Objects.requireNonNull(damage);
+    Damage repaired = Objects.requireNonNull(evidence.damage());
     if (refusedBytes >= 0) {
-      Quarantine aside = quarantine(repaired);
-      isBusy = true;
-      Stages.whenDone(
-          onLane(FileChange.work(volume -> aside.shrink(volume, repaired.ownFromOffset(), 0))),
-          (_, _) -> isBusy = false);
+      Quarantine aside = evidence.quarantine(repaired);
+      step(() -> change(it -> aside.shrink(it, repaired.ownFromOffset(), 0)), (_, _) -> {});
     }
-    endRepairIf(Peers.of(assignment(), self) == Peers.BEHIND);
+    endRepairIf(false);
   }
 
   private void endRepairIf(boolean isCaughtUp) {
-    Damage done = damage;
-    if (done == null
-        || done.finding() != Finding.REPAIRED
-        || replica == null
-        || !(isCaughtUp || replica.log().writtenOffset() >= done.oldEndOffset())) {
+    Damage done =
+        replica == null ? null : evidence.endRepair(isCaughtUp, replica.log().writtenOffset());
+    if (done == null) {
       return;
     }
-    damage = null;
-    Quarantine aside = quarantine(done);
+    Quarantine aside = evidence.quarantine(done);
     LOG.info("Replica of {} is repaired; what was set aside is in {}", partition(), aside.folder());
-    if (isReplaceable()) {
-      Stages.watch(onLane(FileChange.work(aside::deleteEarlier)));
+    if (evidence.isReplaceable()) {
+      Stages.watch(change(aside::deleteEarlier));
     }
     review();
   }
@@ -1564,27 +1223,20 @@ public final class ReplicaLifecycle {
       Function<PartitionLog, CompletionStage<Void>> how,
       Function<Throwable, CompletionStage<Void>> unopened) {
     enter(new ReplicaState.Closed(why), why);
-    if (download != null) {
-      download.cancel();
-    }
-    stopRetrying();
-    lastFetch = cancel(lastFetch);
+    tasks().close();
+    restore.end();
     askWaiting();
     if (opening == null) {
       return CompletableFuture.completedStage(true);
     }
-    return end(opening, isShutdown, why, how, unopened)
-        .handle(
-            outcome(
-                (_, failure) -> {
-                  if (failure != null) {
-                    LOG.warn(
-                        "Partition {} was not closed cleanly: {}",
-                        partition(),
-                        Fault.textOf(failure));
-                  }
-                  return failure == null;
-                }));
+    return end(opening, isShutdown, why, how, unopened).handle(outcome(this::isClean));
+  }
+
+  private boolean isClean(Void ended, @Nullable Throwable failure) {
+    if (failure != null) {
+      LOG.warn("Partition {} was not closed cleanly: {}", partition(), Fault.textOf(failure));
+    }
+    return failure == null;
   }
 
   private CompletionStage<Void> end(
@@ -1593,17 +1245,13 @@ public final class ReplicaLifecycle {
       String why,
       Function<PartitionLog, CompletionStage<Void>> how,
       Function<Throwable, CompletionStage<Void>> unopened) {
+    Stages.Outcome<Replica, CompletionStage<Void>> ending =
+        (opened, failure) ->
+            opened == null
+                ? unopened.apply(failure)
+                : opened.end(goodbye(why)).thenCompose(_ -> how.apply(opened.log()));
     return host.release(isShutdown)
-        .thenCompose(
-            _ ->
-                attempt.handle(
-                    outcome(
-                        (opened, failure) ->
-                            opened == null
-                                ? unopened.apply(failure)
-                                : opened
-                                    .end(goodbye(why))
-                                    .thenCompose(_ -> how.apply(opened.log())))))
+        .thenCompose(_ -> attempt.handle(outcome(ending)))
         .thenCompose(ended -> ended);
   }
 

@@ -12,13 +12,12 @@ import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.repair.Verdict.Finding;
-import io.barnabas.replication.repair.Verdict.Peers;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the evidence of a replica that its caller hosts, and tells the caller the {@link Verdict}.
+ * Gives a caller that hosts its own replica the broker's {@link Evidence} and {@link Verdict}.
  *
  * @deprecated the broker uses {@link ReplicaLifecycle}, which opens and repairs the log itself
  */
@@ -26,13 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class ReplicaRepair {
   private final ReplicaWorld world;
   private final Host host;
-  private Assignment assignment;
-  private DataLoss loss = DataLoss.NONE;
-  private Finding finding = Finding.NONE;
-  private Quarantine.Reason reason = Quarantine.Reason.CORRUPT;
-  private String cause = "";
-  private long oldEndOffset;
-  private @Nullable Succession succession;
+  private final Evidence evidence;
   private boolean isAccepting;
 
   /** The partition that the replica is of. */
@@ -60,76 +53,66 @@ public final class ReplicaRepair {
 
   public ReplicaRepair(ReplicaWorld world, Assignment assignment, Host host) {
     this.world = world;
-    this.assignment = assignment;
     this.host = host;
+    this.evidence = new Evidence(world, host::identity, assignment);
   }
 
   public void apply(Assignment next) {
-    succession = next.leaderEpoch() == assignment.leaderEpoch() ? succession : null;
-    assignment = next;
-    finding = finding == Finding.KEPT && !isLast() ? Finding.DAMAGED : finding;
+    evidence.apply(next);
+    host.log().ifPresent(evidence::revise);
   }
 
   public void suspect(DataLoss found) {
-    loss = peers() == Peers.NONE ? loss : loss.or(found);
+    evidence.suspect(found);
   }
 
   /** Returns whether it is news. */
   public boolean onCorruption(Quarantine.Reason reason, String finding, boolean isLeading) {
-    if (isCorrupt()) {
-      return false;
-    }
-    this.reason = reason;
-    this.cause = finding;
-    this.finding =
-        peers() == Peers.NONE || (isLeading && isLast()) ? Finding.KEPT : Finding.DAMAGED;
-    return true;
+    Fault fault =
+        reason == Quarantine.Reason.DIVERGED
+            ? new Fault.Diverged(0, finding)
+            : new Fault.Corrupt(new Corruption.WholeLog(finding));
+    return evidence.noteDamage(fault, null, isLeading);
   }
 
   public void onRestored() {
-    finding = isCorrupt() ? Finding.NONE : finding;
+    if (evidence.finding() != Finding.REPAIRED) {
+      evidence.setDamage(null);
+    }
   }
 
   public void onFetch(Reader follower, FetchPartition wanted) {
-    if (succession != null
-        && wanted.currentLeaderEpoch() == assignment.leaderEpoch()
-        && succession.onFetch(follower, wanted)) {
+    if (evidence.onFetch(follower, wanted)) {
       review();
     }
   }
 
   public void onCaughtUp() {
-    if (finding == Finding.REPAIRED) {
-      finding = Finding.NONE;
-      host.onHealthChanged();
-    }
+    endRepair(true);
   }
 
   public boolean isReplaceable() {
-    return assignment.hasCompleteReplicaBesides(world.brokers().self());
+    return evidence.isReplaceable();
   }
 
   public boolean mayHaveLostStart() {
-    return isCorrupt() && MissingSegments.isFinding(cause);
+    Damage damage = evidence.damage();
+    return damage != null
+        && damage.finding() != Finding.REPAIRED
+        && MissingSegments.isFinding(damage.fault().text());
   }
 
   public boolean mayTakeRole() {
-    return verdict().allowsRole();
+    return evidence.verdict(host.log().isPresent()).allowsRole();
   }
 
   public boolean isInDoubt() {
-    return !loss.isNone() && !isAccepting;
+    return !evidence.doubt().isNone() && !isAccepting;
   }
 
   public Optional<ReplicaFault> fault() {
-    Fault fault =
-        finding == Finding.NONE
-            ? new Fault.Incomplete(loss)
-            : new Fault.Corrupt(new Corruption.WholeLog(cause));
-    return Optional.of(
-            new ReplicaFault(
-                isReplaceable() ? Standing.LOST : Standing.ONLINE, fault.kind(), fault.text()))
-        .filter(_ -> verdict() != Verdict.SERVE);
+    return Optional.ofNullable(evidence.logFault())
+        .map(it -> new ReplicaFault(evidence.standing(), it.kind(), it.text()));
   }
 
   /** Takes the next step, if one is due. */
@@ -138,62 +121,44 @@ public final class ReplicaRepair {
       return;
     }
     LogEnd end = host.log().map(LogEnd::of).orElseGet(host::knownEnd);
-    switch (verdict()) {
+    switch (evidence.verdict(host.log().isPresent())) {
       case SERVE, KEEP, WAIT -> {}
       case ACCEPT -> accept();
-      case COMPARE -> compare(end);
-      case CATCH_UP -> {
-        if (isLast() || (host.log().isPresent() && end.offset() >= oldEndOffset)) {
-          onCaughtUp();
+      case COMPARE -> {
+        if (evidence.findsNoneBetter(end, host.log().isPresent())) {
+          accept();
         }
       }
+      case CATCH_UP -> endRepair(false);
       case REPAIR -> {
-        finding = Finding.REPAIRED;
-        loss = DataLoss.NONE;
-        oldEndOffset = end.offset();
-        host.replaceLog(new Quarantine(host.identity(), reason, world.shard().clock().wallMs()));
+        Damage repaired =
+            Objects.requireNonNull(evidence.damage())
+                .repaired(world.shard().clock().wallMs(), end.offset());
+        evidence.setDamage(repaired);
+        evidence.clearDoubt();
+        host.replaceLog(evidence.quarantine(repaired));
       }
     }
   }
 
-  private void compare(LogEnd end) {
-    succession = succession == null ? new Succession(world, host.identity()) : succession;
-    boolean isOpen = host.log().isPresent();
-    Corruption corruption = isCorrupt() ? new Corruption.WholeLog(cause) : null;
-    if (succession.findsNoneBetter(new Succession.Own(end, isOpen, loss, corruption), assignment)
-        && isOpen) {
-      accept();
+  private void endRepair(boolean isCaughtUp) {
+    long endOffset = host.log().map(PartitionLog::writtenOffset).orElse(-1L);
+    if (evidence.endRepair(isCaughtUp, endOffset) != null) {
+      host.onHealthChanged();
     }
   }
 
   private void accept() {
+    Damage compared = evidence.damage();
     isAccepting = true;
-    finding = isCorrupt() ? Finding.KEPT : finding;
-    Stages.runAfter(
-        host.onCut(),
-        () -> {
+    Stages.whenDone(
+        Stages.attempt(host::onCut),
+        (_, failure) -> {
           isAccepting = false;
-          loss = DataLoss.NONE;
-          host.onHealthChanged();
+          if (failure == null) {
+            evidence.onAccepted(compared);
+            host.onHealthChanged();
+          }
         });
-  }
-
-  private Verdict verdict() {
-    return Verdict.of(
-        finding == Finding.DAMAGED || loss.isNone() ? finding : Finding.INCOMPLETE,
-        peers(),
-        host.log().isPresent());
-  }
-
-  private boolean isCorrupt() {
-    return finding == Finding.DAMAGED || finding == Finding.KEPT;
-  }
-
-  private boolean isLast() {
-    return peers() == Peers.NONE || peers() == Peers.BEHIND;
-  }
-
-  private Peers peers() {
-    return Peers.of(assignment, world.brokers().self());
   }
 }

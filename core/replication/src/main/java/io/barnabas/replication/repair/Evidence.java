@@ -1,0 +1,308 @@
+package io.barnabas.replication.repair;
+
+import io.barnabas.log.DataLoss;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.integrity.Quarantine;
+import io.barnabas.replication.Assignment;
+import io.barnabas.replication.Reader;
+import io.barnabas.replication.ReplicaWorld;
+import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.repair.Verdict.Finding;
+import io.barnabas.replication.repair.Verdict.Peers;
+import java.util.HashSet;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** What is known against a replica's log, and the {@link Verdict} on it. One shard. */
+final class Evidence {
+  private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
+  private static final long NS_PER_MS = 1_000_000;
+  static final long SEARCH_PAUSE_MS = 1_000;
+
+  /** How long readers below a missing start wait for a replica that has it. */
+  private static final long LOST_START_PATIENCE_MS = 30_000;
+
+  private final ReplicaWorld world;
+  private final int self;
+  private final Supplier<LogIdentity> identity;
+  private Assignment assignment;
+  private DataLoss doubt = DataLoss.NONE;
+  private @Nullable Damage damage;
+  private @Nullable Succession comparison;
+
+  /** When the open log was found to lack its first segments; other damage may come after that. */
+  private OptionalLong lostStartNs = OptionalLong.empty();
+
+  /** The leader epoch in which this log may lack what others have: by request, or as compared. */
+  private int lossAcceptedEpoch = -1;
+
+  private long nextSearchNs;
+
+  /** Damaged ones that no peer had. Reads report them again and again, and must not hide others. */
+  private Set<Long> soughtSegments = Set.of();
+
+  Evidence(ReplicaWorld world, Supplier<LogIdentity> identity, Assignment assignment) {
+    this.world = world;
+    this.self = world.brokers().self();
+    this.identity = identity;
+    this.assignment = assignment;
+    searchIn(0);
+    noteUnclean();
+  }
+
+  void apply(Assignment next) {
+    if (next.leaderEpoch() != assignment.leaderEpoch()) {
+      comparison = null;
+    }
+    if (next.partitionEpoch() != assignment.partitionEpoch()) {
+      // Another replica may have come. Those that lack their start fetch it one after the other.
+      int turn = staysEligible() && finding() == Finding.KEPT ? next.replicas().indexOf(self) : 0;
+      searchIn(turn * SEARCH_PAUSE_MS);
+    }
+    assignment = next;
+    noteUnclean();
+  }
+
+  Verdict verdict(boolean isOpen) {
+    return Verdict.of(finding(), Peers.of(assignment, self, staysEligible()), isOpen);
+  }
+
+  /** Of a replica that waits for a comparison or a repair. */
+  Standing standing() {
+    return !isReplaceable()
+        ? Standing.ONLINE
+        : staysEligible() ? Standing.SUSPENDED : Standing.LOST;
+  }
+
+  DataLoss doubt() {
+    return doubt;
+  }
+
+  @Nullable Damage damage() {
+    return damage;
+  }
+
+  void setDamage(@Nullable Damage next) {
+    damage = next;
+  }
+
+  /** A partition's only replica goes on with what it has. */
+  void suspect(DataLoss found) {
+    doubt = assignment.replicas().size() > 1 ? doubt.or(found) : doubt;
+  }
+
+  void clearDoubt() {
+    doubt = DataLoss.NONE;
+  }
+
+  boolean isLossAccepted() {
+    return lossAcceptedEpoch == assignment.leaderEpoch();
+  }
+
+  /** Returns whether a comparison has learned something new. */
+  boolean onFetch(Reader follower, FetchPartition wanted) {
+    return comparison != null
+        && wanted.currentLeaderEpoch() == assignment.leaderEpoch()
+        && comparison.onFetch(follower, wanted);
+  }
+
+  /**
+   * Returns whether it is news.
+   *
+   * @param epochs of a log that does not open; else null
+   */
+  boolean noteDamage(Fault fault, @Nullable LeaderEpochs epochs, boolean isLeading) {
+    if (isLostStart(fault) && !hasLostStart()) {
+      lostStartNs = OptionalLong.of(world.shard().clock().monotonicNs());
+    }
+    Damage known = damage;
+    boolean isNews = known == null || known.finding() == Finding.REPAIRED;
+    if (isNews) {
+      LOG.error(
+          "Replica of {} is {}: {}. {}",
+          identity.get().topicPartition(),
+          fault instanceof Fault.Diverged ? "diverged" : "corrupt",
+          fault.text(),
+          isReplaceable()
+              ? "Its files stay as they are until a replica is found that has these records"
+              : "No other replica is known to be complete, so its files stay as they are; see bin/barnabas verify");
+    }
+    Finding finding = Finding.DAMAGED;
+    if (known != null && !isNews && epochs == null && !(fault instanceof Fault.Diverged)) {
+      // A peer may have the segment that is found later, though none has the earlier one.
+      if (known.epochs() == null
+          && (known.finding() != Finding.KEPT
+              || (wasSought(fault) && !wasSought(known.fault()) && !known.isAtStart()))) {
+        return false;
+      }
+      if (known.isAtStart()) {
+        searchIn(0);
+      }
+      finding = known.finding();
+    } else if (epochs == null && isLeading && !isReplaceable()) {
+      finding = Finding.KEPT;
+    }
+    long foundMs = known == null || isNews ? world.shard().clock().wallMs() : known.foundMs();
+    damage = new Damage(fault, finding, foundMs, epochs, 0);
+    return isNews;
+  }
+
+  /** Damage can pass, or change its meaning, with the metadata and the log's start. */
+  void revise(PartitionLog log) {
+    if (damage == null || damage.finding() == Finding.REPAIRED) {
+      return;
+    }
+    Peers peers = Peers.of(assignment, self);
+    if (damage.isAtStart() && !hasInSyncPeer()) {
+      damage = damage.as(Finding.KEPT); // it has all recent records, so it waits for nobody
+    } else if (damage.finding() == Finding.KEPT) {
+      if (damage.corruption() instanceof Corruption.InSegment(long base, String _)
+          && base < log.segments().first().baseOffset()) {
+        damage = null; // retention has deleted it
+      } else if (!damage.isLocal() && peers != Peers.NONE && peers != Peers.BEHIND) {
+        damage = damage.as(Finding.DAMAGED);
+      }
+    }
+  }
+
+  /** Compares the logs of all replicas; true once this one, which is open, is to go on. */
+  boolean findsNoneBetter(LogEnd end, boolean isOpen) {
+    if (comparison == null) {
+      comparison = new Succession(world, identity.get());
+      LOG.warn(
+          "Partition {} waits to compare the logs of replicas {}: the last in-sync replica may be incomplete ({}). unclean.leader.election.enable=true on the topic ends the wait",
+          identity.get().topicPartition(),
+          assignment.replicas(),
+          Objects.requireNonNull(logFault()).text());
+    }
+    Corruption corruption =
+        damage != null && damage.finding() == Finding.DAMAGED ? damage.corruption() : null;
+    var own = new Succession.Own(end, isOpen, doubt, corruption);
+    if (comparison.findsNoneBetter(own, assignment) && isOpen) {
+      if (doubt.isLikely()) {
+        LOG.error(
+            "Partition {} goes on at offset {}, as no replica has more; later records may be lost: {}",
+            identity.get().topicPartition(),
+            own.end().offset(),
+            doubt.reason());
+      }
+      lossAcceptedEpoch = assignment.leaderEpoch();
+      return true;
+    }
+    return false;
+  }
+
+  /** The log goes on as it is, with the damage that it had when it was compared. */
+  void onAccepted(@Nullable Damage compared) {
+    clearDoubt();
+    if (compared != null && compared.finding() == Finding.DAMAGED && damage != null) {
+      damage = damage.as(Finding.KEPT);
+    }
+  }
+
+  /** Ends a repair whose log has caught up, or is as long as it was; returns that repair. */
+  @Nullable Damage endRepair(boolean isCaughtUp, long endOffset) {
+    Damage done = damage;
+    if (done == null
+        || done.finding() != Finding.REPAIRED
+        || !(isCaughtUp
+            || Peers.of(assignment, self) == Peers.BEHIND
+            || endOffset >= done.oldEndOffset())) {
+      return null;
+    }
+    damage = null;
+    return done;
+  }
+
+  boolean isSearchDue() {
+    return world.shard().clock().monotonicNs() >= nextSearchNs;
+  }
+
+  void searchIn(long delayMs) {
+    nextSearchNs = world.shard().clock().monotonicNs() + delayMs * NS_PER_MS;
+  }
+
+  void onNotFound(long segment) {
+    soughtSegments = new HashSet<>(soughtSegments);
+    soughtSegments.add(segment);
+  }
+
+  /** The files are about to change. */
+  void onLogEnded() {
+    soughtSegments = Set.of();
+    lostStartNs = OptionalLong.empty();
+  }
+
+  boolean awaitsLostStart() {
+    return hasLostStart()
+        && world.shard().clock().monotonicNs() - lostStartNs.getAsLong()
+            < LOST_START_PATIENCE_MS * NS_PER_MS;
+  }
+
+  void onStartAccepted() {
+    lostStartNs = OptionalLong.empty();
+    damage = damage != null && damage.isAtStart() ? null : damage;
+  }
+
+  boolean isReplaceable() {
+    return assignment.hasCompleteReplicaBesides(self);
+  }
+
+  boolean hasInSyncPeer() {
+    return assignment.isr().stream()
+        .anyMatch(id -> id != self && !assignment.eligibility().isOffline(id));
+  }
+
+  Finding finding() {
+    Finding found = damage == null ? Finding.NONE : damage.finding();
+    return found != Finding.DAMAGED && !doubt.isNone() ? Finding.INCOMPLETE : found;
+  }
+
+  @Nullable Fault logFault() {
+    if (finding() == Finding.INCOMPLETE) {
+      return new Fault.Incomplete(doubt);
+    }
+    return damage == null ? null : damage.fault();
+  }
+
+  /** A log that lacks only its start has all recent records, and may lead if its peers fail. */
+  boolean staysEligible() {
+    return damage != null && isLostStart(damage.fault()) && doubt.isNone();
+  }
+
+  boolean hasLostStart() {
+    return lostStartNs.isPresent();
+  }
+
+  private void noteUnclean() {
+    if (assignment.eligibility().allowsUnclean()) {
+      lossAcceptedEpoch = assignment.leaderEpoch();
+    }
+  }
+
+  private boolean wasSought(Fault fault) {
+    return fault instanceof Fault.Corrupt(Corruption.InSegment found)
+        && soughtSegments.contains(found.baseOffset());
+  }
+
+  private static boolean isLostStart(Fault fault) {
+    return fault instanceof Fault.Corrupt(Corruption.MissingStart _);
+  }
+
+  Quarantine quarantine(Damage repaired) {
+    return new Quarantine(
+        identity.get(),
+        repaired.fault() instanceof Fault.Diverged
+            ? Quarantine.Reason.DIVERGED
+            : Quarantine.Reason.CORRUPT,
+        repaired.foundMs());
+  }
+}

@@ -1,0 +1,187 @@
+package io.barnabas.replication.repair;
+
+import io.barnabas.environment.Lane;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.StartPoint;
+import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.integrity.TailCut;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.replication.Assignment;
+import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.Replica;
+import io.barnabas.replication.ReplicaWorld;
+import io.barnabas.replication.WholeLog;
+import io.barnabas.replication.repair.Verdict.Finding;
+import java.util.Objects;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Cuts the offsets off a replica that a mirror's failback or recovery has made void. One shard. */
+final class Failback {
+  private static final Logger LOG = LoggerFactory.getLogger(Failback.class);
+  private static final long RETRY_MS = 100;
+
+  private final ReplicaWorld world;
+  private final ReplicaLifecycle life;
+  private final Evidence evidence;
+  private final ReplicaLifecycle.Host host;
+
+  /** A cut of a later leader epoch is younger than all of the log. */
+  private int seenEpoch;
+
+  private long openedEndOffset = -1;
+
+  /** From a cut until the log is open again. */
+  private boolean isCutting;
+
+  private @Nullable Task retry;
+
+  Failback(
+      ReplicaWorld world, ReplicaLifecycle life, Evidence evidence, ReplicaLifecycle.Host host) {
+    this.world = world;
+    this.life = life;
+    this.evidence = evidence;
+    this.host = host;
+    seenEpoch = life.assignment().leaderEpoch();
+  }
+
+  /** Returns whether the log may take its role before the next review. */
+  boolean onOpened(Replica opened) {
+    boolean wasCut = isCutting;
+    isCutting = false;
+    openedEndOffset = opened.log().logEndOffset();
+    return !wasCut && !awaitsCut(opened);
+  }
+
+  /** Null unless the partition has a cut whose leader epoch has begun. */
+  private @Nullable MirrorTerms cut() {
+    MirrorTerms mirror = world.fetches().mirrors().termsOf(life.identity());
+    return mirror != null
+            && mirror.cutEpoch() >= 0
+            && mirror.cutEpoch() <= life.assignment().leaderEpoch()
+        ? mirror
+        : null;
+  }
+
+  /** Whether the log has void records; one that is not open may, if there is a cut. */
+  boolean awaitsCut(@Nullable Replica open) {
+    MirrorTerms cut = cut();
+    return cut != null && (open == null || hasVoidTail(open.whole(), cut));
+  }
+
+  private boolean hasVoidTail(WholeLog whole, MirrorTerms cut) {
+    PartitionLog log = whole.local();
+    Damage damage = evidence.damage();
+    boolean isLonger = log.logEndOffset() > cut.cutOffset();
+    if (seenEpoch < cut.cutEpoch() && (isLonger || log.unavailable().isPresent())) {
+      return true;
+    }
+    seenEpoch = Math.max(seenEpoch, cut.cutEpoch());
+    // Leader epochs that contradict the batches tell nothing.
+    if (!isLonger || (damage != null && damage.corruption() instanceof Corruption.EpochMismatch)) {
+      return false;
+    }
+    OptionalInt epoch = whole.epochs().latest();
+    if (epoch.isPresent() || log.logStartOffset() < log.logEndOffset()) {
+      return epoch.orElse(-1) < cut.cutEpoch();
+    }
+    // An empty log has no epoch that tells its age. It goes back only where nobody relies on it.
+    boolean isUnbegun = !cut.hasBegun() && (cut.isFetching() || cut.state() == MirrorState.PAUSED);
+    Assignment assignment = life.assignment();
+    int self = world.brokers().self();
+    boolean isSpare =
+        assignment.leader() != Assignment.NO_LEADER
+            && !assignment.isr().contains(self)
+            && !assignment.eligibility().eligible().contains(self);
+    return log.logEndOffset() == openedEndOffset && (isUnbegun || isSpare);
+  }
+
+  /** The journal is to forget the log, so the segments must have all of it first. */
+  void cutIfDue(Replica open) {
+    if (!awaitsCut(open)) {
+      return;
+    }
+    retry = retry == null ? life.tasks().timer("failback", life::review) : retry;
+    Task again = retry.runIn(RETRY_MS);
+    PartitionLog log = open.log();
+    if (!life.isAtRest(log)) {
+      return;
+    }
+    long endOffset = log.logEndOffset();
+    life.step(
+        log::flush,
+        (_, failure) -> {
+          if (failure == null
+              && life.isAtRest(log)
+              && log.logEndOffset() == endOffset
+              && awaitsCut(open)) {
+            beginCut(open.whole(), Objects.requireNonNull(cut()).cutOffset());
+          } else {
+            again.runIn(RETRY_MS);
+          }
+        });
+  }
+
+  private void beginCut(WholeLog whole, long offset) {
+    isCutting = true;
+    life.discard(
+        () -> {
+          long nowMs = world.shard().clock().wallMs();
+          TailCut tail = new TailCut(life.identity(), nowMs, offset, restOf(whole, offset));
+          life.load(() -> life.change(tail::begin).thenCompose(_ -> finishCut()));
+        });
+  }
+
+  /** Comes before each opening: a crash or a failure may have interrupted a cut. */
+  CompletionStage<?> finishCut() {
+    LogIdentity log = life.identity();
+    MirrorTerms mirror = world.fetches().mirrors().termsOf(log);
+    return mirror == null || mirror.cutEpoch() < 0
+        ? Stages.done()
+        : life.onLane(volume -> TailCut.pending(volume, log))
+            .thenCompose(found -> found.map(this::finish).orElseGet(Stages::done));
+  }
+
+  private CompletionStage<Void> finish(TailCut tail) {
+    StartPoint before = life.stored().start();
+    Lane lane = world.shard().disk().coldLane(life.partition().hashCode());
+    return life.forgetJournal(true)
+        .thenCompose(_ -> lane.submit(volume -> tail.run(volume, before)))
+        .thenAccept(result -> onTailCut(tail, result))
+        .thenCompose(_ -> host.checkpoint())
+        .thenCompose(_ -> life.change(tail::finish))
+        .thenAccept(_ -> {});
+  }
+
+  private void onTailCut(TailCut tail, TailCut.Result result) {
+    LOG.warn(
+        "Truncated mirror partition {} to offset {} for a failback or recovery; {}",
+        life.partition(),
+        result.endOffset(),
+        result.hasTail()
+            ? "the later records stay in " + tail.folder() + " until you delete them"
+            : "it had no later records");
+    life.store(result.start(), Math.min(life.stored().highWatermark(), result.endOffset()));
+    Damage damage = evidence.damage();
+    if (damage != null
+        && damage.finding() != Finding.REPAIRED
+        && (tail.rest() != TailCut.Rest.PREFIX || damage.liesFrom(tail.offset()))) {
+      evidence.setDamage(null);
+    }
+  }
+
+  private static TailCut.Rest restOf(WholeLog whole, long offset) {
+    if (offset > 0 && offset >= whole.local().logStartOffset()) {
+      // The cleaner may have dropped values for the sake of void ones.
+      return whole.local().cleanedOffset() > offset ? TailCut.Rest.LOST : TailCut.Rest.PREFIX;
+    }
+    // The producer state of an offloaded offset is not on this disk.
+    return offset > whole.startOffset() ? TailCut.Rest.LOST : TailCut.Rest.EMPTY;
+  }
+}
