@@ -33,6 +33,19 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   private static final Path DATA = Path.of("/data");
   private static final long PATIENCE_NS = 60_000_000_000L;
 
+  static final LogIdentity IDENTITY =
+      new LogIdentity(DATA.resolve("t-0"), new TopicPartition("t", 0), new Uuid(1, 2));
+
+  /** Broker 1 counts as lost, and broker 2 leads. */
+  static final Assignment HANDED_OVER =
+      new Assignment(
+          2,
+          1,
+          1,
+          List.of(1, 2),
+          List.of(2),
+          new Eligibility(List.of(), List.of(), List.of(1), false));
+
   final SimulatedWorld world = new SimulatedWorld(1);
   final SimulatedProcess process = world.start(world.newVolume(DATA), 1);
   final Set<Integer> inService = new HashSet<>(Set.of(1, 2, 3));
@@ -44,12 +57,12 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
 
   /** The replica, of which the log is open. */
   Replica open(ReplicaTerms terms) {
+    return await(Replica.open(replicaWorld(), IDENTITY, StartPoint.UNKNOWN, 0, terms, this));
+  }
+
+  ReplicaWorld replicaWorld() {
     Shard shard = process.shards().getFirst();
-    ReplicaWorld replicaWorld =
-        new ReplicaWorld(shard, this, this, this, MAX_LAG_MS, true, CopyLimits.NONE);
-    LogIdentity identity =
-        new LogIdentity(DATA.resolve("t-0"), new TopicPartition("t", 0), new Uuid(1, 2));
-    return await(Replica.open(replicaWorld, identity, StartPoint.UNKNOWN, 0, terms, this));
+    return new ReplicaWorld(shard, this, this, this, MAX_LAG_MS, true, CopyLimits.NONE);
   }
 
   /** Terms for a topic that wants as many replicas in sync. */

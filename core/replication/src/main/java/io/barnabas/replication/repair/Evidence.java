@@ -96,7 +96,11 @@ final class Evidence {
 
   /** A partition's only replica goes on with what it has. */
   void suspect(DataLoss found) {
-    doubt = assignment.replicas().size() > 1 ? doubt.or(found) : doubt;
+    doubt = isOnlyReplica() ? doubt : doubt.or(found);
+  }
+
+  boolean isOnlyReplica() {
+    return assignment.replicas().size() == 1;
   }
 
   void clearDoubt() {

@@ -72,7 +72,7 @@ public final class ReplicaRepair {
         reason == Quarantine.Reason.DIVERGED
             ? new Fault.Diverged(0, finding)
             : new Fault.Corrupt(new Corruption.WholeLog(finding));
-    return evidence.noteDamage(fault, null, isLeading);
+    return evidence.noteDamage(fault, null, isLeading || evidence.isOnlyReplica());
   }
 
   public void onRestored() {
