@@ -341,15 +341,14 @@ final class LogLife {
     }
     unavailable = new LogException.Unavailable(identity.topicPartition() + " is deleted");
     deleted = true;
-    return parts
-        .quiet(lanes.flush())
-        .handle(outcome((_, _) -> parts))
-        .thenCompose(
-            left -> left.queue().ended().thenCompose(_ -> changesEnded()).thenApply(_ -> left))
-        .thenCompose(
-            left -> {
-              left.release();
-              return journaled == null ? Stages.done() : journaled.delete();
-            });
+    return Stages.settled(parts.quiet(lanes.flush())).thenCompose(_ -> discard(parts));
+  }
+
+  private CompletionStage<Void> discard(LogParts left) {
+    return left.queue()
+        .ended()
+        .thenCompose(_ -> changesEnded())
+        .thenRun(left::release)
+        .thenCompose(_ -> journaled == null ? Stages.done() : journaled.delete());
   }
 }

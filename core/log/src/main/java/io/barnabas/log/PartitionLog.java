@@ -2,6 +2,7 @@ package io.barnabas.log;
 
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.compaction.CleaningPlan;
 import io.barnabas.log.integrity.Corruption;
@@ -376,7 +377,9 @@ public final class PartitionLog {
           if (offset > highWatermark()) {
             return CompletableFuture.failedFuture(outOfRange(offset, highWatermark()));
           }
-          return offset <= logStartOffset() ? done() : trimTo(offset, "records were deleted");
+          return offset <= logStartOffset()
+              ? Stages.done()
+              : trimTo(offset, "records were deleted");
         });
   }
 
@@ -399,14 +402,14 @@ public final class PartitionLog {
                     start ->
                         start.isPresent() && life.unavailable() == null && state() == parts.state()
                             ? deleteOldSegments(start.getAsLong(), LogRetention.reason(config()))
-                            : done()));
+                            : Stages.done()));
   }
 
   CompletionStage<Void> deleteOldSegments(long startOffset, String reason) {
     life.parts().trimmer().rollBefore(startOffset);
     boolean hasBelow = !segments().floor(startOffset).equals(segments().first());
     boolean trims = startOffset > logStartOffset() || (startOffset == logStartOffset() && hasBelow);
-    return trims ? trimTo(startOffset, reason) : done();
+    return trims ? trimTo(startOffset, reason) : Stages.done();
   }
 
   /** Below it compaction has been; a checkpoint keeps it from one opening to the next. */
@@ -450,11 +453,7 @@ public final class PartitionLog {
    * was cut off would be believed of what takes its place.
    */
   public CompletionStage<Void> truncateTo(long offset) {
-    return life.ask(_ -> offset >= logEndOffset() ? done() : life.cutTo(offset));
-  }
-
-  private static CompletionStage<Void> done() {
-    return CompletableFuture.completedFuture(null);
+    return life.ask(_ -> offset >= logEndOffset() ? Stages.done() : life.cutTo(offset));
   }
 
   /** Its directory can't be used any more: fails as if a write had failed. */

@@ -27,12 +27,6 @@ public final class TimeIndex extends SparseIndex {
     }
   }
 
-  /** An offset before which no timestamp reaches the one given, or {@link #ASK_FILE}. */
-  long floorOffset(long timestampMs) {
-    int relative = floor(timestampMs);
-    return relative == ASK_FILE ? ASK_FILE : baseOffset + relative;
-  }
-
   /** How many of the entries in memory tell of records up to an offset. */
   int countUpTo(long offset) {
     return countUpToValue((int) (offset - baseOffset));

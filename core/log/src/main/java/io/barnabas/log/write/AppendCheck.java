@@ -24,12 +24,9 @@ final class AppendCheck {
   private final RecordLimits limits;
   private final long maxGrowthBytes;
 
-  /** Checks made at a moment of wall-clock time. */
-  AppendCheck(LogConfig config, long nowMs) {
-    this(config, nowMs, Integer.MAX_VALUE);
-  }
-
-  /** The same where a batch may grow only so much in the topic's codec, which is on the heap. */
+  /**
+   * Checks at a wall-clock time. A batch may grow only so much in the topic's codec, on the heap.
+   */
   AppendCheck(LogConfig config, long nowMs, long maxGrowthBytes) {
     this.config = config;
     this.maxGrowthBytes = maxGrowthBytes;

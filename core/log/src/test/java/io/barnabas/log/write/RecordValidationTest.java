@@ -58,7 +58,7 @@ class RecordValidationTest {
     ByteBuffer frame =
         ByteBuffer.allocateDirect(sent.limit() + 3).position(3).put(sent.duplicate()).position(3);
     ByteBuffer v2 = RecordBatch.at(frame, 3).isLegacy() ? UpConversion.toV2(frame, 1 << 20) : frame;
-    return new AppendCheck(config, NOW_MS).check(v2);
+    return new AppendCheck(config, NOW_MS, Integer.MAX_VALUE).check(v2);
   }
 
   private static void assertRefused(ByteBuffer sent, LogConfig config, Reason reason) {

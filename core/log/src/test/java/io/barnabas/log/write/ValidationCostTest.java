@@ -40,7 +40,8 @@ class ValidationCostTest {
         "%s: header %.1f us, records too %.1f us, Kafka %.1f us%n",
         codec,
         cpuMicros(heap, () -> BatchChecker.checkProduced(frame, 1 << 20).bytes()),
-        cpuMicros(heap, () -> new AppendCheck(LogConfig.DEFAULT, 1000).check(frame)),
+        cpuMicros(
+            heap, () -> new AppendCheck(LogConfig.DEFAULT, 1000, Integer.MAX_VALUE).check(frame)),
         cpuMicros(heap, () -> KafkaValidation.storeInPlace(heap.duplicate(), LogConfig.DEFAULT)));
   }
 

@@ -379,7 +379,6 @@ final class RemoteReader {
 
   private <T> CompletionStage<T> index(
       Extent extent, Function<Extent, CompletionStage<T>> load, boolean isAhead) {
-
     return index(
         new RemoteCache.Item<>(
             objects.key(extent),

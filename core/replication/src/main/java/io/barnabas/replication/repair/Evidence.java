@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
 
 /** What is known against a replica's log, and the {@link Verdict} on it. One shard. */
 final class Evidence {
-  private static final Logger LOG = LoggerFactory.getLogger(ReplicaLifecycle.class);
+  private static final Logger LOG = LoggerFactory.getLogger(Evidence.class);
   private static final long NS_PER_MS = 1_000_000;
   static final long SEARCH_PAUSE_MS = 1_000;
 

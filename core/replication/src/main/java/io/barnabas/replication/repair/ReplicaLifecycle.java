@@ -333,7 +333,11 @@ public final class ReplicaLifecycle {
       switch (verdict()) {
         case SERVE, WAIT -> {}
         case ACCEPT -> accept();
-        case COMPARE -> compare();
+        case COMPARE -> {
+          if (evidence.findsNoneBetter(ownEnd(), replica != null)) {
+            accept();
+          }
+        }
         case KEEP, REPAIR -> search();
         case CATCH_UP -> catchUp();
       }
@@ -380,17 +384,7 @@ public final class ReplicaLifecycle {
   }
 
   private static Optional<Fault> faultOf(ReplicaState state) {
-    return switch (state) {
-      case ReplicaState.Suspended(Fault fault) -> Optional.of(fault);
-      case ReplicaState.AwaitingComparison(Fault fault) -> Optional.of(fault);
-      case ReplicaState.LastCopy(Fault fault) -> Optional.of(fault);
-      case ReplicaState.Repairing(Fault fault) -> Optional.of(fault);
-      case ReplicaState.Opening _,
-          ReplicaState.Online _,
-          ReplicaState.Moving _,
-          ReplicaState.Closed _ ->
-          Optional.empty();
-    };
+    return state instanceof ReplicaState.Faulty it ? Optional.of(it.fault()) : Optional.empty();
   }
 
   /** The last replica in sync goes on leading as long as it can be read. */
@@ -927,12 +921,6 @@ public final class ReplicaLifecycle {
         : Objects.requireNonNullElseGet(read, LeaderEpochs::new);
   }
 
-  private void compare() {
-    if (evidence.findsNoneBetter(ownEnd(), replica != null)) {
-      accept();
-    }
-  }
-
   /** The doubt ends only when the checkpoints claim no more than the log has. */
   private void accept() {
     Damage compared = evidence.damage();
@@ -1191,11 +1179,8 @@ public final class ReplicaLifecycle {
 
   /** Closes the log; completes with whether that was clean. */
   public CompletionStage<Boolean> close() {
-    return end(
-        true,
-        "the broker is shutting down",
-        ReplicaLifecycle::closeLog,
-        CompletableFuture::failedStage);
+    String why = "the broker is shutting down";
+    return end(true, why, ReplicaLifecycle::closeLog, CompletableFuture::failedStage);
   }
 
   /** A log that has failed is let go, but what it leaves is not to be believed. */
