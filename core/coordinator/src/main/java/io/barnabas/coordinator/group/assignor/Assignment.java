@@ -1,6 +1,10 @@
 package io.barnabas.coordinator.group.assignor;
 
+import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.TopicCatalog.Topic;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -81,6 +85,20 @@ public record Assignment(SortedMap<Uuid, SortedSet<Integer>> topics) {
     return topics.entrySet().stream()
         .map(it -> topic.apply(it.getKey(), List.copyOf(it.getValue())))
         .toList();
+  }
+
+  /** Makes the topics of a message that names them. Those that are gone are left out. */
+  @Internal
+  public <T> List<T> map(TopicCatalog catalog, BiFunction<Topic, List<Integer>, T> topic) {
+    List<T> named = new ArrayList<>();
+    topics.forEach(
+        (id, partitions) -> {
+          Topic found = catalog.find(id);
+          if (found != null) {
+            named.add(topic.apply(found, List.copyOf(partitions)));
+          }
+        });
+    return named;
   }
 
   /** An estimate of the heap that it takes. */

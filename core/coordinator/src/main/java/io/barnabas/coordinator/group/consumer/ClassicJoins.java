@@ -50,13 +50,15 @@ final class ClassicJoins {
     }
     ConsumerProtocolSubscription subscription = subscription(group, request);
     boolean isFirst = request.memberId().isEmpty();
-    String memberId = isFirst ? newMemberId(request, requester) : request.memberId();
+    String memberId =
+        isFirst
+            ? requester.newMemberId(request.groupInstanceId(), randomness.nextUuid())
+            : request.memberId();
     String instanceId = request.groupInstanceId();
+    new MemberAdmission(settings.maxSize()).checkRoom(group, memberId, instanceId);
     if (isFirst && instanceId == null && requester.apiVersion() >= FIRST_VERSION_WITH_REQUIRED_ID) {
-      checkRoom(group, memberId, null);
       return Decision.answer(refused(memberId, ErrorCode.MEMBER_ID_REQUIRED));
     }
-    checkRoom(group, memberId, instanceId);
     String present = instanceId == null ? null : group.staticMember(instanceId);
     ConsumerMember replaced = present == null ? null : group.member(present);
     MemberMetadata metadata = metadata(request, requester, subscription);
@@ -129,21 +131,6 @@ final class ClassicJoins {
         .anyMatch(name -> others.stream().allMatch(classic -> classic.supports(name)));
   }
 
-  private void checkRoom(ConsumerGroup group, String memberId, @Nullable String instanceId) {
-    boolean replaces = instanceId != null && group.staticMember(instanceId) != null;
-    if (!replaces
-        && group.member(memberId) == null
-        && group.members().size() >= settings.maxSize()) {
-      throw new RefusedException(
-          ErrorCode.GROUP_MAX_SIZE_REACHED,
-          "group " + group.groupId() + " has its " + settings.maxSize() + " members already");
-    }
-  }
-
-  private String newMemberId(JoinGroupRequest request, Requester requester) {
-    return requester.newMemberId(request.groupInstanceId(), randomness.nextUuid());
-  }
-
   /** A static member that comes without an id takes the place of whoever has its instance id. */
   private static ConsumerMember admit(
       GroupChange change, String memberId, @Nullable String instanceId, boolean isFirst) {
@@ -154,7 +141,7 @@ final class ClassicJoins {
     String present = instanceId == null ? memberId : group.staticMember(instanceId);
     ConsumerMember before = present == null ? null : group.member(present);
     if (before == null) {
-      return new ConsumerMember(memberId, MemberMetadata.NONE, CurrentAssignment.JOINING);
+      return MemberAdmission.joining(memberId);
     }
     if (before.memberId().equals(memberId)) {
       return before;

@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.group.consumer;
 
-import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.OffsetsUnused;
@@ -9,13 +8,11 @@ import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.member.Tally;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
-import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
 import io.barnabas.coordinator.runtime.UndoLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,25 +31,18 @@ import org.jspecify.annotations.Nullable;
  *   grows with every change        what each member is to have           what each member has
  * </pre>
  */
-public final class ConsumerGroup implements Group {
-  private static final long NEVER_CHECKED = Long.MIN_VALUE;
+public final class ConsumerGroup extends EpochGroup<ConsumerMember, Assignment> {
 
   /** Of a group that nobody has joined. A member's epoch 0 means that it has yet to join. */
   private static final int FIRST_EPOCH = 1;
 
-  private final String groupId;
-  private final HeapAccount heap = new HeapAccount();
   private final Supplier<TopicCatalog> catalog;
   private final TrackedValue<GroupEpoch> epoch;
-  private final TrackedValue<TargetEpoch> targetEpoch;
   private final TrackedValue<Boolean> hasPartitionMetadata;
-  private final TrackedMap<String, ConsumerMember> members;
   private final TrackedMap<String, String> staticMembers;
-  private final TrackedMap<String, Assignment> targets;
   private final Tally<Integer> stableByEpoch;
   private final Subscriptions subscriptions;
   private final PartitionOwners owners;
-  private long checkedCatalog = NEVER_CHECKED;
 
   /**
    * A group that nobody is in yet.
@@ -60,33 +50,20 @@ public final class ConsumerGroup implements Group {
    * @param catalog the topics as they are now
    */
   public ConsumerGroup(String groupId, Supplier<TopicCatalog> catalog, UndoLog undoLog) {
-    this.groupId = groupId;
+    super(groupId, undoLog, 0, Assignment.EMPTY, ConsumerHeap::of, Assignment::heapBytes);
     this.catalog = catalog;
     epoch = new TrackedValue<>(undoLog, new GroupEpoch(FIRST_EPOCH, 0, 0));
-    targetEpoch = new TrackedValue<>(undoLog, new TargetEpoch(0, 0));
     hasPartitionMetadata = new TrackedValue<>(undoLog, false);
-    heap.setOwn(ConsumerHeap.ofGroup(groupId));
-    members = new TrackedMap<>(undoLog, heap.weighing((_, member) -> ConsumerHeap.of(member)));
+    heap().setOwn(ConsumerHeap.ofGroup(groupId));
     staticMembers = new TrackedMap<>(undoLog);
-    targets = new TrackedMap<>(undoLog, heap.weighing((_, target) -> target.heapBytes()));
     stableByEpoch = new Tally<>(undoLog);
-    subscriptions = new Subscriptions(undoLog, heap);
+    subscriptions = new Subscriptions(undoLog, heap());
     owners = new PartitionOwners(undoLog);
-  }
-
-  @Override
-  public String groupId() {
-    return groupId;
   }
 
   @Override
   public GroupType type() {
     return GroupType.CONSUMER;
-  }
-
-  @Override
-  public HeapAccount heap() {
-    return heap;
   }
 
   public ConsumerGroupState state() {
@@ -107,20 +84,6 @@ public final class ConsumerGroup implements Group {
   }
 
   @Override
-  public boolean isEmpty() {
-    return members.isEmpty();
-  }
-
-  @Override
-  public ListedGroup listed() {
-    return new ListedGroup()
-        .groupId(groupId)
-        .protocolType("consumer")
-        .groupState(stateName())
-        .groupType(type().wireName());
-  }
-
-  @Override
   public PartitionCommitCheck validateOffsetCommit(OffsetCommitter committer) {
     return new ConsumerOffsetRules(this, catalog.get()).commit(committer);
   }
@@ -134,7 +97,7 @@ public final class ConsumerGroup implements Group {
   public void validateDelete() {
     if (!isEmpty()) {
       throw new RefusedException(
-          ErrorCode.NON_EMPTY_GROUP, "group " + groupId + " is in the state " + stateName());
+          ErrorCode.NON_EMPTY_GROUP, "group " + groupId() + " is in the state " + stateName());
     }
   }
 
@@ -171,19 +134,17 @@ public final class ConsumerGroup implements Group {
   }
 
   public ConsumerRecords records() {
-    return new ConsumerRecords(groupId);
+    return new ConsumerRecords(groupId());
   }
 
   public GroupEpoch epoch() {
     return epoch.get();
   }
 
-  public TargetEpoch targetEpoch() {
-    return targetEpoch.get();
-  }
-
+  /** Overridden, as {@link #target} is, since released programs link to this return type. */
+  @Override
   public @Nullable ConsumerMember member(String memberId) {
-    return members.get(memberId);
+    return super.member(memberId);
   }
 
   /** A view, in no particular order; not to be iterated over while the group changes. */
@@ -196,10 +157,9 @@ public final class ConsumerGroup implements Group {
     return staticMembers.get(instanceId);
   }
 
-  /** What a member is to own. */
+  @Override
   public Assignment target(String memberId) {
-    Assignment target = targets.get(memberId);
-    return target == null ? Assignment.EMPTY : target;
+    return super.target(memberId);
   }
 
   /** Who has a partition, or has yet to give it up. */
@@ -220,38 +180,12 @@ public final class ConsumerGroup implements Group {
     return hasPartitionMetadata.get();
   }
 
-  /** Whether the subscribed topics have yet to be compared with this version of the catalog. */
-  boolean isToBeCheckedWith(TopicCatalog topics) {
-    return checkedCatalog != topics.version();
-  }
-
-  void checkedWith(TopicCatalog topics) {
-    checkedCatalog = topics.version();
-  }
-
-  /** What was found out about the subscribed topics was not written. */
-  void forgetCheck() {
-    checkedCatalog = NEVER_CHECKED;
-  }
-
   void setEpoch(GroupEpoch newEpoch) {
     epoch.set(newEpoch);
   }
 
-  void setTargetEpoch(TargetEpoch newEpoch) {
-    targetEpoch.set(newEpoch);
-  }
-
   void setHasPartitionMetadata(boolean has) {
     hasPartitionMetadata.set(has);
-  }
-
-  void setTarget(String memberId, Assignment target) {
-    targets.put(memberId, target);
-  }
-
-  void removeTarget(String memberId) {
-    targets.remove(memberId);
   }
 
   /** Adds a member or puts it in the place of the one with its id. */

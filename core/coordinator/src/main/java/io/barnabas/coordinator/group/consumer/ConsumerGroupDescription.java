@@ -1,13 +1,12 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.TopicCatalog;
-import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.ConsumerGroupDescribeResponse;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse.DescribedGroup;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse.Member;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse.TopicPartitions;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 
@@ -46,7 +45,6 @@ record ConsumerGroupDescription(ConsumerGroup group, TopicCatalog catalog, Strin
   private Member member(ConsumerMember member) {
     MemberMetadata metadata = member.metadata();
     String pattern = metadata.subscription().pattern();
-    CurrentAssignment current = member.current();
     return new Member()
         .memberId(member.memberId())
         .instanceId(metadata.instanceId())
@@ -56,28 +54,17 @@ record ConsumerGroupDescription(ConsumerGroup group, TopicCatalog catalog, Strin
         .clientHost(metadata.client().host())
         .subscribedTopicNames(List.copyOf(metadata.subscription().topicNames()))
         .subscribedTopicRegex(pattern == null ? "" : pattern)
-        .assignment(partitions(current.assigned().and(current.pendingRevocation()).toAssignment()))
+        .assignment(partitions(member.current().held()))
         .targetAssignment(partitions(group.target(member.memberId())))
         .memberType(member.usesClassicProtocol() ? CLASSIC : CONSUMER);
   }
 
-  private io.barnabas.protocol.message.ConsumerGroupDescribeResponse.Assignment partitions(
-      Assignment assignment) {
-    List<TopicPartitions> topics = new ArrayList<>();
-    assignment
-        .topics()
-        .forEach(
-            (topicId, partitions) -> {
-              Topic topic = catalog.find(topicId);
-              if (topic != null) {
-                topics.add(
-                    new TopicPartitions()
-                        .topicId(topicId)
-                        .topicName(topic.name())
-                        .partitions(List.copyOf(partitions)));
-              }
-            });
-    return new io.barnabas.protocol.message.ConsumerGroupDescribeResponse.Assignment()
-        .topicPartitions(topics);
+  private ConsumerGroupDescribeResponse.Assignment partitions(Assignment assignment) {
+    List<TopicPartitions> topics =
+        assignment.map(
+            catalog,
+            (topic, all) ->
+                new TopicPartitions().topicId(topic.id()).topicName(topic.name()).partitions(all));
+    return new ConsumerGroupDescribeResponse.Assignment().topicPartitions(topics);
   }
 }

@@ -120,7 +120,7 @@ public final class ConsumerGroups {
         sessions.guarded(groupId, heartbeats.heartbeat(change, request, memberId, sender));
     return former == null || former.isEmpty() || former instanceof ConsumerGroup
         ? decision
-        : decision.withOutcome(new BecomingConsumer(former, decision.outcome()));
+        : decision.withOutcome(decision.outcome().and(becomingConsumer(former)));
   }
 
   private Decision<ConsumerGroupHeartbeatResponse> leave(
@@ -172,29 +172,15 @@ public final class ConsumerGroups {
     return change;
   }
 
-  private final class BecomingConsumer implements Decision.Outcome {
-    private final Group former;
-    private final Decision.Outcome joined;
-
-    BecomingConsumer(Group former, Decision.Outcome joined) {
-      this.former = former;
-      this.joined = joined;
-    }
-
-    @Override
-    public void committed() {
-      joined.committed();
-      conversions.becameConsumer(former);
-      if (groups.find(former.groupId()) instanceof ConsumerGroup converted) {
-        sessions.watch(converted);
-      }
-    }
-
-    @Override
-    public void failed(ErrorCode error) {
-      joined.failed(error);
-      conversions.remained(former);
-    }
+  private Decision.Outcome becomingConsumer(Group former) {
+    return Decision.Outcome.of(
+        () -> {
+          conversions.becameConsumer(former);
+          if (groups.find(former.groupId()) instanceof ConsumerGroup converted) {
+            sessions.watch(converted);
+          }
+        },
+        _ -> conversions.remained(former));
   }
 
   private static RefusedException notFound(String groupId) {

@@ -11,6 +11,8 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse.TopicPartitions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -163,9 +165,20 @@ final class ConsumerHeartbeats {
                         change.memberCount()));
     boolean changed = !before.current().assigned().equals(after.current().assigned());
     if (request.memberEpoch() == 0 || saysAll(request) || changed) {
-      response.assignment(HeartbeatPartitions.of(after.current().assigned()));
+      response.assignment(assignment(after.current().assigned()));
     }
     return response;
+  }
+
+  private static ConsumerGroupHeartbeatResponse.Assignment assignment(OwnedPartitions assigned) {
+    List<TopicPartitions> topics = new ArrayList<>();
+    assigned
+        .topics()
+        .forEach(
+            (id, epochs) ->
+                topics.add(
+                    new TopicPartitions().topicId(id).partitions(List.copyOf(epochs.keySet()))));
+    return new ConsumerGroupHeartbeatResponse.Assignment().topicPartitions(topics);
   }
 
   private static boolean isReconciled(GroupChange change, ConsumerMember member) {
@@ -183,6 +196,8 @@ final class ConsumerHeartbeats {
 
   private static @Nullable Assignment owned(
       @Nullable List<ConsumerGroupHeartbeatRequest.TopicPartitions> topics) {
-    return topics == null ? null : HeartbeatPartitions.owned(topics);
+    return topics == null
+        ? null
+        : Assignment.from(topics, it -> it.topicId(), it -> it.partitions());
   }
 }

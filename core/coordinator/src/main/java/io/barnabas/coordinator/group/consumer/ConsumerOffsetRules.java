@@ -15,7 +15,7 @@ record ConsumerOffsetRules(ConsumerGroup group, TopicCatalog topics) {
     if (committer.isFromOutside(group)) {
       return PartitionCommitCheck.PASS;
     }
-    ConsumerMember member = member(committer.memberId());
+    ConsumerMember member = group.requireMember(committer.memberId());
     if (!member.usesClassicProtocol()) {
       committer.requireMemberEpochVersion();
     }
@@ -51,20 +51,10 @@ record ConsumerOffsetRules(ConsumerGroup group, TopicCatalog topics) {
     if (memberId == null && memberEpoch < 0) {
       return;
     }
-    ConsumerMember member = member(memberId == null ? "" : memberId);
+    ConsumerMember member = group.requireMember(memberId == null ? "" : memberId);
     if (memberEpoch != member.epoch()) {
       throw refusal(member, "epoch " + memberEpoch + " is not the member's " + member.epoch());
     }
-  }
-
-  private ConsumerMember member(String memberId) {
-    ConsumerMember member = group.member(memberId);
-    if (member == null) {
-      throw new RefusedException(
-          ErrorCode.UNKNOWN_MEMBER_ID,
-          "member " + memberId + " is not in group " + group.groupId());
-    }
-    return member;
   }
 
   private static RefusedException refusal(ConsumerMember member, String why) {

@@ -62,13 +62,7 @@ public record ConsumerRecords(String groupId) {
 
   public CoordinatorRecord target(String memberId, Assignment target) {
     List<TopicPartition> topics =
-        target.topics().entrySet().stream()
-            .map(
-                topic ->
-                    new TopicPartition()
-                        .topicId(topic.getKey())
-                        .partitions(List.copyOf(topic.getValue())))
-            .toList();
+        target.map((id, all) -> new TopicPartition().topicId(id).partitions(all));
     return CoordinatorRecord.of(
         targetKey(memberId),
         new ConsumerGroupTargetAssignmentMemberValue().topicPartitions(topics));

@@ -4,6 +4,7 @@ import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.coordinator.runtime.UndoLog;
@@ -15,6 +16,7 @@ import io.barnabas.protocol.coordinator.ConsumerGroupMemberMetadataValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupMetadataKey;
 import io.barnabas.protocol.coordinator.ConsumerGroupMetadataValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupPartitionMetadataKey;
+import io.barnabas.protocol.coordinator.ConsumerGroupPartitionMetadataValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupRegularExpressionKey;
 import io.barnabas.protocol.coordinator.ConsumerGroupRegularExpressionValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupTargetAssignmentMemberKey;
@@ -44,127 +46,85 @@ public final class ConsumerReplay {
 
   /** Takes a record over; false when it is not about a consumer group. */
   public boolean replay(CoordinatorRecord record, RecordOrigin origin) {
+    String groupId = groupIdOf(record.key());
+    if (groupId == null) {
+      return false;
+    }
     Message value = record.value();
-    switch (record.key()) {
-      case ConsumerGroupMetadataKey key ->
-          replayEpoch(key, (ConsumerGroupMetadataValue) value, origin);
-      case ConsumerGroupPartitionMetadataKey key -> replayPartitionMetadata(key, value != null);
-      case ConsumerGroupMemberMetadataKey key ->
-          replayMember(key, (ConsumerGroupMemberMetadataValue) value);
-      case ConsumerGroupTargetAssignmentMetadataKey key ->
-          replayTargetEpoch(key, (ConsumerGroupTargetAssignmentMetadataValue) value);
-      case ConsumerGroupTargetAssignmentMemberKey key ->
-          replayTarget(key, (ConsumerGroupTargetAssignmentMemberValue) value);
-      case ConsumerGroupCurrentMemberAssignmentKey key ->
-          replayCurrent(key, (ConsumerGroupCurrentMemberAssignmentValue) value);
-      case ConsumerGroupRegularExpressionKey key ->
-          replayPattern(key, (ConsumerGroupRegularExpressionValue) value);
-      default -> {
-        return false;
-      }
+    if (value != null) {
+      put(created(groupId), record.key(), value, origin);
+    } else if (groups.find(groupId) instanceof ConsumerGroup group) {
+      remove(group, record.key());
     }
     return true;
   }
 
-  private void replayEpoch(
-      ConsumerGroupMetadataKey key,
-      @Nullable ConsumerGroupMetadataValue value,
-      RecordOrigin origin) {
-    if (value != null) {
-      created(key.groupId())
-          .setEpoch(new GroupEpoch(value.epoch(), value.metadataHash(), origin.timestampMs()));
-    } else if (existing(key.groupId()) != null) {
-      groups.remove(key.groupId());
+  private static @Nullable String groupIdOf(Message key) {
+    return switch (key) {
+      case ConsumerGroupMetadataKey it -> it.groupId();
+      case ConsumerGroupPartitionMetadataKey it -> it.groupId();
+      case ConsumerGroupMemberMetadataKey it -> it.groupId();
+      case ConsumerGroupTargetAssignmentMetadataKey it -> it.groupId();
+      case ConsumerGroupTargetAssignmentMemberKey it -> it.groupId();
+      case ConsumerGroupCurrentMemberAssignmentKey it -> it.groupId();
+      case ConsumerGroupRegularExpressionKey it -> it.groupId();
+      default -> null;
+    };
+  }
+
+  private static void put(ConsumerGroup group, Message key, Message value, RecordOrigin origin) {
+    switch (value) {
+      case ConsumerGroupMetadataValue it ->
+          group.setEpoch(new GroupEpoch(it.epoch(), it.metadataHash(), origin.timestampMs()));
+      case ConsumerGroupPartitionMetadataValue _ -> group.setHasPartitionMetadata(true);
+      case ConsumerGroupMemberMetadataValue it ->
+          group.put(
+              member(group, ((ConsumerGroupMemberMetadataKey) key).memberId())
+                  .with(RecordValues.metadata(it)));
+      case ConsumerGroupTargetAssignmentMetadataValue it ->
+          group.setTargetEpoch(new TargetEpoch(it.assignmentEpoch(), it.assignmentTimestamp()));
+      case ConsumerGroupTargetAssignmentMemberValue it ->
+          group.setTarget(
+              ((ConsumerGroupTargetAssignmentMemberKey) key).memberId(),
+              Assignment.from(it.topicPartitions(), t -> t.topicId(), t -> t.partitions()));
+      case ConsumerGroupCurrentMemberAssignmentValue it ->
+          group.put(
+              member(group, ((ConsumerGroupCurrentMemberAssignmentKey) key).memberId())
+                  .with(RecordValues.current(it)));
+      case ConsumerGroupRegularExpressionValue it ->
+          group
+              .subscriptions()
+              .resolve(((ConsumerGroupRegularExpressionKey) key).regularExpression(), pattern(it));
+      default -> throw new IllegalArgumentException("no record of a consumer group: " + key);
     }
   }
 
-  private void replayPartitionMetadata(ConsumerGroupPartitionMetadataKey key, boolean present) {
-    ConsumerGroup group = present ? created(key.groupId()) : existing(key.groupId());
-    if (group != null) {
-      group.setHasPartitionMetadata(present);
+  private void remove(ConsumerGroup group, Message key) {
+    switch (key) {
+      case ConsumerGroupMetadataKey _ -> groups.remove(group.groupId());
+      case ConsumerGroupPartitionMetadataKey _ -> group.setHasPartitionMetadata(false);
+      case ConsumerGroupMemberMetadataKey it -> group.remove(it.memberId());
+      case ConsumerGroupTargetAssignmentMetadataKey _ ->
+          group.setTargetEpoch(new TargetEpoch(-1, 0));
+      case ConsumerGroupTargetAssignmentMemberKey it -> group.removeTarget(it.memberId());
+      case ConsumerGroupCurrentMemberAssignmentKey it when group.member(it.memberId()) != null ->
+          group.put(member(group, it.memberId()).with(CurrentAssignment.GONE));
+      case ConsumerGroupRegularExpressionKey it ->
+          group.subscriptions().forget(it.regularExpression());
+      default -> {}
     }
   }
 
-  private void replayMember(
-      ConsumerGroupMemberMetadataKey key, @Nullable ConsumerGroupMemberMetadataValue value) {
-    if (value != null) {
-      ConsumerGroup group = created(key.groupId());
-      ConsumerMember before = group.member(key.memberId());
-      CurrentAssignment current = before == null ? CurrentAssignment.JOINING : before.current();
-      group.put(new ConsumerMember(key.memberId(), RecordValues.metadata(value), current));
-      return;
-    }
-    ConsumerGroup group = existing(key.groupId());
-    if (group != null) {
-      group.remove(key.memberId());
-    }
+  private static ConsumerMember member(ConsumerGroup group, String memberId) {
+    ConsumerMember member = group.member(memberId);
+    return member == null ? MemberAdmission.joining(memberId) : member;
   }
 
-  private void replayTargetEpoch(
-      ConsumerGroupTargetAssignmentMetadataKey key,
-      @Nullable ConsumerGroupTargetAssignmentMetadataValue value) {
-    if (value != null) {
-      created(key.groupId())
-          .setTargetEpoch(new TargetEpoch(value.assignmentEpoch(), value.assignmentTimestamp()));
-      return;
-    }
-    ConsumerGroup group = existing(key.groupId());
-    if (group != null) {
-      group.setTargetEpoch(new TargetEpoch(-1, 0));
-    }
-  }
-
-  private void replayTarget(
-      ConsumerGroupTargetAssignmentMemberKey key,
-      @Nullable ConsumerGroupTargetAssignmentMemberValue value) {
-    if (value != null) {
-      created(key.groupId()).setTarget(key.memberId(), RecordValues.target(value));
-      return;
-    }
-    ConsumerGroup group = existing(key.groupId());
-    if (group != null) {
-      group.removeTarget(key.memberId());
-    }
-  }
-
-  private void replayCurrent(
-      ConsumerGroupCurrentMemberAssignmentKey key,
-      @Nullable ConsumerGroupCurrentMemberAssignmentValue value) {
-    if (value != null) {
-      ConsumerGroup group = created(key.groupId());
-      ConsumerMember before = group.member(key.memberId());
-      MemberMetadata metadata = before == null ? MemberMetadata.NONE : before.metadata();
-      group.put(new ConsumerMember(key.memberId(), metadata, RecordValues.current(value)));
-      return;
-    }
-    ConsumerGroup group = existing(key.groupId());
-    ConsumerMember member = group == null ? null : group.member(key.memberId());
-    if (group != null && member != null) {
-      group.put(member.with(CurrentAssignment.GONE));
-    }
-  }
-
-  private void replayPattern(
-      ConsumerGroupRegularExpressionKey key, @Nullable ConsumerGroupRegularExpressionValue value) {
-    if (value != null) {
-      created(key.groupId())
-          .subscriptions()
-          .resolve(
-              key.regularExpression(),
-              new ResolvedPattern(
-                  Collections.unmodifiableSortedSet(new TreeSet<>(value.topics())),
-                  value.version(),
-                  value.timestamp()));
-      return;
-    }
-    ConsumerGroup group = existing(key.groupId());
-    if (group != null) {
-      group.subscriptions().forget(key.regularExpression());
-    }
-  }
-
-  private @Nullable ConsumerGroup existing(String groupId) {
-    return groups.find(groupId) instanceof ConsumerGroup group ? group : null;
+  private static ResolvedPattern pattern(ConsumerGroupRegularExpressionValue value) {
+    return new ResolvedPattern(
+        Collections.unmodifiableSortedSet(new TreeSet<>(value.topics())),
+        value.version(),
+        value.timestamp());
   }
 
   /** The group, made on its first record; an empty one of another kind gives way. */

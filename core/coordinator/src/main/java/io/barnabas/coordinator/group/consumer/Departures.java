@@ -4,8 +4,6 @@ import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.member.MemberTimers;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
-import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.coordinator.GroupMetadataValue;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
@@ -39,7 +37,7 @@ final class Departures {
   /** A heartbeat that says goodbye. */
   Decision<ConsumerGroupHeartbeatResponse> leave(
       ConsumerGroup group, ConsumerGroupHeartbeatRequest request) {
-    ConsumerMember member = member(group, request);
+    ConsumerMember member = MemberAdmission.known(group, request.memberId(), request.instanceId());
     ConsumerGroupHeartbeatResponse response =
         new ConsumerGroupHeartbeatResponse()
             .memberId(request.memberId())
@@ -53,20 +51,6 @@ final class Departures {
     return take(group, List.of(member), response);
   }
 
-  private static ConsumerMember member(ConsumerGroup group, ConsumerGroupHeartbeatRequest request) {
-    String instanceId = request.instanceId();
-    if (instanceId != null) {
-      return MemberAdmission.known(group, request.memberId(), instanceId);
-    }
-    ConsumerMember member = group.member(request.memberId());
-    if (member == null) {
-      throw new RefusedException(
-          ErrorCode.UNKNOWN_MEMBER_ID,
-          "member " + request.memberId() + " is not in group " + group.groupId());
-    }
-    return member;
-  }
-
   /** A member must go. */
   Decision<Void> putOut(ConsumerGroup group, ConsumerMember member) {
     Decision<Boolean> taken = take(group, List.of(member), true);
@@ -77,7 +61,7 @@ final class Departures {
   <T> Decision<T> take(ConsumerGroup group, Collection<ConsumerMember> members, T response) {
     List<CoordinatorRecord> conversion = toClassic(group, members);
     if (conversion != null) {
-      return Decision.of(conversion, response).withOutcome(new BecomingClassic(group, false));
+      return Decision.of(conversion, response).withOutcome(becomingClassic(group, false));
     }
     GroupChange change = new GroupChange(group);
     remove(change, members);
@@ -126,25 +110,17 @@ final class Departures {
             .generationId(classic.generation())
             .protocolType(classic.protocolType())
             .protocolName(classic.protocol());
-    return Decision.of(conversion, joined).withOutcome(new BecomingClassic(group, isAssigned));
+    return Decision.of(conversion, joined).withOutcome(becomingClassic(group, isAssigned));
   }
 
-  private final class BecomingClassic implements Decision.Outcome {
-    private final String groupId;
-    private final boolean isAssigned;
-    private final List<String> memberIds;
-
-    BecomingClassic(ConsumerGroup group, boolean isAssigned) {
-      this.isAssigned = isAssigned;
-      groupId = group.groupId();
-      memberIds = group.members().stream().map(ConsumerMember::memberId).toList();
-    }
-
-    @Override
-    public void committed() {
-      memberIds.forEach(memberId -> timers.cancelAllOf(groupId, memberId));
-      conversions.becameClassic(groupId, isAssigned);
-    }
+  private Decision.Outcome becomingClassic(ConsumerGroup group, boolean isAssigned) {
+    List<String> memberIds = group.members().stream().map(ConsumerMember::memberId).toList();
+    return Decision.Outcome.of(
+        () -> {
+          memberIds.forEach(memberId -> timers.cancelAllOf(group.groupId(), memberId));
+          conversions.becameClassic(group.groupId(), isAssigned);
+        },
+        _ -> {});
   }
 
   /** Takes members out; the rest is to be assigned anew. */

@@ -9,7 +9,6 @@ import io.barnabas.protocol.message.ConsumerProtocolAssignment;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 
 /**
@@ -29,9 +28,8 @@ public final class EmbeddedProtocol {
    */
   public static ConsumerProtocolSubscription subscription(ByteBuffer bytes) {
     ByteBuffer in = bytes.duplicate();
-    short version = version(in);
     return ConsumerProtocolSubscription.read(
-        in, shortMin(version, ConsumerProtocolSubscription.HIGHEST_VERSION));
+        in, version(in, ConsumerProtocolSubscription.HIGHEST_VERSION));
   }
 
   /**
@@ -44,12 +42,11 @@ public final class EmbeddedProtocol {
       return new ConsumerProtocolAssignment();
     }
     ByteBuffer in = bytes.duplicate();
-    short version = version(in);
     return ConsumerProtocolAssignment.read(
-        in, shortMin(version, ConsumerProtocolAssignment.HIGHEST_VERSION));
+        in, version(in, ConsumerProtocolAssignment.HIGHEST_VERSION));
   }
 
-  private static short version(ByteBuffer in) {
+  private static short version(ByteBuffer in, short highest) {
     if (in.remaining() < Short.BYTES) {
       throw new MalformedMessageException("there is no version");
     }
@@ -57,11 +54,7 @@ public final class EmbeddedProtocol {
     if (version < 0) {
       throw new MalformedMessageException("there is no version " + version);
     }
-    return version;
-  }
-
-  private static short shortMin(short a, short b) {
-    return a < b ? a : b;
+    return (short) Math.min(version, highest);
   }
 
   /** The partitions that a member says it has, as far as their topics exist. */
@@ -93,21 +86,14 @@ public final class EmbeddedProtocol {
   /** An assignment in the version of the subscription that a member came with. */
   public static ByteBuffer assignmentFor(
       ByteBuffer subscription, Assignment partitions, TopicCatalog topics) {
-    List<ConsumerProtocolAssignment.TopicPartition> assigned = new ArrayList<>();
-    partitions
-        .topics()
-        .forEach(
-            (topicId, numbers) -> {
-              Topic topic = topics.find(topicId);
-              if (topic != null) {
-                assigned.add(
-                    new ConsumerProtocolAssignment.TopicPartition()
-                        .topic(topic.name())
-                        .partitions(List.copyOf(numbers)));
-              }
-            });
-    short version =
-        shortMin(version(subscription.duplicate()), ConsumerProtocolAssignment.HIGHEST_VERSION);
+    List<ConsumerProtocolAssignment.TopicPartition> assigned =
+        partitions.map(
+            topics,
+            (topic, all) ->
+                new ConsumerProtocolAssignment.TopicPartition()
+                    .topic(topic.name())
+                    .partitions(all));
+    short version = version(subscription.duplicate(), ConsumerProtocolAssignment.HIGHEST_VERSION);
     MessageWriter out = new MessageWriter();
     out.writeShort(version);
     new ConsumerProtocolAssignment().assignedPartitions(assigned).write(out, version);

@@ -29,46 +29,33 @@ final class MemberAdmission {
       String memberId,
       @Nullable Assignment owned) {
     ConsumerGroup group = change.group();
-    boolean joins = request.memberEpoch() == 0;
     String instanceId = request.instanceId();
-    if (joins) {
-      checkRoom(group, memberId, instanceId);
+    if (request.memberEpoch() != 0) {
+      ConsumerMember member = known(group, memberId, instanceId);
+      checkEpoch(member, request.memberEpoch(), owned);
+      return member;
     }
-    ConsumerMember member =
-        instanceId == null
-            ? dynamicMember(group, memberId, joins)
-            : staticMember(change, memberId, instanceId, joins);
-    checkEpoch(member, request.memberEpoch(), owned);
-    return member;
+    checkRoom(group, memberId, instanceId);
+    if (instanceId != null) {
+      return staticMember(change, memberId, instanceId);
+    }
+    ConsumerMember member = group.member(memberId);
+    return member == null ? joining(memberId) : member;
   }
 
-  private void checkRoom(ConsumerGroup group, String memberId, @Nullable String instanceId) {
+  void checkRoom(ConsumerGroup group, String memberId, @Nullable String instanceId) {
     boolean replaces = instanceId != null && group.staticMember(instanceId) != null;
     if (!replaces && group.members().size() >= maxSize && group.member(memberId) == null) {
       throw MemberErrors.groupFull(group.groupId(), maxSize);
     }
   }
 
-  private static ConsumerMember dynamicMember(ConsumerGroup group, String memberId, boolean joins) {
-    ConsumerMember member = group.member(memberId);
-    if (member != null) {
-      return member;
-    }
-    if (joins) {
-      return joining(memberId);
-    }
-    throw MemberErrors.unknownMember(group.groupId(), memberId);
-  }
-
-  private static ConsumerMember joining(String memberId) {
+  static ConsumerMember joining(String memberId) {
     return new ConsumerMember(memberId, MemberMetadata.NONE, CurrentAssignment.JOINING);
   }
 
   private static ConsumerMember staticMember(
-      GroupChange change, String memberId, String instanceId, boolean joins) {
-    if (!joins) {
-      return known(change.group(), memberId, instanceId);
-    }
+      GroupChange change, String memberId, String instanceId) {
     String present = change.group().staticMember(instanceId);
     ConsumerMember before = present == null ? null : change.group().member(present);
     if (before == null) {
@@ -95,13 +82,15 @@ final class MemberAdmission {
   }
 
   /**
-   * The static member that a request is from, when it does not join.
+   * The member that a request is from, when it does not join.
    *
    * @throws RefusedException UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID
    */
-  static ConsumerMember known(ConsumerGroup group, String memberId, String instanceId) {
-    MemberErrors.requireHolder(instanceId, group.staticMember(instanceId), memberId);
-    return dynamicMember(group, memberId, false);
+  static ConsumerMember known(ConsumerGroup group, String memberId, @Nullable String instanceId) {
+    if (instanceId != null) {
+      MemberErrors.requireHolder(instanceId, group.staticMember(instanceId), memberId);
+    }
+    return group.requireMember(memberId);
   }
 
   /**
@@ -109,7 +98,7 @@ final class MemberAdmission {
    * nothing that was not its in the new one.
    */
   private static void checkEpoch(ConsumerMember member, int epoch, @Nullable Assignment owned) {
-    if (epoch == 0 || epoch == member.epoch()) {
+    if (epoch == member.epoch()) {
       return;
     }
     CurrentAssignment current = member.current();

@@ -109,11 +109,6 @@ final class MemberSessions {
     }
   }
 
-  /** The group is no more, or not of this kind. */
-  void forget(ConsumerGroup group) {
-    group.members().forEach(member -> timers.cancelAllOf(group.groupId(), member.memberId()));
-  }
-
   /** A member of the classic protocol is to join again, or to ask for its assignment, in time. */
   void expectNext(String groupId, ConsumerMember member, boolean anew) {
     String memberId = member.memberId();

@@ -1,12 +1,10 @@
 package io.barnabas.coordinator.group.consumer;
 
-import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentValue.TopicPartitions;
 import io.barnabas.protocol.coordinator.ConsumerGroupMemberMetadataValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupMemberMetadataValue.ClassicMemberMetadata;
 import io.barnabas.protocol.coordinator.ConsumerGroupMemberMetadataValue.ClassicProtocol;
-import io.barnabas.protocol.coordinator.ConsumerGroupTargetAssignmentMemberValue;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -104,11 +102,5 @@ final class RecordValues {
       }
     }
     return owned.build();
-  }
-
-  static Assignment target(ConsumerGroupTargetAssignmentMemberValue value) {
-    Assignment.Builder target = Assignment.builder();
-    value.topicPartitions().forEach(t -> t.partitions().forEach(p -> target.add(t.topicId(), p)));
-    return target.build();
   }
 }

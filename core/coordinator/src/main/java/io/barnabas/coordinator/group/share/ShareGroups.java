@@ -4,7 +4,6 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
-import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
@@ -19,7 +18,6 @@ import io.barnabas.protocol.message.ShareGroupDescribeResponse.TopicPartitions;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeMap;
@@ -124,21 +122,16 @@ public final class ShareGroups implements GroupProtocol {
   }
 
   private Member describe(ShareMember member) {
-    List<TopicPartitions> topics = new ArrayList<>();
-    member
-        .assigned()
-        .topics()
-        .forEach(
-            (id, partitions) -> {
-              TopicCatalog.Topic topic = host.catalog().get().find(id);
-              if (topic != null) {
-                topics.add(
+    List<TopicPartitions> topics =
+        member
+            .assigned()
+            .map(
+                host.catalog().get(),
+                (topic, all) ->
                     new TopicPartitions()
-                        .topicId(id)
+                        .topicId(topic.id())
                         .topicName(topic.name())
-                        .partitions(List.copyOf(partitions)));
-              }
-            });
+                        .partitions(all));
     ShareMember.Metadata metadata = member.metadata();
     return new Member()
         .memberId(member.memberId())

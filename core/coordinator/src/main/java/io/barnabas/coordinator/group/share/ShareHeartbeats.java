@@ -62,7 +62,7 @@ final class ShareHeartbeats {
   private Decision<ShareGroupHeartbeatResponse> resume(
       ShareGroupHeartbeatRequest request, Heartbeater sender) {
     if (host.groups().find(request.groupId()) instanceof ShareGroup group) {
-      return update(group, known(group, request.memberId()), request, sender);
+      return update(group, group.requireMember(request.memberId()), request, sender);
     }
     throw MemberErrors.unknownMember(request.groupId(), request.memberId());
   }
@@ -76,17 +76,9 @@ final class ShareHeartbeats {
       }
       return ShareMember.joining(request.memberId());
     }
-    ShareMember member = known(group, request.memberId());
+    ShareMember member = group.requireMember(request.memberId());
     if (epoch != 0 && epoch != member.epoch() && epoch != member.previousEpoch()) {
       throw MemberErrors.fencedEpoch(epoch, member.epoch());
-    }
-    return member;
-  }
-
-  private static ShareMember known(ShareGroup group, String memberId) {
-    ShareMember member = group.member(memberId);
-    if (member == null) {
-      throw MemberErrors.unknownMember(group.groupId(), memberId);
     }
     return member;
   }
@@ -211,7 +203,7 @@ final class ShareHeartbeats {
   Decision<ShareGroupHeartbeatResponse> leave(
       ShareGroup group, ShareGroupHeartbeatRequest request) {
     return guarded(
-        remove(group, known(group, request.memberId())),
+        remove(group, group.requireMember(request.memberId())),
         new ShareGroupHeartbeatResponse()
             .memberId(request.memberId())
             .memberEpoch(request.memberEpoch()));
@@ -223,7 +215,7 @@ final class ShareHeartbeats {
       return Decision.unasked(List.of());
     }
     log.info("Removing member {} from share group {}: {}", memberId, groupId, why);
-    ShareChange change = remove(group, known(group, memberId));
+    ShareChange change = remove(group, group.requireMember(memberId));
     return Decision.unasked(change.records()).withOutcome(outcome(change));
   }
 

@@ -1,12 +1,10 @@
 package io.barnabas.coordinator.group.streams;
 
-import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.OffsetsUnused;
 import io.barnabas.coordinator.group.PartitionCommitCheck;
-import io.barnabas.coordinator.group.consumer.TargetEpoch;
-import io.barnabas.coordinator.group.member.MemberErrors;
+import io.barnabas.coordinator.group.consumer.EpochGroup;
 import io.barnabas.coordinator.group.streams.task.TaskId;
 import io.barnabas.coordinator.group.streams.task.Tasks;
 import io.barnabas.coordinator.group.streams.topology.Topology;
@@ -17,7 +15,6 @@ import io.barnabas.coordinator.runtime.TrackedValue;
 import io.barnabas.coordinator.runtime.UndoLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -28,48 +25,30 @@ import org.jspecify.annotations.Nullable;
  * A streams group as its records have it. Its epochs work as those of a consumer group. Changed by
  * {@link StreamsReplay} only.
  */
-final class StreamsGroup implements Group {
+final class StreamsGroup extends EpochGroup<StreamsMember, Tasks> {
   private static final long GROUP_BYTES = 1_400;
 
-  private final String groupId;
-  private final HeapAccount heap = new HeapAccount();
-  private final StreamsSoftState soft = new StreamsSoftState(heap);
+  private final StreamsSoftState soft = new StreamsSoftState(heap());
   private final TrackedValue<StreamsEpoch> epoch;
-  private final TrackedValue<TargetEpoch> targetEpoch;
 
   /** Has one entry; a map, because that tells the account of an undo too. */
   private final TrackedMap<String, Topology> topology;
 
-  private final TrackedMap<String, StreamsMember> members;
   private final TrackedMap<String, String> staticMembers;
-  private final TrackedMap<String, Tasks> targets;
   private final TrackedMap<TaskId, List<String>> holders;
 
   StreamsGroup(String groupId, UndoLog undoLog) {
-    this.groupId = groupId;
-    heap.setOwn(GROUP_BYTES + HeapAccount.bytesOfId(groupId));
+    super(groupId, undoLog, 1, Tasks.NONE, StreamsMember::heapBytes, Tasks::heapBytes);
+    heap().setOwn(GROUP_BYTES + HeapAccount.bytesOfId(groupId));
     epoch = new TrackedValue<>(undoLog, StreamsEpoch.FIRST);
-    targetEpoch = new TrackedValue<>(undoLog, new TargetEpoch(1, 0));
-    topology = new TrackedMap<>(undoLog, heap.weighing((_, it) -> it.heapBytes()));
-    members = new TrackedMap<>(undoLog, heap.weighing((_, member) -> member.heapBytes()));
+    topology = new TrackedMap<>(undoLog, heap().weighing((_, it) -> it.heapBytes()));
     staticMembers = new TrackedMap<>(undoLog);
-    targets = new TrackedMap<>(undoLog, heap.weighing((_, target) -> target.heapBytes()));
     holders = new TrackedMap<>(undoLog);
-  }
-
-  @Override
-  public String groupId() {
-    return groupId;
   }
 
   @Override
   public GroupType type() {
     return GroupType.STREAMS;
-  }
-
-  @Override
-  public HeapAccount heap() {
-    return heap;
   }
 
   @Override
@@ -89,24 +68,10 @@ final class StreamsGroup implements Group {
         : "Reconciling";
   }
 
-  @Override
-  public boolean isEmpty() {
-    return members.isEmpty();
-  }
-
   /** A stopped application may go back to {@code group.protocol=classic}. */
   @Override
   public boolean givesWayTo(GroupType type) {
     return isEmpty() && type == GroupType.CLASSIC;
-  }
-
-  @Override
-  public ListedGroup listed() {
-    return new ListedGroup()
-        .groupId(groupId)
-        .protocolType("streams")
-        .groupState(stateName())
-        .groupType(type().wireName());
   }
 
   @Override
@@ -123,7 +88,7 @@ final class StreamsGroup implements Group {
   public void validateDelete() {
     if (!isEmpty()) {
       throw new RefusedException(
-          ErrorCode.NON_EMPTY_GROUP, "streams group " + groupId + " has members");
+          ErrorCode.NON_EMPTY_GROUP, "streams group " + groupId() + " has members");
     }
   }
 
@@ -141,7 +106,7 @@ final class StreamsGroup implements Group {
 
   @Override
   public List<CoordinatorRecord> tombstones() {
-    return new StreamsRecords(groupId).noGroup();
+    return new StreamsRecords(groupId()).noGroup();
   }
 
   StreamsSoftState soft() {
@@ -152,31 +117,12 @@ final class StreamsGroup implements Group {
     return epoch.get();
   }
 
-  TargetEpoch targetEpoch() {
-    return targetEpoch.get();
-  }
-
   boolean hasTopology() {
     return !topology.isEmpty();
   }
 
   Topology topology() {
-    return Objects.requireNonNullElse(topology.get(groupId), Topology.NONE);
-  }
-
-  @Nullable StreamsMember member(String memberId) {
-    return members.get(memberId);
-  }
-
-  /**
-   * @throws RefusedException UNKNOWN_MEMBER_ID
-   */
-  StreamsMember requireMember(String memberId) {
-    StreamsMember member = members.get(memberId);
-    if (member == null) {
-      throw MemberErrors.unknownMember(groupId, memberId);
-    }
-    return member;
+    return Objects.requireNonNullElse(topology.get(groupId()), Topology.NONE);
   }
 
   /** A view, by member id. */
@@ -189,10 +135,6 @@ final class StreamsGroup implements Group {
     return instanceId == null ? null : staticMembers.get(instanceId);
   }
 
-  Tasks target(String memberId) {
-    return Objects.requireNonNullElse(targets.get(memberId), Tasks.NONE);
-  }
-
   /** The ids of the members that have a task in any role, or have yet to give it up. */
   List<String> holdersOf(TaskId task) {
     return Objects.requireNonNullElse(holders.get(task), List.of());
@@ -202,24 +144,12 @@ final class StreamsGroup implements Group {
     epoch.set(newEpoch);
   }
 
-  void setTargetEpoch(TargetEpoch newEpoch) {
-    targetEpoch.set(newEpoch);
-  }
-
   void setTopology(Topology newTopology) {
-    topology.put(groupId, newTopology);
+    topology.put(groupId(), newTopology);
   }
 
   void removeTopology() {
-    topology.remove(groupId);
-  }
-
-  void setTarget(String memberId, Tasks target) {
-    targets.put(memberId, target);
-  }
-
-  void removeTarget(String memberId) {
-    targets.remove(memberId);
+    topology.remove(groupId());
   }
 
   void put(StreamsMember member) {

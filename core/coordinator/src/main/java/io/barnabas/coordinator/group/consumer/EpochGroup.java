@@ -1,0 +1,126 @@
+package io.barnabas.coordinator.group.consumer;
+
+import io.barnabas.coordinator.group.Group;
+import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.member.MemberErrors;
+import io.barnabas.coordinator.runtime.HeapAccount;
+import io.barnabas.coordinator.runtime.TrackedMap;
+import io.barnabas.coordinator.runtime.TrackedValue;
+import io.barnabas.coordinator.runtime.UndoLog;
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A group whose coordinator computes a target for each member: a consumer, share or streams group.
+ * Its members and targets are changed by replay only.
+ *
+ * @param <M> a member
+ * @param <T> what a member is to own
+ */
+@Internal
+public abstract class EpochGroup<M, T> implements Group {
+  private static final long NEVER_CHECKED = Long.MIN_VALUE;
+
+  protected final TrackedMap<String, M> members;
+  private final String groupId;
+  private final HeapAccount heap = new HeapAccount();
+  private final TrackedValue<TargetEpoch> targetEpoch;
+  private final TrackedMap<String, T> targets;
+  private final T noTarget;
+  private long checkedCatalog = NEVER_CHECKED;
+
+  protected EpochGroup(
+      String groupId,
+      UndoLog undoLog,
+      int firstTargetEpoch,
+      T noTarget,
+      ToLongFunction<M> memberBytes,
+      ToLongFunction<T> targetBytes) {
+    this.groupId = groupId;
+    this.noTarget = noTarget;
+    targetEpoch = new TrackedValue<>(undoLog, new TargetEpoch(firstTargetEpoch, 0));
+    members = new TrackedMap<>(undoLog, heap.weighing((_, it) -> memberBytes.applyAsLong(it)));
+    targets = new TrackedMap<>(undoLog, heap.weighing((_, it) -> targetBytes.applyAsLong(it)));
+  }
+
+  @Override
+  public String groupId() {
+    return groupId;
+  }
+
+  @Override
+  public HeapAccount heap() {
+    return heap;
+  }
+
+  @Override
+  public boolean isEmpty() {
+    return members.isEmpty();
+  }
+
+  @Override
+  public ListedGroup listed() {
+    String type = type().wireName();
+    return new ListedGroup()
+        .groupId(groupId)
+        .protocolType(type)
+        .groupState(stateName())
+        .groupType(type);
+  }
+
+  public TargetEpoch targetEpoch() {
+    return targetEpoch.get();
+  }
+
+  public @Nullable M member(String memberId) {
+    return members.get(memberId);
+  }
+
+  /**
+   * The member, which must be there.
+   *
+   * @throws RefusedException UNKNOWN_MEMBER_ID
+   */
+  public M requireMember(String memberId) {
+    M member = members.get(memberId);
+    if (member == null) {
+      throw MemberErrors.unknownMember(groupId, memberId);
+    }
+    return member;
+  }
+
+  /** What a member is to own. */
+  public T target(String memberId) {
+    return Objects.requireNonNullElse(targets.get(memberId), noTarget);
+  }
+
+  public void setTargetEpoch(TargetEpoch newEpoch) {
+    targetEpoch.set(newEpoch);
+  }
+
+  public void setTarget(String memberId, T target) {
+    targets.put(memberId, target);
+  }
+
+  public void removeTarget(String memberId) {
+    targets.remove(memberId);
+  }
+
+  /** Whether the subscribed topics have yet to be compared with this version of the catalog. */
+  public boolean isToBeCheckedWith(TopicCatalog topics) {
+    return checkedCatalog != topics.version();
+  }
+
+  public void checkedWith(TopicCatalog topics) {
+    checkedCatalog = topics.version();
+  }
+
+  /** What was found out about the subscribed topics was not written. */
+  public void forgetCheck() {
+    checkedCatalog = NEVER_CHECKED;
+  }
+}
