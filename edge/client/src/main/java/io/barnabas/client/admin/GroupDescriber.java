@@ -5,6 +5,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.group.ClientAssignment;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Node;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -98,11 +99,9 @@ public final class GroupDescriber {
 
   private static List<TopicPartition> partitionsOf(
       ConsumerGroupDescribeResponse.Assignment assignment) {
-    return assignment.topicPartitions().stream()
-        .flatMap(
-            topic ->
-                topic.partitions().stream()
-                    .map(partition -> new TopicPartition(topic.topicName(), partition)))
+    return ByTopic.partitions(
+            assignment.topicPartitions(), it -> it.topicName(), it -> it.partitions())
+        .stream()
         .sorted()
         .toList();
   }

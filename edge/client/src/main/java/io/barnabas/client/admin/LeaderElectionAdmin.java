@@ -3,15 +3,14 @@ package io.barnabas.client.admin;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import io.barnabas.protocol.message.ElectLeadersRequest.TopicPartitions;
 import io.barnabas.protocol.message.ElectLeadersResponse;
 import io.barnabas.protocol.message.ElectLeadersResponse.PartitionResult;
 import io.barnabas.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -76,14 +75,8 @@ public final class LeaderElectionAdmin {
   }
 
   private static List<TopicPartitions> byTopic(Collection<TopicPartition> partitions) {
-    Map<String, List<Integer>> topics = new TreeMap<>();
-    for (TopicPartition partition : new TreeSet<>(partitions)) {
-      topics
-          .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
-          .add(partition.partition());
-    }
-    return topics.entrySet().stream()
-        .map(topic -> new TopicPartitions().topic(topic.getKey()).partitions(topic.getValue()))
-        .toList();
+    return ByTopic.indexes(
+        new TreeSet<>(partitions),
+        (name, all) -> new TopicPartitions().topic(name).partitions(all));
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Leaders;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.environment.Internal;
@@ -89,14 +90,12 @@ public final class OffsetLookup {
 
   private static List<ListOffsetsRequest.ListOffsetsTopic> questions(
       Map<String, List<TopicPartition>> topics, Map<TopicPartition, OffsetSpec> specs) {
-    return topics.entrySet().stream()
-        .map(
-            topic ->
-                new ListOffsetsRequest.ListOffsetsTopic()
-                    .name(topic.getKey())
-                    .partitions(
-                        topic.getValue().stream().map(one -> partition(one, specs)).toList()))
-        .toList();
+    return ByTopic.topics(
+        topics,
+        (name, all) ->
+            new ListOffsetsRequest.ListOffsetsTopic()
+                .name(name)
+                .partitions(all.stream().map(one -> partition(one, specs)).toList()));
   }
 
   private static ListOffsetsRequest.ListOffsetsPartition partition(

@@ -4,6 +4,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Leaders;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.protocol.message.DescribeProducersRequest;
 import io.barnabas.protocol.message.DescribeProducersRequest.TopicRequest;
@@ -57,14 +58,12 @@ public final class ProducerAdmin {
   private static DescribeProducersRequest request(Map<String, List<TopicPartition>> partitions) {
     return new DescribeProducersRequest()
         .topics(
-            partitions.entrySet().stream()
-                .map(
-                    topic ->
-                        new TopicRequest()
-                            .name(topic.getKey())
-                            .partitionIndexes(
-                                topic.getValue().stream().map(TopicPartition::partition).toList()))
-                .toList());
+            ByTopic.topics(
+                partitions,
+                (name, all) ->
+                    new TopicRequest()
+                        .name(name)
+                        .partitionIndexes(all.stream().map(TopicPartition::partition).toList())));
   }
 
   private static Map<TopicPartition, Outcome<List<ActiveProducer>>> outcomes(

@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -14,7 +15,6 @@ import io.barnabas.protocol.message.ListPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse.OngoingPartitionReassignment;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse.OngoingTopicReassignment;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -76,27 +76,16 @@ public final class ReassignmentAdmin {
 
   private SortedMap<TopicPartition, ClientException> alter(
       Map<TopicPartition, ? extends @Nullable List<Integer>> wishes) {
-    Map<String, List<ReassignablePartition>> topics = new TreeMap<>();
-    new TreeMap<>(wishes)
-        .forEach(
-            (partition, replicas) ->
-                topics
-                    .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
-                    .add(
-                        new ReassignablePartition()
-                            .partitionIndex(partition.partition())
-                            .replicas(replicas)));
+    List<ReassignableTopic> topics =
+        ByTopic.values(
+            new TreeMap<>(wishes),
+            (it, replicas) ->
+                new ReassignablePartition().partitionIndex(it.partition()).replicas(replicas),
+            (name, all) -> new ReassignableTopic().name(name).partitions(all));
     AlterPartitionReassignmentsResponse response =
         cluster.askController(
             new AlterPartitionReassignmentsRequest()
-                .topics(
-                    topics.entrySet().stream()
-                        .map(
-                            topic ->
-                                new ReassignableTopic()
-                                    .name(topic.getKey())
-                                    .partitions(topic.getValue()))
-                        .toList())
+                .topics(topics)
                 .timeoutMs(cluster.config().requestTimeoutMs()),
             AlterPartitionReassignmentsResponse.class);
     ServerErrorException.check(response.errorCode(), response.errorMessage());

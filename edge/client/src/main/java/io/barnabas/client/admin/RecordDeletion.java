@@ -3,6 +3,7 @@ package io.barnabas.client.admin;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Leaders;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
@@ -44,14 +45,12 @@ public final class RecordDeletion {
 
   private static List<DeleteRecordsRequest.DeleteRecordsTopic> deletions(
       Map<String, List<TopicPartition>> topics, Map<TopicPartition, Long> offsets) {
-    return topics.entrySet().stream()
-        .map(
-            topic ->
-                new DeleteRecordsRequest.DeleteRecordsTopic()
-                    .name(topic.getKey())
-                    .partitions(
-                        topic.getValue().stream().map(one -> deletion(one, offsets)).toList()))
-        .toList();
+    return ByTopic.topics(
+        topics,
+        (name, all) ->
+            new DeleteRecordsRequest.DeleteRecordsTopic()
+                .name(name)
+                .partitions(all.stream().map(one -> deletion(one, offsets)).toList()));
   }
 
   private static DeleteRecordsRequest.DeleteRecordsPartition deletion(

@@ -2,8 +2,8 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Coordinator;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Node;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -82,17 +82,9 @@ public final class TransactionAdmin {
             state.transactionState(),
             state.transactionTimeoutMs(),
             state.transactionStartTimeMs(),
-            partitions(state)));
-  }
-
-  private static List<TopicPartition> partitions(
-      DescribeTransactionsResponse.TransactionState state) {
-    return state.topics().stream()
-        .flatMap(
-            topic ->
-                topic.partitions().stream().map(index -> new TopicPartition(topic.topic(), index)))
-        .sorted()
-        .toList();
+            ByTopic.partitions(state.topics(), it -> it.topic(), it -> it.partitions()).stream()
+                .sorted()
+                .toList()));
   }
 
   /**

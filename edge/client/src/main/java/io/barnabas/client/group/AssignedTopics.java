@@ -2,6 +2,7 @@ package io.barnabas.client.group;
 
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Brokers;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import io.barnabas.protocol.message.MetadataRequest;
@@ -9,13 +10,11 @@ import io.barnabas.protocol.message.MetadataRequest.MetadataRequestTopic;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,18 +77,11 @@ final class AssignedTopics {
   /** Partitions that {@link #named} has named, as a member tells of them. */
   List<ConsumerGroupHeartbeatRequest.TopicPartitions> withIds(
       Collection<TopicPartition> partitions) {
-    Map<String, List<Integer>> byTopic = new TreeMap<>();
-    partitions.forEach(
-        one ->
-            byTopic
-                .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
-                .add(one.partition()));
-    return byTopic.entrySet().stream()
-        .map(
-            topic ->
-                new ConsumerGroupHeartbeatRequest.TopicPartitions()
-                    .topicId(ids.getOrDefault(topic.getKey(), Uuid.ZERO))
-                    .partitions(topic.getValue()))
-        .toList();
+    return ByTopic.indexes(
+        partitions,
+        (name, all) ->
+            new ConsumerGroupHeartbeatRequest.TopicPartitions()
+                .topicId(ids.getOrDefault(name, Uuid.ZERO))
+                .partitions(all));
   }
 }

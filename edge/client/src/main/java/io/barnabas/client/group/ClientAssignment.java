@@ -2,16 +2,14 @@ package io.barnabas.client.group;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.message.ConsumerProtocolAssignment;
 import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
 /**
  * Reads and writes what the leader of a classic group gives a member, in the bytes that the broker
@@ -37,7 +35,9 @@ public final class ClientAssignment {
     }
     try {
       MessageReader in = new MessageReader(bytes.duplicate());
-      return partitionsOf(ConsumerProtocolAssignment.read(in, readableVersion(in.readShort())));
+      var assignment = ConsumerProtocolAssignment.read(in, readableVersion(in.readShort()));
+      return ByTopic.partitions(
+          assignment.assignedPartitions(), it -> it.topic(), it -> it.partitions());
     } catch (MalformedMessageException e) {
       throw new ClientException("a group's assignment can't be read: " + e.getMessage(), e);
     }
@@ -47,34 +47,16 @@ public final class ClientAssignment {
     return (short) Math.min(version, ConsumerProtocolAssignment.HIGHEST_VERSION);
   }
 
-  private static List<TopicPartition> partitionsOf(ConsumerProtocolAssignment assignment) {
-    return assignment.assignedPartitions().stream()
-        .flatMap(
-            topic ->
-                topic.partitions().stream()
-                    .map(partition -> new TopicPartition(topic.topic(), partition)))
-        .toList();
-  }
-
   /** The bytes of an assignment. */
   public static ByteBuffer write(Collection<TopicPartition> partitions) {
-    Map<String, List<Integer>> byTopic = new TreeMap<>();
-    partitions.forEach(
-        partition ->
-            byTopic
-                .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
-                .add(partition.partition()));
     MessageWriter out = new MessageWriter();
     out.writeShort(WRITTEN_VERSION);
     new ConsumerProtocolAssignment()
         .assignedPartitions(
-            byTopic.entrySet().stream()
-                .map(
-                    topic ->
-                        new ConsumerProtocolAssignment.TopicPartition()
-                            .topic(topic.getKey())
-                            .partitions(topic.getValue()))
-                .toList())
+            ByTopic.indexes(
+                partitions,
+                (name, all) ->
+                    new ConsumerProtocolAssignment.TopicPartition().topic(name).partitions(all)))
         .write(out, WRITTEN_VERSION);
     return out.toOutbound().bytes();
   }

@@ -3,17 +3,15 @@ package io.barnabas.client.group;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.assignor.MemberSubscription;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.message.ConsumerProtocolSubscription;
 import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,19 +47,10 @@ final class ClientSubscription {
 
   private static List<ConsumerProtocolSubscription.TopicPartition> byTopic(
       Collection<TopicPartition> partitions) {
-    Map<String, List<Integer>> byTopic = new TreeMap<>();
-    partitions.forEach(
-        partition ->
-            byTopic
-                .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
-                .add(partition.partition()));
-    return byTopic.entrySet().stream()
-        .map(
-            topic ->
-                new ConsumerProtocolSubscription.TopicPartition()
-                    .topic(topic.getKey())
-                    .partitions(topic.getValue()))
-        .toList();
+    return ByTopic.indexes(
+        partitions,
+        (name, all) ->
+            new ConsumerProtocolSubscription.TopicPartition().topic(name).partitions(all));
   }
 
   /**
@@ -98,12 +87,8 @@ final class ClientSubscription {
   }
 
   private static List<TopicPartition> ownedIn(ConsumerProtocolSubscription subscription) {
-    return subscription.ownedPartitions().stream()
-        .flatMap(
-            topic ->
-                topic.partitions().stream()
-                    .map(partition -> new TopicPartition(topic.topic(), partition)))
-        .toList();
+    return ByTopic.partitions(
+        subscription.ownedPartitions(), it -> it.topic(), it -> it.partitions());
   }
 
   /** Before version 2 the cooperative sticky assignor put the generation into its user data. */

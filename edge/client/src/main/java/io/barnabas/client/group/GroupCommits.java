@@ -2,6 +2,7 @@ package io.barnabas.client.group;
 
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Coordinator;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
@@ -12,7 +13,6 @@ import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopic;
 import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartition;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseTopic;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -50,25 +50,11 @@ public final class GroupCommits {
     if (partitions.isEmpty()) {
       return CompletableFuture.completedStage(Map.of());
     }
-    Map<String, List<Integer>> byTopic = new TreeMap<>();
-    partitions.forEach(
-        one ->
-            byTopic
-                .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
-                .add(one.partition()));
-    OffsetFetchRequest request =
-        new OffsetFetchRequest()
-            .groupId(groupId)
-            .requireStable(true)
-            .topics(
-                byTopic.entrySet().stream()
-                    .map(
-                        topic ->
-                            new OffsetFetchRequestTopic()
-                                .name(topic.getKey())
-                                .partitionIndexes(topic.getValue()))
-                    .toList());
-    return fetch(request);
+    var topics =
+        ByTopic.indexes(
+            partitions,
+            (name, all) -> new OffsetFetchRequestTopic().name(name).partitionIndexes(all));
+    return fetch(new OffsetFetchRequest().groupId(groupId).requireStable(true).topics(topics));
   }
 
   /** All offsets of the group, without those of open transactions. */
@@ -118,31 +104,23 @@ public final class GroupCommits {
     if (offsets.isEmpty()) {
       return CompletableFuture.completedStage(null);
     }
-    Map<String, List<OffsetCommitRequestPartition>> byTopic = new TreeMap<>();
-    offsets.forEach(
-        (partition, offset) ->
-            byTopic
-                .computeIfAbsent(partition.topic(), ignored -> new ArrayList<>())
-                .add(
-                    new OffsetCommitRequestPartition()
-                        .partitionIndex(partition.partition())
-                        .committedOffset(offset.offset())
-                        .committedLeaderEpoch(offset.leaderEpoch())
-                        .committedMetadata(offset.metadata())));
+    List<OffsetCommitRequestTopic> topics =
+        ByTopic.values(
+            offsets,
+            (partition, offset) ->
+                new OffsetCommitRequestPartition()
+                    .partitionIndex(partition.partition())
+                    .committedOffset(offset.offset())
+                    .committedLeaderEpoch(offset.leaderEpoch())
+                    .committedMetadata(offset.metadata()),
+            (name, all) -> new OffsetCommitRequestTopic().name(name).partitions(all));
     OffsetCommitRequest request =
         new OffsetCommitRequest()
             .groupId(groupId)
             .memberId(committer.memberId())
             .generationIdOrMemberEpoch(committer.generationOrEpoch())
             .groupInstanceId(committer.instanceId())
-            .topics(
-                byTopic.entrySet().stream()
-                    .map(
-                        topic ->
-                            new OffsetCommitRequestTopic()
-                                .name(topic.getKey())
-                                .partitions(topic.getValue()))
-                    .toList());
+            .topics(topics);
     return coordinator
         .ask(
             request,

@@ -4,6 +4,7 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Coordinator;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetDeleteRequest;
 import io.barnabas.protocol.message.OffsetDeleteResponse;
@@ -13,7 +14,6 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 
 /**
  * The offsets a group has committed; throws {@link ServerErrorException} if they are refused.
@@ -65,10 +65,7 @@ public final class GroupOffsets {
     OffsetDeleteRequest request =
         new OffsetDeleteRequest()
             .groupId(groupId)
-            .topics(
-                indexesByTopic(partitions).entrySet().stream()
-                    .map(topic -> deleteTopic(topic.getKey(), topic.getValue()))
-                    .toList());
+            .topics(ByTopic.indexes(new TreeSet<>(partitions), GroupOffsets::deleteTopic));
     Coordinator coordinator = cluster.coordinator(Coordinator.Kind.GROUP, groupId);
     return cluster.repeat(
         () ->
@@ -100,16 +97,5 @@ public final class GroupOffsets {
       }
     }
     return results;
-  }
-
-  private static SortedMap<String, List<Integer>> indexesByTopic(
-      Collection<TopicPartition> partitions) {
-    return new TreeSet<>(partitions)
-        .stream()
-            .collect(
-                Collectors.groupingBy(
-                    TopicPartition::topic,
-                    TreeMap::new,
-                    Collectors.mapping(TopicPartition::partition, Collectors.toList())));
   }
 }

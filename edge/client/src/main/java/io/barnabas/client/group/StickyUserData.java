@@ -2,6 +2,7 @@ package io.barnabas.client.group;
 
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.ClientSubscription.Former;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.MessageWriter;
@@ -9,7 +10,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,22 +22,14 @@ final class StickyUserData {
   private StickyUserData() {}
 
   static ByteBuffer write(Former former) {
-    Map<String, List<Integer>> byTopic = new TreeMap<>();
-    former
-        .owned()
-        .forEach(
-            one ->
-                byTopic
-                    .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
-                    .add(one.partition()));
+    var topics = ByTopic.indexes(former.owned(), Map::entry);
     MessageWriter out = new MessageWriter();
-    out.writeInt(byTopic.size());
-    byTopic.forEach(
-        (topic, partitions) -> {
-          out.writeString(topic, false);
-          out.writeInt(partitions.size());
-          partitions.forEach(out::writeInt);
-        });
+    out.writeInt(topics.size());
+    for (var topic : topics) {
+      out.writeString(topic.getKey(), false);
+      out.writeInt(topic.getValue().size());
+      topic.getValue().forEach(out::writeInt);
+    }
     out.writeInt(former.generation());
     return out.toOutbound().bytes();
   }

@@ -8,6 +8,7 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddOffsetsToTxnRequest;
@@ -23,12 +24,10 @@ import io.barnabas.protocol.message.TxnOffsetCommitRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.barnabas.protocol.message.TxnOffsetCommitResponse;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -183,17 +182,8 @@ final class Transactions {
   }
 
   private static List<AddPartitionsToTxnTopic> topics(Collection<TopicPartition> partitions) {
-    Map<String, List<Integer>> byTopic = new TreeMap<>();
-    partitions.forEach(
-        one ->
-            byTopic
-                .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
-                .add(one.partition()));
-    return byTopic.entrySet().stream()
-        .map(
-            topic ->
-                new AddPartitionsToTxnTopic().name(topic.getKey()).partitions(topic.getValue()))
-        .toList();
+    return ByTopic.indexes(
+        partitions, (name, all) -> new AddPartitionsToTxnTopic().name(name).partitions(all));
   }
 
   private static int errorOf(AddPartitionsToTxnResponse response) {
@@ -256,21 +246,16 @@ final class Transactions {
 
   private TxnOffsetCommitRequest commitRequest(
       String groupId, Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
-    Map<String, TxnOffsetCommitRequestTopic> byTopic = new TreeMap<>();
-    offsets.forEach(
-        (partition, offset) ->
-            byTopic
-                .computeIfAbsent(
-                    partition.topic(),
-                    name ->
-                        new TxnOffsetCommitRequestTopic().name(name).partitions(new ArrayList<>()))
-                .partitions()
-                .add(
-                    new TxnOffsetCommitRequestPartition()
-                        .partitionIndex(partition.partition())
-                        .committedOffset(offset.offset())
-                        .committedLeaderEpoch(offset.leaderEpoch())
-                        .committedMetadata(offset.metadata())));
+    List<TxnOffsetCommitRequestTopic> topics =
+        ByTopic.values(
+            offsets,
+            (partition, offset) ->
+                new TxnOffsetCommitRequestPartition()
+                    .partitionIndex(partition.partition())
+                    .committedOffset(offset.offset())
+                    .committedLeaderEpoch(offset.leaderEpoch())
+                    .committedMetadata(offset.metadata()),
+            (name, all) -> new TxnOffsetCommitRequestTopic().name(name).partitions(all));
     return new TxnOffsetCommitRequest()
         .transactionalId(id)
         .groupId(groupId)
@@ -279,7 +264,7 @@ final class Transactions {
         .memberId(committer.memberId())
         .generationIdOrMemberEpoch(committer.generationOrEpoch())
         .groupInstanceId(committer.instanceId())
-        .topics(List.copyOf(byTopic.values()));
+        .topics(topics);
   }
 
   private static int errorOf(TxnOffsetCommitResponse response) {
