@@ -12,10 +12,7 @@ import io.barnabas.protocol.coordinator.TransactionLogValue;
 import io.barnabas.protocol.coordinator.TransactionLogValue.PartitionsSchema;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 
 /**
  * Writes registrations as records of {@code __transaction_state}, as Kafka 4 does, and reads them.
@@ -66,19 +63,8 @@ final class RegistrationRecords {
 
   /** In the order of names, so that the same state is always the same record. */
   private static List<PartitionsSchema> partitions(Set<Participant> participants) {
-    Map<String, Set<Integer>> byTopic = new TreeMap<>();
-    for (Participant participant : participants) {
-      byTopic
-          .computeIfAbsent(participant.topic(), _ -> new TreeSet<>())
-          .add(participant.partition());
-    }
-    return byTopic.entrySet().stream()
-        .map(
-            topic ->
-                new PartitionsSchema()
-                    .topic(topic.getKey())
-                    .partitionIds(List.copyOf(topic.getValue())))
-        .toList();
+    return Participant.byTopic(
+        participants, (name, all) -> new PartitionsSchema().topic(name).partitionIds(all));
   }
 
   /**

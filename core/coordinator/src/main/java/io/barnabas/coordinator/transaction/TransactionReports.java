@@ -11,12 +11,8 @@ import io.barnabas.protocol.message.DescribeTransactionsResponse.TopicData;
 import io.barnabas.protocol.message.ListTransactionsRequest;
 import io.barnabas.protocol.message.ListTransactionsResponse;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Tells administrators of transactions (KIP-664). To be used on the coordinator's shard. */
@@ -69,19 +65,9 @@ public final class TransactionReports {
   }
 
   private List<TopicData> openTopics(Registration registration) {
-    Map<String, TreeSet<Integer>> byTopic =
-        completions.unmarked(registration).stream()
-            .collect(
-                Collectors.groupingBy(
-                    Participant::topic,
-                    TreeMap::new,
-                    Collectors.mapping(
-                        Participant::partition, Collectors.toCollection(TreeSet::new))));
-    return byTopic.entrySet().stream()
-        .map(
-            topic ->
-                new TopicData().topic(topic.getKey()).partitions(List.copyOf(topic.getValue())))
-        .toList();
+    return Participant.byTopic(
+        completions.unmarked(registration),
+        (name, all) -> new TopicData().topic(name).partitions(all));
   }
 
   /**

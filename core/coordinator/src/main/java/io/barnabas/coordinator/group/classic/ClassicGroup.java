@@ -79,6 +79,20 @@ public final class ClassicGroup implements Group {
     return roster;
   }
 
+  /**
+   * The member that a request is from.
+   *
+   * @throws RefusedException ILLEGAL_GENERATION, or as {@link Roster#get}
+   */
+  ClassicMember requireMember(String memberId, @Nullable String instanceId, int generationId) {
+    ClassicMember member = roster.get(memberId, instanceId);
+    if (generationId != generation) {
+      throw new RefusedException(
+          ErrorCode.ILLEGAL_GENERATION, "The group " + groupId + " is in generation " + generation);
+    }
+    return member;
+  }
+
   /** Who was given a member id and is to join with it. */
   ExpectedMembers expected() {
     return expected;

@@ -114,12 +114,8 @@ public final class ClassicGroups {
    */
   public Decision<HeartbeatResponse> heartbeat(HeartbeatRequest request) {
     ClassicGroup group = get(request.groupId());
-    ClassicMember member = group.roster().get(request.memberId(), request.groupInstanceId());
-    if (request.generationId() != group.generation()) {
-      throw new RefusedException(
-          ErrorCode.ILLEGAL_GENERATION,
-          "The group " + group.groupId() + " is in generation " + group.generation());
-    }
+    ClassicMember member =
+        group.requireMember(request.memberId(), request.groupInstanceId(), request.generationId());
     rebalance.keepAlive(group, member);
     boolean rebalancing = group.state() instanceof ClassicState.PreparingRebalance;
     ErrorCode error = rebalancing ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE;
@@ -193,8 +189,7 @@ public final class ClassicGroups {
         group -> {
           resume(group);
           if (group.roster().size() > config.maxSize()) {
-            context.decide(
-                () -> Unasked.decide(rebalance.changed(group, "it is larger than allowed")));
+            rebalance.decideChanged(group, "it is larger than allowed");
           }
         });
   }
@@ -203,8 +198,7 @@ public final class ClassicGroups {
   public void remained(ClassicGroup group) {
     resume(group);
     if (group.state() instanceof ClassicState.CompletingRebalance) {
-      context.decide(
-          () -> Unasked.decide(rebalance.changed(group, "it did not become a consumer group")));
+      rebalance.decideChanged(group, "it did not become a consumer group");
     }
   }
 
@@ -229,8 +223,7 @@ public final class ClassicGroups {
     }
     resume(group);
     if (!isAssigned) {
-      context.decide(
-          () -> Unasked.decide(rebalance.changed(group, "it was a consumer group until now")));
+      rebalance.decideChanged(group, "it was a consumer group until now");
     }
   }
 

@@ -17,7 +17,8 @@ final class CommitRules {
       return; // From outside of the group, which nobody uses: an administrator, or a lone consumer.
     }
     if (saysWhoItIs(committer)) {
-      checkMember(group, committer);
+      group.requireMember(
+          committer.memberId(), committer.groupInstanceId(), committer.generationOrEpoch());
     } else if (!committer.transactional() && !group.isEmpty()) {
       throw new RefusedException(
           ErrorCode.UNKNOWN_MEMBER_ID,
@@ -35,14 +36,5 @@ final class CommitRules {
     return committer.generationOrEpoch() >= 0
         || !committer.memberId().isEmpty()
         || committer.groupInstanceId() != null;
-  }
-
-  private static void checkMember(ClassicGroup group, OffsetCommitter committer) {
-    group.roster().get(committer.memberId(), committer.groupInstanceId());
-    if (committer.generationOrEpoch() != group.generation()) {
-      throw new RefusedException(
-          ErrorCode.ILLEGAL_GENERATION,
-          "The group " + group.groupId() + " is in generation " + group.generation());
-    }
   }
 }

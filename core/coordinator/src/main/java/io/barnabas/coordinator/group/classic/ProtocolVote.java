@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +28,7 @@ final class ProtocolVote {
     for (ClassicMember member : members) {
       votes.merge(choice(member, eligible), 1, Integer::sum);
     }
-    return winner(votes);
+    return Collections.max(votes.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
 
   static boolean allSupport(Collection<ClassicMember> members, String protocol) {
@@ -41,17 +42,5 @@ final class ProtocolVote {
         .findFirst()
         .orElseThrow(
             () -> new IllegalStateException("No protocol in common with " + member.memberId()));
-  }
-
-  private static String winner(Map<String, Integer> votes) {
-    String best = "";
-    int most = 0;
-    for (Map.Entry<String, Integer> entry : votes.entrySet()) {
-      if (entry.getValue() > most) {
-        best = entry.getKey();
-        most = entry.getValue();
-      }
-    }
-    return best;
   }
 }

@@ -9,6 +9,7 @@ import io.barnabas.coordinator.group.classic.ClassicState.Stable;
 import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Set;
@@ -41,6 +42,11 @@ final class Rebalance {
       case PreparingRebalance _ -> proceed(group);
       case Dead _ -> List.of();
     };
+  }
+
+  /** As {@link #changed}, in a decision of its own. */
+  void decideChanged(ClassicGroup group, String reason) {
+    context.decide(() -> Decision.unasked(changed(group, reason)));
   }
 
   private List<CoordinatorRecord> begin(ClassicGroup group, String reason) {
@@ -214,6 +220,6 @@ final class Rebalance {
   private Runnable deciding(ClassicGroup group, Supplier<List<CoordinatorRecord>> step) {
     return () ->
         context.decide(
-            () -> Unasked.decide(groups.find(group.groupId()) == group ? step.get() : List.of()));
+            () -> Decision.unasked(groups.find(group.groupId()) == group ? step.get() : List.of()));
   }
 }

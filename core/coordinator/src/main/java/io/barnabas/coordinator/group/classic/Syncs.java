@@ -53,12 +53,8 @@ final class Syncs {
   }
 
   private static ClassicMember check(ClassicGroup group, SyncGroupRequest request) {
-    ClassicMember member = group.roster().get(request.memberId(), request.groupInstanceId());
-    if (request.generationId() != group.generation()) {
-      throw new RefusedException(
-          ErrorCode.ILLEGAL_GENERATION,
-          "The group " + group.groupId() + " is in generation " + group.generation());
-    }
+    ClassicMember member =
+        group.requireMember(request.memberId(), request.groupInstanceId(), request.generationId());
     if (differs(request.protocolType(), group.protocolType())
         || differs(request.protocolName(), group.protocolName())) {
       throw new RefusedException(
@@ -116,8 +112,7 @@ final class Syncs {
             error -> {
               if (completes(group, generation) != null) {
                 rebalance.forgetAssignments(group, error);
-                context.decide(
-                    () -> Unasked.decide(rebalance.changed(group, "could not write: " + error)));
+                rebalance.decideChanged(group, "could not write: " + error);
               }
             }));
   }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.group.script.Stage;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
+import io.barnabas.coordinator.runtime.Decision;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -29,7 +30,7 @@ final class DeadlineTest {
             .decide(
                 () -> {
                   decided.add(what + " at " + stage.nowMs());
-                  return Unasked.decide(List.of());
+                  return Decision.unasked(List.of());
                 });
   }
 
