@@ -181,22 +181,16 @@ public final class Barnabas implements AutoCloseable {
         Producer.open(
             cluster, settings.overriddenBy(DEAD_LETTERS), Serializer.bytes(), Serializer.bytes());
     try {
-      if (how.once() == null) {
-        run(
-            topic,
-            new MessageLoop(
-                member(group, how), how, new Attempts(handler, how, producer), () -> {}));
-      } else {
+      Runnable onAssigned = () -> {};
+      var unlessDone = handler;
+      if (how.once() != null) {
         DoneIds done =
             new DoneIds(cluster, producer, topic, group, MessageId.in(formats, how.once()));
-        run(
-            topic,
-            new MessageLoop(
-                member(group, how),
-                how,
-                new Attempts(done.before(handler), how, producer),
-                done::catchUp));
+        unlessDone = done.before(handler);
+        onAssigned = done::catchUp;
       }
+      Attempts attempts = new Attempts(unlessDone, how, producer);
+      run(topic, new MessageLoop(member(group, how), how, attempts, onAssigned));
     } finally {
       producer.close(Duration.ZERO);
     }

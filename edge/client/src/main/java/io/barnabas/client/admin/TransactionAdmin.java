@@ -99,11 +99,7 @@ public final class TransactionAdmin {
     Coordinator coordinator = cluster.coordinator(Coordinator.Kind.TRANSACTION, transactionalId);
     cluster.repeat(
         () ->
-            coordinator.ask(
-                request,
-                request.highestVersion(),
-                InitProducerIdResponse.class,
-                cluster.config().requestTimeoutMs(),
-                InitProducerIdResponse::errorCode));
+            coordinator.askChecked(
+                request, InitProducerIdResponse.class, InitProducerIdResponse::errorCode));
   }
 }

@@ -24,6 +24,7 @@ import java.util.Objects;
 import java.util.SequencedSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -122,8 +123,38 @@ public final class Brokers {
   public <R extends Message> CompletionStage<R> askAny(
       Message request, short highestVersion, Class<R> answerType) {
     CompletableFuture<R> answer = new CompletableFuture<>();
-    new Round<>(request, highestVersion, answerType, answer).askNext(candidates());
+    int timeoutMs = config.requestTimeoutMs();
+    askNext(
+        candidates(),
+        broker -> connections.ask(broker, request, highestVersion, answerType, timeoutMs),
+        null,
+        answer);
     return answer;
+  }
+
+  /** Takes one question from broker to broker. */
+  private <R> void askNext(
+      List<BrokerAddress> left,
+      Function<BrokerAddress, CompletionStage<R>> question,
+      @Nullable ClientException firstFailure,
+      CompletableFuture<R> answer) {
+    BrokerAddress broker = left.removeFirst();
+    Stages.whenDone(
+        question.apply(broker),
+        (message, failure) -> {
+          if (failure == null) {
+            lastAnswered = broker;
+            answer.complete(message);
+            return;
+          }
+          ClientException first = firstFailure == null ? ClientException.of(failure) : firstFailure;
+          if (left.isEmpty() || !(failure instanceof ConnectionException)) {
+            lastAnswered = null;
+            answer.completeExceptionally(first);
+          } else {
+            askNext(left, question, first, answer);
+          }
+        });
   }
 
   private List<BrokerAddress> candidates() {
@@ -134,45 +165,5 @@ public final class Brokers {
     nodes.values().forEach(node -> candidates.add(node.address()));
     candidates.addAll(config.bootstrapServers());
     return new ArrayList<>(candidates);
-  }
-
-  /** One question on its way from broker to broker. */
-  private final class Round<R extends Message> {
-    private final Message request;
-    private final short highestVersion;
-    private final Class<R> answerType;
-    private final CompletableFuture<R> answer;
-    private @Nullable ClientException firstFailure;
-
-    Round(Message request, short highestVersion, Class<R> answerType, CompletableFuture<R> answer) {
-      this.request = request;
-      this.highestVersion = highestVersion;
-      this.answerType = answerType;
-      this.answer = answer;
-    }
-
-    void askNext(List<BrokerAddress> candidates) {
-      BrokerAddress broker = candidates.removeFirst();
-      Stages.whenDone(
-          connections.ask(broker, request, highestVersion, answerType, config.requestTimeoutMs()),
-          (message, failure) -> {
-            if (failure == null) {
-              lastAnswered = broker;
-              answer.complete(message);
-            } else {
-              onFailure(ClientException.of(failure), candidates);
-            }
-          });
-    }
-
-    private void onFailure(ClientException failure, List<BrokerAddress> left) {
-      firstFailure = firstFailure == null ? failure : firstFailure;
-      if (left.isEmpty() || !(failure instanceof ConnectionException)) {
-        lastAnswered = null;
-        answer.completeExceptionally(firstFailure);
-      } else {
-        askNext(left);
-      }
-    }
   }
 }

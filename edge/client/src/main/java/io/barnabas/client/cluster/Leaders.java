@@ -6,6 +6,7 @@ import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.MetadataReading;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.Message;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -129,10 +130,8 @@ public final class Leaders {
           .apply(topics)
           .thenCompose(
               leaders ->
-                  CompletableFuture.allOf(
-                      byLeader(leaders).entrySet().stream()
-                          .map(led -> askLeader(led.getKey(), led.getValue()).toCompletableFuture())
-                          .toArray(CompletableFuture[]::new)))
+                  Stages.all(
+                      byLeader(leaders).entrySet(), led -> askLeader(led.getKey(), led.getValue())))
           .thenRun(
               () ->
                   open.stream()

@@ -180,10 +180,14 @@ final class Fetcher {
 
   private void onFailure(int leader, ClientException failure) {
     report(failure);
+    fetchAfter(retries.pauseMs(1), leader);
+  }
+
+  private void fetchAfter(long delayMs, int leader) {
     shard
         .timers()
         .schedule(
-            retries.pauseMs(1),
+            delayMs,
             () -> {
               busy.remove(leader);
               fetch();
@@ -232,14 +236,7 @@ final class Fetcher {
    */
   private void askAgain(int leader, long askedNs) {
     long tookMs = TimeUnit.NANOSECONDS.toMillis(shard.clock().monotonicNs() - askedNs);
-    shard
-        .timers()
-        .schedule(
-            tookMs < LEAST_WAIT_MS ? LEAST_WAIT_MS : 0,
-            () -> {
-              busy.remove(leader);
-              fetch();
-            });
+    fetchAfter(tookMs < LEAST_WAIT_MS ? LEAST_WAIT_MS : 0, leader);
   }
 
   private void read(Place place, PartitionData data, List<Arrival> arrivals) {

@@ -20,7 +20,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -103,9 +102,8 @@ final class Positions {
     partitions.keySet().forEach(failures::remove);
     lookUpUnknown();
     Map<TopicPartition, CommittedOffset> all = new HashMap<>();
-    return allOf(
-            partitions.entrySet().stream()
-                .map(one -> of(one.getKey(), one.getValue()).thenAccept(all::putAll)))
+    return Stages.all(
+            partitions.entrySet(), one -> of(one.getKey(), one.getValue()).thenAccept(all::putAll))
         .whenComplete((ignored, ignored2) -> partitions.keySet().forEach(failures::remove))
         .thenApply(ignored -> all);
   }
@@ -225,11 +223,6 @@ final class Positions {
   }
 
   private CompletionStage<Void> awaitMetadata(Set<TopicPartition> partitions) {
-    return allOf(partitions.stream().map(metadata));
-  }
-
-  private static CompletionStage<Void> allOf(Stream<? extends CompletionStage<?>> stages) {
-    return CompletableFuture.allOf(
-        stages.map(CompletionStage::toCompletableFuture).toArray(CompletableFuture[]::new));
+    return Stages.all(partitions, metadata);
   }
 }

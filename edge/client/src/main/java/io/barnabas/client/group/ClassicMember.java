@@ -262,12 +262,7 @@ final class ClassicMember implements GroupMember {
             .memberId(memberId)
             .groupInstanceId(config.instanceId());
     Stages.whenDone(
-        coordinator.ask(
-            request,
-            request.highestVersion(),
-            HeartbeatResponse.class,
-            requestTimeoutMs,
-            HeartbeatResponse::errorCode),
+        coordinator.askChecked(request, HeartbeatResponse.class, HeartbeatResponse::errorCode),
         (ignored, failure) -> {
           if (phase != Phase.ENDED && generation != NO_GENERATION) {
             onHeartbeat(failure == null ? null : ClientException.of(failure));

@@ -33,7 +33,6 @@ final class ConsumerMember implements GroupMember {
   private final AssignedTopics topics;
   private final ConsumerHeartbeats heartbeats;
   private final String memberId;
-  private final int requestTimeoutMs;
 
   private int epoch = ConsumerHeartbeats.JOIN_EPOCH;
   private int intervalMs;
@@ -62,7 +61,6 @@ final class ConsumerMember implements GroupMember {
     this.retries = retries;
     this.config = config;
     this.reader = reader;
-    this.requestTimeoutMs = brokers.config().requestTimeoutMs();
     this.coordinator =
         new Coordinator(
             brokers, brokers.connections().fresh(), Coordinator.Kind.GROUP, config.groupId());
@@ -102,7 +100,11 @@ final class ConsumerMember implements GroupMember {
         (response, failure) -> {
           isBeating = false;
           if (life == lives && !hasEnded) {
-            onAnswer(response, failure);
+            if (failure == null) {
+              accept(response);
+            } else {
+              onFailure(ClientException.of(failure));
+            }
           }
           if (mustBeat) {
             beat();
@@ -110,24 +112,10 @@ final class ConsumerMember implements GroupMember {
         });
   }
 
-  private void onAnswer(
-      @Nullable ConsumerGroupHeartbeatResponse response, @Nullable Throwable failure) {
-    if (response != null) {
-      accept(response);
-    } else if (failure != null) {
-      heartbeats.tellAllAgain();
-      onFailure(ClientException.of(failure));
-    }
-  }
-
   private CompletionStage<ConsumerGroupHeartbeatResponse> send(
       ConsumerGroupHeartbeatRequest request) {
-    return coordinator.ask(
-        request,
-        request.highestVersion(),
-        ConsumerGroupHeartbeatResponse.class,
-        requestTimeoutMs,
-        ConsumerGroupHeartbeatResponse::errorCode);
+    return coordinator.askChecked(
+        request, ConsumerGroupHeartbeatResponse.class, ConsumerGroupHeartbeatResponse::errorCode);
   }
 
   private void accept(ConsumerGroupHeartbeatResponse response) {
@@ -143,6 +131,7 @@ final class ConsumerMember implements GroupMember {
   }
 
   private void onFailure(ClientException failure) {
+    heartbeats.tellAllAgain();
     if (failure instanceof ServerErrorException refused) {
       switch (refused.code()) {
         case UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, GROUP_ID_NOT_FOUND -> {

@@ -11,6 +11,7 @@ import io.barnabas.client.group.Committer;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddOffsetsToTxnRequest;
 import io.barnabas.protocol.message.AddOffsetsToTxnResponse;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
@@ -32,6 +33,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -78,6 +80,16 @@ final class Transactions {
         why -> explained(ClientException.of(why)));
   }
 
+  private <R extends Message> CompletionStage<R> ask(
+      Coordinator asked,
+      Message request,
+      short highestVersion,
+      Class<R> answerType,
+      ToIntFunction<R> errorOf) {
+    int requestTimeoutMs = brokers.config().requestTimeoutMs();
+    return repeat(() -> asked.ask(request, highestVersion, answerType, requestTimeoutMs, errorOf));
+  }
+
   private ClientException explained(ClientException cause) {
     boolean isFenced =
         cause instanceof ServerErrorException refused
@@ -105,14 +117,12 @@ final class Transactions {
     if (known != null) {
       request.producerId(known.id()).producerEpoch(known.epoch());
     }
-    return repeat(
-            () ->
-                coordinator.ask(
-                    request,
-                    request.highestVersion(),
-                    InitProducerIdResponse.class,
-                    brokers.config().requestTimeoutMs(),
-                    InitProducerIdResponse::errorCode))
+    return ask(
+            coordinator,
+            request,
+            request.highestVersion(),
+            InitProducerIdResponse.class,
+            InitProducerIdResponse::errorCode)
         .thenApply(
             response -> {
               failure = null;
@@ -154,14 +164,12 @@ final class Transactions {
             .v3AndBelowProducerEpoch(current().epoch())
             .v3AndBelowTopics(topics(added));
     lastAddition =
-        repeat(
-                () ->
-                    coordinator.ask(
-                        request,
-                        ADD_CEILING,
-                        AddPartitionsToTxnResponse.class,
-                        brokers.config().requestTimeoutMs(),
-                        Transactions::errorOf))
+        ask(
+                coordinator,
+                request,
+                ADD_CEILING,
+                AddPartitionsToTxnResponse.class,
+                Transactions::errorOf)
             .whenComplete(
                 (ignored, why) -> {
                   isAdding = false;
@@ -215,25 +223,21 @@ final class Transactions {
     Coordinator group =
         new Coordinator(brokers, brokers.connections(), Coordinator.Kind.GROUP, groupId);
     TxnOffsetCommitRequest commit = commitRequest(groupId, committer, offsets);
-    return repeat(
-            () ->
-                coordinator.ask(
-                    adding,
-                    ADD_CEILING,
-                    AddOffsetsToTxnResponse.class,
-                    brokers.config().requestTimeoutMs(),
-                    AddOffsetsToTxnResponse::errorCode))
+    return ask(
+            coordinator,
+            adding,
+            ADD_CEILING,
+            AddOffsetsToTxnResponse.class,
+            AddOffsetsToTxnResponse::errorCode)
         .thenRun(() -> hasOffsets = true)
         .thenCompose(
             ignored ->
-                repeat(
-                    () ->
-                        group.ask(
-                            commit,
-                            OFFSETS_CEILING,
-                            TxnOffsetCommitResponse.class,
-                            brokers.config().requestTimeoutMs(),
-                            Transactions::errorOf)))
+                ask(
+                    group,
+                    commit,
+                    OFFSETS_CEILING,
+                    TxnOffsetCommitResponse.class,
+                    Transactions::errorOf))
         .handle(
             (ignored, why) -> {
               if (why != null) {
@@ -299,14 +303,7 @@ final class Transactions {
             .producerId(current().id())
             .producerEpoch(current().epoch())
             .committed(isCommitted);
-    return repeat(
-            () ->
-                coordinator.ask(
-                    request,
-                    END_CEILING,
-                    EndTxnResponse.class,
-                    brokers.config().requestTimeoutMs(),
-                    EndTxnResponse::errorCode))
+    return ask(coordinator, request, END_CEILING, EndTxnResponse.class, EndTxnResponse::errorCode)
         .thenAccept(ignored -> forget());
   }
 
