@@ -18,7 +18,12 @@ import org.slf4j.LoggerFactory;
  * Aborts transactions that last longer than their producers allowed, and forgets transactional ids
  * that nobody uses.
  */
-final class Expirations {
+record Expirations(
+    CoordinatorContext context,
+    Registrations registrations,
+    TransactionEnds ends,
+    SpareProducerIds spareIds,
+    TransactionConfig config) {
   private static final Logger log = LoggerFactory.getLogger(Expirations.class);
 
   /** Tombstones that are written together; the rest follows when they are committed. */
@@ -26,25 +31,6 @@ final class Expirations {
 
   /** Of their ids: a batch that is too large would be refused each time. */
   private static final int MAX_CHARS = 100_000;
-
-  private final CoordinatorContext context;
-  private final Registrations registrations;
-  private final TransactionEnds ends;
-  private final SpareProducerIds spareIds;
-  private final TransactionConfig config;
-
-  Expirations(
-      CoordinatorContext context,
-      Registrations registrations,
-      TransactionEnds ends,
-      SpareProducerIds spareIds,
-      TransactionConfig config) {
-    this.context = context;
-    this.registrations = registrations;
-    this.ends = ends;
-    this.spareIds = spareIds;
-    this.config = config;
-  }
 
   /** Looks from now on, until the coordinator ends. */
   void start() {

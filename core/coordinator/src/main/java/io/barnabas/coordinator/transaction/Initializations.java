@@ -17,29 +17,13 @@ import org.jspecify.annotations.Nullable;
  * Gives producers their identity: a new epoch each time, by which the one before is shut out. An
  * open transaction is aborted first, and one that is ending is waited for.
  */
-final class Initializations {
-  private final CoordinatorContext context;
-  private final Registrations registrations;
-  private final Completions completions;
-  private final TransactionEnds ends;
-  private final SpareProducerIds spareIds;
-  private final int maxTimeoutMs;
-
-  Initializations(
-      CoordinatorContext context,
-      Registrations registrations,
-      Completions completions,
-      TransactionEnds ends,
-      SpareProducerIds spareIds,
-      int maxTimeoutMs) {
-    this.context = context;
-    this.registrations = registrations;
-    this.completions = completions;
-    this.ends = ends;
-    this.spareIds = spareIds;
-    this.maxTimeoutMs = maxTimeoutMs;
-  }
-
+record Initializations(
+    CoordinatorContext context,
+    Registrations registrations,
+    Completions completions,
+    TransactionEnds ends,
+    SpareProducerIds spareIds,
+    int maxTimeoutMs) {
   /**
    * Decides on a producer's identity.
    *

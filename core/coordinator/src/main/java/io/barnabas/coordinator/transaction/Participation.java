@@ -15,17 +15,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /** Decides which partitions take part in a transaction; the first one begins it. */
-final class Participation {
-  private final CoordinatorContext context;
-  private final Registrations registrations;
-  private final Completions completions;
-
-  Participation(CoordinatorContext context, Registrations registrations, Completions completions) {
-    this.context = context;
-    this.registrations = registrations;
-    this.completions = completions;
-  }
-
+record Participation(
+    CoordinatorContext context, Registrations registrations, Completions completions) {
   /**
    * Adds partitions, of which some may take part already.
    *

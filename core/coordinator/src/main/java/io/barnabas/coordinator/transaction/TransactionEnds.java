@@ -16,23 +16,11 @@ import java.util.List;
  * again is known by the state alone. With new ones each end raises the epoch, so that nothing late
  * gets into the next transaction, and who asks again is known by the epoch before.
  */
-final class TransactionEnds {
-  private final CoordinatorContext context;
-  private final Registrations registrations;
-  private final Completions completions;
-  private final SpareProducerIds spareIds;
-
-  TransactionEnds(
-      CoordinatorContext context,
-      Registrations registrations,
-      Completions completions,
-      SpareProducerIds spareIds) {
-    this.context = context;
-    this.registrations = registrations;
-    this.completions = completions;
-    this.spareIds = spareIds;
-  }
-
+record TransactionEnds(
+    CoordinatorContext context,
+    Registrations registrations,
+    Completions completions,
+    SpareProducerIds spareIds) {
   /**
    * Commits or aborts. The answer is the identity that the producer goes on with.
    *

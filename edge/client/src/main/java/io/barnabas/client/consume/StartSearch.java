@@ -13,23 +13,12 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Finds out where reading begins. One shard. */
-final class StartSearch {
-  private final Leaders leaders;
-  private final Clock clock;
-  private final boolean readCommitted;
-  private final int timeoutMs;
-
-  /**
-   * @param readCommitted whether a partition ends behind its last stable record
-   */
-  StartSearch(Leaders leaders, Clock clock, boolean readCommitted, int timeoutMs) {
-    this.leaders = leaders;
-    this.clock = clock;
-    this.readCommitted = readCommitted;
-    this.timeoutMs = timeoutMs;
-  }
-
+/**
+ * Finds out where reading begins. One shard.
+ *
+ * @param readCommitted whether a partition ends behind its last stable record
+ */
+record StartSearch(Leaders leaders, Clock clock, boolean readCommitted, int timeoutMs) {
   /**
    * Where {@code auto.offset.reset} says that reading begins.
    *

@@ -18,17 +18,7 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /** Resolves a subscription to the topics it means at the moment, with their partitions. */
-final class TopicCounts {
-  private final Brokers brokers;
-  private final Subscription subscription;
-  private final boolean autoCreate;
-
-  TopicCounts(Brokers brokers, Subscription subscription, boolean autoCreate) {
-    this.brokers = brokers;
-    this.subscription = subscription;
-    this.autoCreate = autoCreate;
-  }
-
+record TopicCounts(Brokers brokers, Subscription subscription, boolean autoCreate) {
   /** The names, whether the topics are there or not. */
   CompletionStage<Set<String>> names() {
     return switch (subscription) {

@@ -6,17 +6,7 @@ import java.util.List;
  * Brings partitions back to those who had them before, where that leaves the shares as equal as
  * they are: from a member with more, or in exchange for another partition that has moved too.
  */
-final class PreviousOwners {
-  private final Ownership ownership;
-  private final PartitionRow row;
-  private final Holdings holdings;
-
-  PreviousOwners(Ownership ownership, PartitionRow row, Holdings holdings) {
-    this.ownership = ownership;
-    this.row = row;
-    this.holdings = holdings;
-  }
-
+record PreviousOwners(Ownership ownership, PartitionRow row, Holdings holdings) {
   void run() {
     for (int member = 0; member < holdings.memberCount(); member++) {
       for (int topic : List.copyOf(holdings.topics(member))) {

@@ -12,13 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /** Members leave, or an administrator has static ones removed by their instance ids. */
-final class Leaves {
-  private final Rebalance rebalance;
-
-  Leaves(Rebalance rebalance) {
-    this.rebalance = rebalance;
-  }
-
+record Leaves(Rebalance rebalance) {
   Decision<LeaveGroupResponse> leave(ClassicGroup group, LeaveGroupRequest request) {
     List<MemberResponse> answers = new ArrayList<>();
     List<String> left = new ArrayList<>();

@@ -22,18 +22,8 @@ import org.slf4j.LoggerFactory;
  * Leads a group from one generation to the next, and watches the time it takes. What it gives is to
  * be written: a record when nobody is left.
  */
-final class Rebalance {
+record Rebalance(CoordinatorContext context, Groups groups, ClassicConfig config) {
   private static final Logger log = LoggerFactory.getLogger(Rebalance.class);
-
-  private final CoordinatorContext context;
-  private final Groups groups;
-  private final ClassicConfig config;
-
-  Rebalance(CoordinatorContext context, Groups groups, ClassicConfig config) {
-    this.context = context;
-    this.groups = groups;
-    this.config = config;
-  }
 
   /** Something has changed: all are to join again, or if they are about to, one more has. */
   List<CoordinatorRecord> changed(ClassicGroup group, String reason) {

@@ -17,15 +17,7 @@ import org.jspecify.annotations.Nullable;
  * A static member that joins without a member id has been started again: it takes the place of its
  * former self, under a new id, and in a stable group nobody else notices (KIP-345).
  */
-final class StaticRejoins {
-  private final CoordinatorContext context;
-  private final Rebalance rebalance;
-
-  StaticRejoins(CoordinatorContext context, Rebalance rebalance) {
-    this.context = context;
-    this.rebalance = rebalance;
-  }
-
+record StaticRejoins(CoordinatorContext context, Rebalance rebalance) {
   Decision<JoinGroupResponse> rejoin(
       ClassicGroup group, Joining joining, ClassicMember former, String memberId) {
     String formerLeader = group.roster().leader();

@@ -24,19 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Members ask for their assignments; the leader brings them. */
-final class Syncs {
-  private final CoordinatorContext context;
-  private final Groups groups;
-  private final Rebalance rebalance;
-  private final GroupMetrics metrics;
-
-  Syncs(CoordinatorContext context, Groups groups, Rebalance rebalance, GroupMetrics metrics) {
-    this.context = context;
-    this.groups = groups;
-    this.rebalance = rebalance;
-    this.metrics = metrics;
-  }
-
+record Syncs(CoordinatorContext context, Groups groups, Rebalance rebalance, GroupMetrics metrics) {
   Decision<SyncGroupResponse> sync(ClassicGroup group, SyncGroupRequest request) {
     ClassicMember member = check(group, request);
     return switch (group.state()) {

@@ -19,28 +19,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Members of the classic protocol join a consumer group: what they say is a heartbeat in full. */
-final class ClassicJoins {
+record ClassicJoins(
+    Randomness randomness,
+    Supplier<TopicCatalog> catalog,
+    ConsumerGroupSettings settings,
+    ConsumerHeartbeats heartbeats,
+    Departures departures) {
   /** From this version on a member has to come with the id it was given (KIP-394). */
   private static final short FIRST_VERSION_WITH_REQUIRED_ID = 4;
-
-  private final Randomness randomness;
-  private final Supplier<TopicCatalog> catalog;
-  private final ConsumerGroupSettings settings;
-  private final ConsumerHeartbeats heartbeats;
-  private final Departures departures;
-
-  ClassicJoins(
-      Randomness randomness,
-      Supplier<TopicCatalog> catalog,
-      ConsumerGroupSettings settings,
-      ConsumerHeartbeats heartbeats,
-      Departures departures) {
-    this.randomness = randomness;
-    this.catalog = catalog;
-    this.settings = settings;
-    this.heartbeats = heartbeats;
-    this.departures = departures;
-  }
 
   Decision<JoinGroupResponse> join(
       ConsumerGroup group, JoinGroupRequest request, Requester requester) {

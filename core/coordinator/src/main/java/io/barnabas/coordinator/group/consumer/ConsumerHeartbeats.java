@@ -19,32 +19,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what follows from a member's heartbeat, other than a goodbye. */
-final class ConsumerHeartbeats {
-  private final CoordinatorContext context;
-  private final Supplier<TopicCatalog> catalog;
-  private final ConsumerGroupSettings settings;
-  private final TargetAssigner assigner;
-  private final DelayedAssignments assignments;
-  private final PatternSubscriptions patterns;
-  private final MemberSessions sessions;
-
-  ConsumerHeartbeats(
-      CoordinatorContext context,
-      Supplier<TopicCatalog> catalog,
-      ConsumerGroupSettings settings,
-      TargetAssigner assigner,
-      DelayedAssignments assignments,
-      PatternSubscriptions patterns,
-      MemberSessions sessions) {
-    this.context = context;
-    this.catalog = catalog;
-    this.settings = settings;
-    this.assigner = assigner;
-    this.assignments = assignments;
-    this.patterns = patterns;
-    this.sessions = sessions;
-  }
-
+record ConsumerHeartbeats(
+    CoordinatorContext context,
+    Supplier<TopicCatalog> catalog,
+    ConsumerGroupSettings settings,
+    TargetAssigner assigner,
+    DelayedAssignments assignments,
+    PatternSubscriptions patterns,
+    MemberSessions sessions) {
   /**
    * @param change of the group, with what has been decided about it so far
    * @param memberId of the asker, or one made for it

@@ -17,23 +17,11 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Members go: on their own, for a while, or because they must. */
-final class Departures {
-  private final Supplier<TopicCatalog> catalog;
-  private final MemberTimers timers;
-  private final DelayedAssignments assignments;
-  private final Conversions conversions;
-
-  Departures(
-      Supplier<TopicCatalog> catalog,
-      MemberTimers timers,
-      DelayedAssignments assignments,
-      Conversions conversions) {
-    this.catalog = catalog;
-    this.timers = timers;
-    this.assignments = assignments;
-    this.conversions = conversions;
-  }
-
+record Departures(
+    Supplier<TopicCatalog> catalog,
+    MemberTimers timers,
+    DelayedAssignments assignments,
+    Conversions conversions) {
   /** A heartbeat that says goodbye. */
   Decision<ConsumerGroupHeartbeatResponse> leave(
       ConsumerGroup group, ConsumerGroupHeartbeatRequest request) {

@@ -9,15 +9,9 @@ import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Validates heartbeats, whatever the group (KIP-848, and KIP-1082 for version 1). */
-final class HeartbeatRules {
+record HeartbeatRules(TargetAssigner assigner) {
   /** From here on clients make their member ids themselves. */
   private static final short CLIENT_MADE_IDS = 1;
-
-  private final TargetAssigner assigner;
-
-  HeartbeatRules(TargetAssigner assigner) {
-    this.assigner = assigner;
-  }
 
   /**
    * @throws RefusedException INVALID_REQUEST or UNSUPPORTED_ASSIGNOR

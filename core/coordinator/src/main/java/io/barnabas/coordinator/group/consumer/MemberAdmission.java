@@ -7,13 +7,7 @@ import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import org.jspecify.annotations.Nullable;
 
 /** Finds out who a heartbeat is from, lets new members in, and fences those of old. */
-final class MemberAdmission {
-  private final int maxSize;
-
-  MemberAdmission(int maxSize) {
-    this.maxSize = maxSize;
-  }
-
+record MemberAdmission(int maxSize) {
   /**
    * The member as it is before the heartbeat, which may be one that has just come. A static member
    * in the place of another is noted in the change.

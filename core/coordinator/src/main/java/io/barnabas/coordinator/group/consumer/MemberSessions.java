@@ -15,30 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Watches over members: who is silent, or slow to give partitions up, is put out of the group. */
-final class MemberSessions {
+record MemberSessions(
+    CoordinatorContext context,
+    Groups groups,
+    ConsumerGroupSettings settings,
+    Departures departures,
+    MemberTimers timers,
+    GroupMetrics metrics) {
   private static final Logger log = LoggerFactory.getLogger(MemberSessions.class);
-
-  private final CoordinatorContext context;
-  private final Groups groups;
-  private final ConsumerGroupSettings settings;
-  private final Departures departures;
-  private final MemberTimers timers;
-  private final GroupMetrics metrics;
-
-  MemberSessions(
-      CoordinatorContext context,
-      Groups groups,
-      ConsumerGroupSettings settings,
-      Departures departures,
-      MemberTimers timers,
-      GroupMetrics metrics) {
-    this.context = context;
-    this.groups = groups;
-    this.settings = settings;
-    this.departures = departures;
-    this.timers = timers;
-    this.metrics = metrics;
-  }
 
   /** The member has been heard of. */
   void heardOf(String groupId, ConsumerMember member) {

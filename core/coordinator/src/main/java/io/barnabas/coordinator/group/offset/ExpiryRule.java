@@ -10,29 +10,14 @@ import java.util.function.Supplier;
  * Removes offsets that nobody has used for the time of retention (KIP-211), and empty groups that
  * have no offset left.
  */
-final class ExpiryRule implements Sweeps.Rule {
-  private final CommittedOffsets offsets;
-  private final PendingOffsets pending;
-  private final KnownGroups groups;
-  private final Supplier<TopicCatalog> topics;
-  private final Clock clock;
-  private final long retentionMs;
-
-  ExpiryRule(
-      CommittedOffsets offsets,
-      PendingOffsets pending,
-      KnownGroups groups,
-      Supplier<TopicCatalog> topics,
-      Clock clock,
-      long retentionMs) {
-    this.topics = topics;
-    this.offsets = offsets;
-    this.pending = pending;
-    this.groups = groups;
-    this.clock = clock;
-    this.retentionMs = retentionMs;
-  }
-
+record ExpiryRule(
+    CommittedOffsets offsets,
+    PendingOffsets pending,
+    KnownGroups groups,
+    Supplier<TopicCatalog> topics,
+    Clock clock,
+    long retentionMs)
+    implements Sweeps.Rule {
   @Override
   public void collect(String groupId, TombstoneBatch piece) {
     Group group = groups.find(groupId);

@@ -9,15 +9,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** All groups that clients can see: those of a protocol, and those known only by their offsets. */
-final class KnownGroups {
-  private final Groups groups;
-  private final CommittedOffsets offsets;
-
-  KnownGroups(Groups groups, CommittedOffsets offsets) {
-    this.groups = groups;
-    this.offsets = offsets;
-  }
-
+record KnownGroups(Groups groups, CommittedOffsets offsets) {
   @Nullable Group find(String groupId) {
     Group group = groups.find(groupId);
     if (group != null) {

@@ -5,19 +5,8 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Clock;
 
 /** A commit from the decision until it is in the log, for those who count. */
-final class MeasuredCommit implements Decision.Outcome {
-  private final int offsets;
-  private final Clock clock;
-  private final GroupMetrics metrics;
-  private final long decidedNs;
-
-  MeasuredCommit(int offsets, Clock clock, GroupMetrics metrics) {
-    this.offsets = offsets;
-    this.clock = clock;
-    this.metrics = metrics;
-    this.decidedNs = clock.monotonicNs();
-  }
-
+record MeasuredCommit(int offsets, Clock clock, GroupMetrics metrics, long decidedNs)
+    implements Decision.Outcome {
   @Override
   public void committed() {
     if (offsets > 0) {

@@ -18,28 +18,14 @@ import java.util.List;
 import java.util.function.Supplier;
 
 /** Decides on commits: who may commit, and what becomes of it. */
-final class OffsetCommits {
+record OffsetCommits(
+    CoordinatorContext context,
+    CommittedOffsets offsets,
+    KnownGroups groups,
+    Supplier<TopicCatalog> topics,
+    OffsetConfig config) {
   /** Older clients are told of a group that is not there as if their generation had ended. */
   private static final short FIRST_VERSION_WITH_GROUP_NOT_FOUND = 9;
-
-  private final CoordinatorContext context;
-  private final CommittedOffsets offsets;
-  private final KnownGroups groups;
-  private final Supplier<TopicCatalog> topics;
-  private final OffsetConfig config;
-
-  OffsetCommits(
-      CoordinatorContext context,
-      CommittedOffsets offsets,
-      KnownGroups groups,
-      Supplier<TopicCatalog> topics,
-      OffsetConfig config) {
-    this.context = context;
-    this.offsets = offsets;
-    this.groups = groups;
-    this.topics = topics;
-    this.config = config;
-  }
 
   /**
    * A refusal of the group is told for each partition that is not refused for itself.

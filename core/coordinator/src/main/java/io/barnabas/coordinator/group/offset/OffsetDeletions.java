@@ -19,17 +19,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Deletes single offsets of a group (KIP-496). */
-final class OffsetDeletions {
-  private final CommittedOffsets offsets;
-  private final KnownGroups groups;
-  private final Supplier<TopicCatalog> topics;
-
-  OffsetDeletions(CommittedOffsets offsets, KnownGroups groups, Supplier<TopicCatalog> topics) {
-    this.offsets = offsets;
-    this.groups = groups;
-    this.topics = topics;
-  }
-
+record OffsetDeletions(
+    CommittedOffsets offsets, KnownGroups groups, Supplier<TopicCatalog> topics) {
   /**
    * Deletes what is there; the rest is not an error.
    *

@@ -21,26 +21,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Tells groups their offsets. */
-final class OffsetFetches {
+record OffsetFetches(
+    CommittedOffsets offsets,
+    PendingOffsets pending,
+    KnownGroups groups,
+    Supplier<TopicCatalog> topics) {
   private static final short FIRST_VERSION_WITH_TOPIC_IDS = 10;
   private static final long NO_OFFSET = -1;
   private static final int NO_EPOCH = -1;
-
-  private final CommittedOffsets offsets;
-  private final PendingOffsets pending;
-  private final KnownGroups groups;
-  private final Supplier<TopicCatalog> topics;
-
-  OffsetFetches(
-      CommittedOffsets offsets,
-      PendingOffsets pending,
-      KnownGroups groups,
-      Supplier<TopicCatalog> topics) {
-    this.offsets = offsets;
-    this.pending = pending;
-    this.groups = groups;
-    this.topics = topics;
-  }
 
   /**
    * The offsets of the topics that are asked for, or of all when none is named. A group that is not

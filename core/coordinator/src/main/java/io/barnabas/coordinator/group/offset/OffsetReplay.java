@@ -4,15 +4,7 @@ import io.barnabas.coordinator.runtime.RecordOrigin;
 import org.jspecify.annotations.Nullable;
 
 /** Applies records and the ends of transactions to the offsets. */
-final class OffsetReplay {
-  private final CommittedOffsets offsets;
-  private final PendingOffsets pending;
-
-  OffsetReplay(CommittedOffsets offsets, PendingOffsets pending) {
-    this.offsets = offsets;
-    this.pending = pending;
-  }
-
+record OffsetReplay(CommittedOffsets offsets, PendingOffsets pending) {
   /** An offset, or null for a tombstone, which is of no transaction. */
   void replay(
       String groupId,

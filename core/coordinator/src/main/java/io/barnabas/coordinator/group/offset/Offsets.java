@@ -100,7 +100,8 @@ public final class Offsets {
   /** Commits; refusals are told in the answer, for each partition. */
   public Decision<OffsetCommitResponse> commit(OffsetCommitRequest request, short apiVersion) {
     Decision<OffsetCommitResponse> decision = commits.decide(request, apiVersion, false);
-    return decision.withOutcome(new MeasuredCommit(decision.records().size(), clock, metrics));
+    return decision.withOutcome(
+        new MeasuredCommit(decision.records().size(), clock, metrics, clock.monotonicNs()));
   }
 
   /**
