@@ -27,15 +27,17 @@ final class ProtoLinker {
     return new ProtoLinker(draft, strict).file(draft);
   }
 
-  private void interpret(Message.Builder values, String scope) {
-    options.interpret(values, scope, strict);
+  /** Every kind of declaration has its options in a field of that name. */
+  private void interpret(Message.Builder declaration, String scope) {
+    FieldDescriptor field = declaration.getDescriptorForType().findFieldByName("options");
+    if (declaration.hasField(field)) {
+      options.interpret(declaration.getFieldBuilder(field), scope, strict);
+    }
   }
 
   private FileDescriptorProto file(FileDescriptor draft) {
     FileDescriptorProto.Builder file = draft.toProto().toBuilder();
-    if (file.hasOptions()) {
-      interpret(file.getOptionsBuilder(), draft.getPackage());
-    }
+    interpret(file, draft.getPackage());
     draft
         .getMessageTypes()
         .forEach(type -> message(type, file.getMessageTypeBuilder(type.getIndex())));
@@ -52,9 +54,7 @@ final class ProtoLinker {
   }
 
   private void message(Descriptor draft, DescriptorProto.Builder message) {
-    if (message.hasOptions()) {
-      interpret(message.getOptionsBuilder(), draft.getFullName());
-    }
+    interpret(message, draft.getFullName());
     draft
         .getNestedTypes()
         .forEach(type -> message(type, message.getNestedTypeBuilder(type.getIndex())));
@@ -65,16 +65,8 @@ final class ProtoLinker {
     draft
         .getExtensions()
         .forEach(field -> field(field, message.getExtensionBuilder(field.getIndex())));
-    for (var oneof : message.getOneofDeclBuilderList()) {
-      if (oneof.hasOptions()) {
-        interpret(oneof.getOptionsBuilder(), draft.getFullName());
-      }
-    }
-    for (var range : message.getExtensionRangeBuilderList()) {
-      if (range.hasOptions()) {
-        interpret(range.getOptionsBuilder(), draft.getFullName());
-      }
-    }
+    message.getOneofDeclBuilderList().forEach(oneof -> interpret(oneof, draft.getFullName()));
+    message.getExtensionRangeBuilderList().forEach(range -> interpret(range, draft.getFullName()));
   }
 
   private void field(FieldDescriptor draft, FieldDescriptorProto.Builder field) {
@@ -84,33 +76,21 @@ final class ProtoLinker {
     if (draft.isExtension()) {
       field.setExtendee("." + draft.getContainingType().getFullName());
     }
-    if (field.hasOptions()) {
-      interpret(field.getOptionsBuilder(), draft.getFullName());
-    }
+    interpret(field, draft.getFullName());
   }
 
   private void enumeration(EnumDescriptor draft, EnumDescriptorProto.Builder type) {
-    if (type.hasOptions()) {
-      interpret(type.getOptionsBuilder(), draft.getFullName());
-    }
-    for (var value : type.getValueBuilderList()) {
-      if (value.hasOptions()) {
-        interpret(value.getOptionsBuilder(), draft.getFullName());
-      }
-    }
+    interpret(type, draft.getFullName());
+    type.getValueBuilderList().forEach(value -> interpret(value, draft.getFullName()));
   }
 
   private void service(ServiceDescriptor draft, ServiceDescriptorProto.Builder service) {
-    if (service.hasOptions()) {
-      interpret(service.getOptionsBuilder(), draft.getFullName());
-    }
+    interpret(service, draft.getFullName());
     for (MethodDescriptor rpc : draft.getMethods()) {
       var method = service.getMethodBuilder(rpc.getIndex());
       method.setInputType("." + rpc.getInputType().getFullName());
       method.setOutputType("." + rpc.getOutputType().getFullName());
-      if (method.hasOptions()) {
-        interpret(method.getOptionsBuilder(), rpc.getFullName());
-      }
+      interpret(method, rpc.getFullName());
     }
   }
 }
