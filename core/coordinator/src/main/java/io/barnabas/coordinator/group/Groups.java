@@ -3,7 +3,9 @@ package io.barnabas.coordinator.group;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.UndoLog;
+import io.barnabas.environment.Internal;
 import java.util.Collection;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The groups of one partition of {@code __consumer_offsets}. To be used on its shard. */
@@ -25,6 +27,12 @@ public final class Groups {
   /** A view; not to be iterated over while groups come and go. */
   public Collection<Group> all() {
     return byId.values();
+  }
+
+  /** The groups of one class; a copy. */
+  @Internal
+  public <G extends Group> List<G> all(Class<G> type) {
+    return all().stream().filter(type::isInstance).map(type::cast).toList();
   }
 
   /** Adds a group, or puts it in the place of the one with its id. */

@@ -24,7 +24,6 @@ import io.barnabas.protocol.message.SyncGroupRequest;
 import io.barnabas.protocol.message.SyncGroupResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The classic groups of one partition of {@code __consumer_offsets}. To be used on its shard. */
@@ -185,13 +184,12 @@ public final class ClassicGroups {
   /** Sessions begin; a group that is larger than it may be now has to join again. */
   public void onLoaded() {
     loaded = true;
-    forEach(
-        group -> {
-          resume(group);
-          if (group.roster().size() > config.maxSize()) {
-            rebalance.decideChanged(group, "it is larger than allowed");
-          }
-        });
+    for (ClassicGroup group : groups.all(ClassicGroup.class)) {
+      resume(group);
+      if (group.roster().size() > config.maxSize()) {
+        rebalance.decideChanged(group, "it is larger than allowed");
+      }
+    }
   }
 
   /** A group was to become a consumer group, and is not: what it was about to do begins anew. */
@@ -228,13 +226,6 @@ public final class ClassicGroups {
   }
 
   public void onUnloaded() {
-    forEach(group -> group.die(ErrorCode.NOT_COORDINATOR));
-  }
-
-  private void forEach(Consumer<ClassicGroup> action) {
-    groups.all().stream()
-        .filter(ClassicGroup.class::isInstance)
-        .map(ClassicGroup.class::cast)
-        .forEach(action);
+    groups.all(ClassicGroup.class).forEach(group -> group.die(ErrorCode.NOT_COORDINATOR));
   }
 }

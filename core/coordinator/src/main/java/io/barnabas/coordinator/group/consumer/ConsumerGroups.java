@@ -208,11 +208,7 @@ public final class ConsumerGroups {
   }
 
   public void onLoaded() {
-    for (Group group : List.copyOf(groups.all())) {
-      if (group instanceof ConsumerGroup loaded) {
-        sessions.watch(loaded);
-      }
-    }
+    groups.all(ConsumerGroup.class).forEach(sessions::watch);
   }
 
   public void onUnloaded() {

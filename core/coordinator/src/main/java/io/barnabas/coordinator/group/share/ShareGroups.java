@@ -150,7 +150,7 @@ public final class ShareGroups implements GroupProtocol {
 
   @Override
   public void onTopicDeleted(Uuid topicId) {
-    for (ShareGroup group : groups.all()) {
+    for (ShareGroup group : host.groups().all(ShareGroup.class)) {
       if (group.partitions().names().containsKey(topicId)) {
         host.context().decide(() -> forget(group.groupId(), topicId));
       }
@@ -168,7 +168,7 @@ public final class ShareGroups implements GroupProtocol {
 
   @Override
   public void onLoaded() {
-    groups.all().forEach(heartbeats::watch);
+    host.groups().all(ShareGroup.class).forEach(heartbeats::watch);
   }
 
   @Override

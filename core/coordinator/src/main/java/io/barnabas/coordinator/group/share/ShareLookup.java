@@ -5,7 +5,6 @@ import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.List;
 
 /** Finds share groups among those of a coordinator. */
 record ShareLookup(GroupProtocol.Host host) {
@@ -38,12 +37,5 @@ record ShareLookup(GroupProtocol.Host host) {
 
   private boolean isFree(String groupId) {
     return host.groups().find(groupId) == null && !host.hasOffsets().test(groupId);
-  }
-
-  List<ShareGroup> all() {
-    return host.groups().all().stream()
-        .filter(ShareGroup.class::isInstance)
-        .map(ShareGroup.class::cast)
-        .toList();
   }
 }

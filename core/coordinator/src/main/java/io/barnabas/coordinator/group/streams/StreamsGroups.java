@@ -134,11 +134,7 @@ public final class StreamsGroups implements GroupProtocol {
 
   @Override
   public void onLoaded() {
-    for (Group group : host.groups().all()) {
-      if (group instanceof StreamsGroup loaded) {
-        sessions.watch(loaded);
-      }
-    }
+    host.groups().all(StreamsGroup.class).forEach(sessions::watch);
   }
 
   @Override
