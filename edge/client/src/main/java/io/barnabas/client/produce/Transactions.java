@@ -8,8 +8,10 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.network.ClientLoop;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddOffsetsToTxnRequest;
 import io.barnabas.protocol.message.AddOffsetsToTxnResponse;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
@@ -23,16 +25,15 @@ import io.barnabas.protocol.message.TxnOffsetCommitRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestPartition;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest.TxnOffsetCommitRequestTopic;
 import io.barnabas.protocol.message.TxnOffsetCommitResponse;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -79,6 +80,16 @@ final class Transactions {
         why -> explained(ClientException.of(why)));
   }
 
+  private <R extends Message> CompletionStage<R> ask(
+      Coordinator asked,
+      Message request,
+      short highestVersion,
+      Class<R> answerType,
+      ToIntFunction<R> errorOf) {
+    int requestTimeoutMs = brokers.config().requestTimeoutMs();
+    return repeat(() -> asked.ask(request, highestVersion, answerType, requestTimeoutMs, errorOf));
+  }
+
   private ClientException explained(ClientException cause) {
     boolean isFenced =
         cause instanceof ServerErrorException refused
@@ -106,14 +117,12 @@ final class Transactions {
     if (known != null) {
       request.producerId(known.id()).producerEpoch(known.epoch());
     }
-    return repeat(
-            () ->
-                coordinator.ask(
-                    request,
-                    request.highestVersion(),
-                    InitProducerIdResponse.class,
-                    brokers.config().requestTimeoutMs(),
-                    InitProducerIdResponse::errorCode))
+    return ask(
+            coordinator,
+            request,
+            request.highestVersion(),
+            InitProducerIdResponse.class,
+            InitProducerIdResponse::errorCode)
         .thenApply(
             response -> {
               failure = null;
@@ -155,14 +164,12 @@ final class Transactions {
             .v3AndBelowProducerEpoch(current().epoch())
             .v3AndBelowTopics(topics(added));
     lastAddition =
-        repeat(
-                () ->
-                    coordinator.ask(
-                        request,
-                        ADD_CEILING,
-                        AddPartitionsToTxnResponse.class,
-                        brokers.config().requestTimeoutMs(),
-                        Transactions::errorOf))
+        ask(
+                coordinator,
+                request,
+                ADD_CEILING,
+                AddPartitionsToTxnResponse.class,
+                Transactions::errorOf)
             .whenComplete(
                 (ignored, why) -> {
                   isAdding = false;
@@ -183,17 +190,8 @@ final class Transactions {
   }
 
   private static List<AddPartitionsToTxnTopic> topics(Collection<TopicPartition> partitions) {
-    Map<String, List<Integer>> byTopic = new TreeMap<>();
-    partitions.forEach(
-        one ->
-            byTopic
-                .computeIfAbsent(one.topic(), ignored -> new ArrayList<>())
-                .add(one.partition()));
-    return byTopic.entrySet().stream()
-        .map(
-            topic ->
-                new AddPartitionsToTxnTopic().name(topic.getKey()).partitions(topic.getValue()))
-        .toList();
+    return ByTopic.indexes(
+        partitions, (name, all) -> new AddPartitionsToTxnTopic().name(name).partitions(all));
   }
 
   private static int errorOf(AddPartitionsToTxnResponse response) {
@@ -225,25 +223,21 @@ final class Transactions {
     Coordinator group =
         new Coordinator(brokers, brokers.connections(), Coordinator.Kind.GROUP, groupId);
     TxnOffsetCommitRequest commit = commitRequest(groupId, committer, offsets);
-    return repeat(
-            () ->
-                coordinator.ask(
-                    adding,
-                    ADD_CEILING,
-                    AddOffsetsToTxnResponse.class,
-                    brokers.config().requestTimeoutMs(),
-                    AddOffsetsToTxnResponse::errorCode))
+    return ask(
+            coordinator,
+            adding,
+            ADD_CEILING,
+            AddOffsetsToTxnResponse.class,
+            AddOffsetsToTxnResponse::errorCode)
         .thenRun(() -> hasOffsets = true)
         .thenCompose(
             ignored ->
-                repeat(
-                    () ->
-                        group.ask(
-                            commit,
-                            OFFSETS_CEILING,
-                            TxnOffsetCommitResponse.class,
-                            brokers.config().requestTimeoutMs(),
-                            Transactions::errorOf)))
+                ask(
+                    group,
+                    commit,
+                    OFFSETS_CEILING,
+                    TxnOffsetCommitResponse.class,
+                    Transactions::errorOf))
         .handle(
             (ignored, why) -> {
               if (why != null) {
@@ -256,21 +250,16 @@ final class Transactions {
 
   private TxnOffsetCommitRequest commitRequest(
       String groupId, Committer committer, Map<TopicPartition, CommittedOffset> offsets) {
-    Map<String, TxnOffsetCommitRequestTopic> byTopic = new TreeMap<>();
-    offsets.forEach(
-        (partition, offset) ->
-            byTopic
-                .computeIfAbsent(
-                    partition.topic(),
-                    name ->
-                        new TxnOffsetCommitRequestTopic().name(name).partitions(new ArrayList<>()))
-                .partitions()
-                .add(
-                    new TxnOffsetCommitRequestPartition()
-                        .partitionIndex(partition.partition())
-                        .committedOffset(offset.offset())
-                        .committedLeaderEpoch(offset.leaderEpoch())
-                        .committedMetadata(offset.metadata())));
+    List<TxnOffsetCommitRequestTopic> topics =
+        ByTopic.values(
+            offsets,
+            (partition, offset) ->
+                new TxnOffsetCommitRequestPartition()
+                    .partitionIndex(partition.partition())
+                    .committedOffset(offset.offset())
+                    .committedLeaderEpoch(offset.leaderEpoch())
+                    .committedMetadata(offset.metadata()),
+            (name, all) -> new TxnOffsetCommitRequestTopic().name(name).partitions(all));
     return new TxnOffsetCommitRequest()
         .transactionalId(id)
         .groupId(groupId)
@@ -279,7 +268,7 @@ final class Transactions {
         .memberId(committer.memberId())
         .generationIdOrMemberEpoch(committer.generationOrEpoch())
         .groupInstanceId(committer.instanceId())
-        .topics(List.copyOf(byTopic.values()));
+        .topics(topics);
   }
 
   private static int errorOf(TxnOffsetCommitResponse response) {
@@ -314,14 +303,7 @@ final class Transactions {
             .producerId(current().id())
             .producerEpoch(current().epoch())
             .committed(isCommitted);
-    return repeat(
-            () ->
-                coordinator.ask(
-                    request,
-                    END_CEILING,
-                    EndTxnResponse.class,
-                    brokers.config().requestTimeoutMs(),
-                    EndTxnResponse::errorCode))
+    return ask(coordinator, request, END_CEILING, EndTxnResponse.class, EndTxnResponse::errorCode)
         .thenAccept(ignored -> forget());
   }
 

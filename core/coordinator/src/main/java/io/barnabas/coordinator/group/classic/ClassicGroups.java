@@ -24,7 +24,6 @@ import io.barnabas.protocol.message.SyncGroupRequest;
 import io.barnabas.protocol.message.SyncGroupResponse;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** The classic groups of one partition of {@code __consumer_offsets}. To be used on its shard. */
@@ -114,12 +113,8 @@ public final class ClassicGroups {
    */
   public Decision<HeartbeatResponse> heartbeat(HeartbeatRequest request) {
     ClassicGroup group = get(request.groupId());
-    ClassicMember member = group.roster().get(request.memberId(), request.groupInstanceId());
-    if (request.generationId() != group.generation()) {
-      throw new RefusedException(
-          ErrorCode.ILLEGAL_GENERATION,
-          "The group " + group.groupId() + " is in generation " + group.generation());
-    }
+    ClassicMember member =
+        group.requireMember(request.memberId(), request.groupInstanceId(), request.generationId());
     rebalance.keepAlive(group, member);
     boolean rebalancing = group.state() instanceof ClassicState.PreparingRebalance;
     ErrorCode error = rebalancing ? ErrorCode.REBALANCE_IN_PROGRESS : ErrorCode.NONE;
@@ -189,22 +184,19 @@ public final class ClassicGroups {
   /** Sessions begin; a group that is larger than it may be now has to join again. */
   public void onLoaded() {
     loaded = true;
-    forEach(
-        group -> {
-          resume(group);
-          if (group.roster().size() > config.maxSize()) {
-            context.decide(
-                () -> Unasked.decide(rebalance.changed(group, "it is larger than allowed")));
-          }
-        });
+    for (ClassicGroup group : groups.all(ClassicGroup.class)) {
+      resume(group);
+      if (group.roster().size() > config.maxSize()) {
+        rebalance.decideChanged(group, "it is larger than allowed");
+      }
+    }
   }
 
   /** A group was to become a consumer group, and is not: what it was about to do begins anew. */
   public void remained(ClassicGroup group) {
     resume(group);
     if (group.state() instanceof ClassicState.CompletingRebalance) {
-      context.decide(
-          () -> Unasked.decide(rebalance.changed(group, "it did not become a consumer group")));
+      rebalance.decideChanged(group, "it did not become a consumer group");
     }
   }
 
@@ -229,19 +221,11 @@ public final class ClassicGroups {
     }
     resume(group);
     if (!isAssigned) {
-      context.decide(
-          () -> Unasked.decide(rebalance.changed(group, "it was a consumer group until now")));
+      rebalance.decideChanged(group, "it was a consumer group until now");
     }
   }
 
   public void onUnloaded() {
-    forEach(group -> group.die(ErrorCode.NOT_COORDINATOR));
-  }
-
-  private void forEach(Consumer<ClassicGroup> action) {
-    groups.all().stream()
-        .filter(ClassicGroup.class::isInstance)
-        .map(ClassicGroup.class::cast)
-        .forEach(action);
+    groups.all(ClassicGroup.class).forEach(group -> group.die(ErrorCode.NOT_COORDINATOR));
   }
 }

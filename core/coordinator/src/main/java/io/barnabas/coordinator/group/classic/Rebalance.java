@@ -9,6 +9,7 @@ import io.barnabas.coordinator.group.classic.ClassicState.Stable;
 import io.barnabas.coordinator.group.member.Deadline;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Set;
@@ -21,18 +22,8 @@ import org.slf4j.LoggerFactory;
  * Leads a group from one generation to the next, and watches the time it takes. What it gives is to
  * be written: a record when nobody is left.
  */
-final class Rebalance {
+record Rebalance(CoordinatorContext context, Groups groups, ClassicConfig config) {
   private static final Logger log = LoggerFactory.getLogger(Rebalance.class);
-
-  private final CoordinatorContext context;
-  private final Groups groups;
-  private final ClassicConfig config;
-
-  Rebalance(CoordinatorContext context, Groups groups, ClassicConfig config) {
-    this.context = context;
-    this.groups = groups;
-    this.config = config;
-  }
 
   /** Something has changed: all are to join again, or if they are about to, one more has. */
   List<CoordinatorRecord> changed(ClassicGroup group, String reason) {
@@ -41,6 +32,11 @@ final class Rebalance {
       case PreparingRebalance _ -> proceed(group);
       case Dead _ -> List.of();
     };
+  }
+
+  /** As {@link #changed}, in a decision of its own. */
+  void decideChanged(ClassicGroup group, String reason) {
+    context.decide(() -> Decision.unasked(changed(group, reason)));
   }
 
   private List<CoordinatorRecord> begin(ClassicGroup group, String reason) {
@@ -214,6 +210,6 @@ final class Rebalance {
   private Runnable deciding(ClassicGroup group, Supplier<List<CoordinatorRecord>> step) {
     return () ->
         context.decide(
-            () -> Unasked.decide(groups.find(group.groupId()) == group ? step.get() : List.of()));
+            () -> Decision.unasked(groups.find(group.groupId()) == group ? step.get() : List.of()));
   }
 }

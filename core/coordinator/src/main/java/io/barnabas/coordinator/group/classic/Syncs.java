@@ -24,19 +24,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** Members ask for their assignments; the leader brings them. */
-final class Syncs {
-  private final CoordinatorContext context;
-  private final Groups groups;
-  private final Rebalance rebalance;
-  private final GroupMetrics metrics;
-
-  Syncs(CoordinatorContext context, Groups groups, Rebalance rebalance, GroupMetrics metrics) {
-    this.context = context;
-    this.groups = groups;
-    this.rebalance = rebalance;
-    this.metrics = metrics;
-  }
-
+record Syncs(CoordinatorContext context, Groups groups, Rebalance rebalance, GroupMetrics metrics) {
   Decision<SyncGroupResponse> sync(ClassicGroup group, SyncGroupRequest request) {
     ClassicMember member = check(group, request);
     return switch (group.state()) {
@@ -53,12 +41,8 @@ final class Syncs {
   }
 
   private static ClassicMember check(ClassicGroup group, SyncGroupRequest request) {
-    ClassicMember member = group.roster().get(request.memberId(), request.groupInstanceId());
-    if (request.generationId() != group.generation()) {
-      throw new RefusedException(
-          ErrorCode.ILLEGAL_GENERATION,
-          "The group " + group.groupId() + " is in generation " + group.generation());
-    }
+    ClassicMember member =
+        group.requireMember(request.memberId(), request.groupInstanceId(), request.generationId());
     if (differs(request.protocolType(), group.protocolType())
         || differs(request.protocolName(), group.protocolName())) {
       throw new RefusedException(
@@ -116,8 +100,7 @@ final class Syncs {
             error -> {
               if (completes(group, generation) != null) {
                 rebalance.forgetAssignments(group, error);
-                context.decide(
-                    () -> Unasked.decide(rebalance.changed(group, "could not write: " + error)));
+                rebalance.decideChanged(group, "could not write: " + error);
               }
             }));
   }

@@ -11,38 +11,22 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
+import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse.TopicPartitions;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Decides what follows from a member's heartbeat, other than a goodbye. */
-final class ConsumerHeartbeats {
-  private final CoordinatorContext context;
-  private final Supplier<TopicCatalog> catalog;
-  private final ConsumerGroupSettings settings;
-  private final TargetAssigner assigner;
-  private final DelayedAssignments assignments;
-  private final PatternSubscriptions patterns;
-  private final MemberSessions sessions;
-
-  ConsumerHeartbeats(
-      CoordinatorContext context,
-      Supplier<TopicCatalog> catalog,
-      ConsumerGroupSettings settings,
-      TargetAssigner assigner,
-      DelayedAssignments assignments,
-      PatternSubscriptions patterns,
-      MemberSessions sessions) {
-    this.context = context;
-    this.catalog = catalog;
-    this.settings = settings;
-    this.assigner = assigner;
-    this.assignments = assignments;
-    this.patterns = patterns;
-    this.sessions = sessions;
-  }
-
+record ConsumerHeartbeats(
+    CoordinatorContext context,
+    Supplier<TopicCatalog> catalog,
+    ConsumerGroupSettings settings,
+    TargetAssigner assigner,
+    DelayedAssignments assignments,
+    PatternSubscriptions patterns,
+    MemberSessions sessions) {
   /**
    * @param change of the group, with what has been decided about it so far
    * @param memberId of the asker, or one made for it
@@ -163,9 +147,20 @@ final class ConsumerHeartbeats {
                         change.memberCount()));
     boolean changed = !before.current().assigned().equals(after.current().assigned());
     if (request.memberEpoch() == 0 || saysAll(request) || changed) {
-      response.assignment(HeartbeatPartitions.of(after.current().assigned()));
+      response.assignment(assignment(after.current().assigned()));
     }
     return response;
+  }
+
+  private static ConsumerGroupHeartbeatResponse.Assignment assignment(OwnedPartitions assigned) {
+    List<TopicPartitions> topics = new ArrayList<>();
+    assigned
+        .topics()
+        .forEach(
+            (id, epochs) ->
+                topics.add(
+                    new TopicPartitions().topicId(id).partitions(List.copyOf(epochs.keySet()))));
+    return new ConsumerGroupHeartbeatResponse.Assignment().topicPartitions(topics);
   }
 
   private static boolean isReconciled(GroupChange change, ConsumerMember member) {
@@ -183,6 +178,8 @@ final class ConsumerHeartbeats {
 
   private static @Nullable Assignment owned(
       @Nullable List<ConsumerGroupHeartbeatRequest.TopicPartitions> topics) {
-    return topics == null ? null : HeartbeatPartitions.owned(topics);
+    return topics == null
+        ? null
+        : Assignment.from(topics, it -> it.topicId(), it -> it.partitions());
   }
 }
