@@ -38,8 +38,53 @@ public final class PartitionHistory {
   /** Records below may be gone. */
   private long deletedBelow;
 
+  /** What lies below belongs to earlier histories. */
+  private long firstOffset;
+
+  private final Deletions deletions;
+
+  /** What a partition's histories in all clusters share. */
+  private static final class Deletions {
+    private long everBelow;
+    private long limit = Long.MAX_VALUE;
+  }
+
   public PartitionHistory(String name) {
+    this(name, new Deletions());
+  }
+
+  private PartitionHistory(String name, Deletions deletions) {
     this.name = name;
+    this.deletions = deletions;
+  }
+
+  /** The history of a copy that is promoted, and from then on has other records. */
+  public PartitionHistory next() {
+    return new PartitionHistory(name, deletions);
+  }
+
+  /** Its users found the log ending at this offset. */
+  public void beginAt(long offset) {
+    firstOffset = offset;
+    promisedEnd = offset;
+  }
+
+  public long firstOffset() {
+    return firstOffset;
+  }
+
+  /** Records below may be gone in some cluster. */
+  public long everDeletedBelow() {
+    return deletions.everBelow;
+  }
+
+  /** Asks whoever deletes records to spare those from an offset on. */
+  public void limitDeletion(long offset) {
+    deletions.limit = offset;
+  }
+
+  public long deletionLimit() {
+    return Math.max(deletedBelow, deletions.limit);
   }
 
   /** Values are on their way to the partition. */
@@ -64,6 +109,7 @@ public final class PartitionHistory {
   /** Records below an offset were asked to be deleted. */
   public void deletionAsked(long beforeOffset) {
     deletedBelow = Math.max(deletedBelow, beforeOffset);
+    deletions.everBelow = Math.max(deletions.everBelow, beforeOffset);
   }
 
   /** Up to where nothing may be missing. */
@@ -163,7 +209,7 @@ public final class PartitionHistory {
    * reach what was promised. From then on all of it is known, and nothing beyond.
    */
   public void readWhole(long startOffset, List<SeenBatch> batches, long endOffset) {
-    if (startOffset > deletedBelow) {
+    if (startOffset > Math.max(deletedBelow, firstOffset)) {
       throw violation("the log starts at %d, no reason why".formatted(startOffset));
     }
     if (endOffset < promisedEnd) {

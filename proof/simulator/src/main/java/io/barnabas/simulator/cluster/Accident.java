@@ -3,7 +3,6 @@ package io.barnabas.simulator.cluster;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -48,7 +47,6 @@ interface Accident {
   /**
    * What an accident works with.
    *
-   * @param dataDirectory where the brokers have their partitions
    * @param plainPartitions those whose checks can be told that records were deleted
    */
   record Scene(
@@ -57,9 +55,8 @@ interface Accident {
       QuorumWitness quorum,
       Patience patience,
       SeededRandomness chance,
-      Path dataDirectory,
       List<SimulatedPartition> plainPartitions,
-      Optional<TieredWorkload> tiered) {
+      Optional<Bucket> bucket) {
     void pass(int minMs, int maxMs) {
       patience.waitFor(() -> false, (minMs + chance.nextInt(maxMs - minMs)) * 1_000_000L);
     }

@@ -144,16 +144,22 @@ final class Accidents {
     for (ClusterNode node : scene.cluster().brokers()) {
       DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
       for (SimulatedPartition partition : scene.plainPartitions()) {
-        Path folder = scene.dataDirectory().resolve(partition.toString());
+        Path folder =
+            ClusterNode.DIRECTORIES.stream()
+                .map(it -> it.resolve(partition.toString()))
+                .filter(it -> rest.files().keySet().stream().anyMatch(file -> file.startsWith(it)))
+                .findFirst()
+                .orElse(ClusterNode.ROOT.resolve(partition.toString()));
         List<String> baseOffsets =
             rest.files().keySet().stream()
                 .filter(file -> file.startsWith(folder) && file.toString().endsWith(".log"))
                 .map(file -> folder.relativize(file).toString().replace(".log", ""))
                 .toList();
         Optional<BucketWitness> witness =
-            scene.tiered().map(it -> it.witnessOf(partition)).filter(BucketWitness::isTiered);
-        long uploaded = witness.map(it -> it.catalog().endOffset()).orElse(Long.MAX_VALUE);
-        if (baseOffsets.size() > 1 && Long.parseLong(baseOffsets.get(1)) <= uploaded) {
+            scene.bucket().map(it -> it.witnessOf(partition)).filter(BucketWitness::isTiered);
+        long limit =
+            witness.map(it -> it.catalog().endOffset()).orElse(partition.history().deletionLimit());
+        if (baseOffsets.size() > 1 && Long.parseLong(baseOffsets.get(1)) <= limit) {
           String oldest = folder.resolve(baseOffsets.getFirst() + ending).toString();
           rest.files().keySet().removeIf(file -> file.toString().startsWith(oldest));
           if (witness.isEmpty()) {

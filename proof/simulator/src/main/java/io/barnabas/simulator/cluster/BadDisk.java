@@ -5,7 +5,6 @@ import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
-import io.barnabas.metadata.image.PartitionImage;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -52,16 +51,18 @@ final class BadDisk {
   private final Kind kind;
   private final SeededRandomness chance;
   private final ClusterNode node;
+  private final Path directory;
   private String details = "";
   private boolean wasRunning;
   private boolean isInPartition;
 
-  BadDisk(SimulatedWorld world, SimulatedCluster cluster, Kind kind) {
+  BadDisk(SimulatedWorld world, SimulatedCluster cluster, Kind kind, List<Path> directories) {
     this.world = world;
     this.cluster = cluster;
     this.kind = kind;
     chance = world.randomness().fork();
     node = chance.oneOf(cluster.brokers());
+    directory = chance.oneOf(directories);
   }
 
   /** Whether a node has a reason in this fault to give a log up. */
@@ -70,11 +71,20 @@ final class BadDisk {
   }
 
   /** Whether the node leads a partition that it can't write, though another replica could. */
-  boolean blocks(PartitionImage partition) {
+  boolean blocks(SimulatedPartition partition) {
     return kind != Kind.NONE
         && !kind.damagesFile()
-        && partition.leader() == node.id()
-        && partition.isr().size() > 1;
+        && partition.image().leader() == node.id()
+        && partition.image().isr().size() > 1
+        && (kind != Kind.FAILED || holds(partition));
+  }
+
+  private boolean holds(SimulatedPartition partition) {
+    return node.volume().fileSizes().keySet().stream()
+        .anyMatch(
+            it ->
+                it.startsWith(directory)
+                    && String.valueOf(it.getParent()).endsWith("/" + partition));
   }
 
   /** Whether the damage is in a partition's folder, where only the scrub may come across it. */
@@ -94,7 +104,7 @@ final class BadDisk {
     }
   }
 
-  void start(Path dataDirectory) {
+  void start() {
     LOG.info("{}", this);
     switch (kind) {
       case NONE -> {}
@@ -104,7 +114,7 @@ final class BadDisk {
           node.volume()
               .setFaults(
                   operation ->
-                      operation.path().startsWith(dataDirectory)
+                      operation.path().startsWith(directory)
                           ? FaultPlan.Fault.FAIL
                           : FaultPlan.Fault.NONE);
       case HUNG -> node.volume().setHung(true);

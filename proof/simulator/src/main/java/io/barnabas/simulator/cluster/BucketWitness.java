@@ -27,7 +27,6 @@ final class BucketWitness {
   private final SimulatedPartition partition;
   private final SimulatedObjectStore bucket;
   private final RemotePartition objects;
-  private final boolean isTiered;
   private final Set<String> data = new TreeSet<>();
 
   /** What the latest catalog names, itself too. */
@@ -38,17 +37,12 @@ final class BucketWitness {
 
   private final NavigableMap<Long, RecordBatch> batches = new TreeMap<>();
   private Catalog catalog = Catalog.EMPTY;
+  private boolean mayBeCut;
   private long requests;
   private long dataReads;
 
   BucketWitness(SimulatedPartition partition) {
     this.partition = partition;
-    isTiered =
-        partition
-            .cluster()
-            .image()
-            .configs(ConfigResource.ofTopic(partition.topic()))
-            .containsKey("remote.storage.enable");
     bucket = partition.cluster().bucket();
     objects =
         new RemotePartition(
@@ -84,7 +78,16 @@ final class BucketWitness {
   }
 
   boolean isTiered() {
-    return isTiered;
+    return partition
+        .cluster()
+        .image()
+        .configs(ConfigResource.ofTopic(partition.topic()))
+        .containsKey("remote.storage.enable");
+  }
+
+  /** A failback, a recovery or an unclean election may now take records back. */
+  void allowCut() {
+    mayBeCut = true;
   }
 
   void onRequest(SimulatedObjectStore.Request kind, String key) {
@@ -106,7 +109,7 @@ final class BucketWitness {
   }
 
   private void onPut(String key) {
-    require(!key.endsWith(".diverged"), "is cut, though no election was unclean");
+    require(mayBeCut || !key.endsWith(".diverged"), "is cut, though no election was unclean");
     if (key.startsWith(objects.dataPrefix())) {
       data.add(key);
     } else if (key.compareTo(objects.catalogKey(catalog.number())) < 0) {
@@ -122,10 +125,12 @@ final class BucketWitness {
         next.endOffset(),
         next.author());
     require(
-        next.startOffset() >= catalog.startOffset() && next.endOffset() >= catalog.endOffset(),
+        mayBeCut
+            || (next.startOffset() >= catalog.startOffset()
+                && next.endOffset() >= catalog.endOffset()),
         "goes back");
     require(
-        !isTiered() || next.startOffset() <= partition.history().deletedBelow(),
+        !isTiered() || next.startOffset() <= partition.history().everDeletedBelow(),
         "starts at " + next.startOffset() + " without a reason");
     boolean expires = next.expiredNumber() > catalog.expiredNumber();
     catalog = next;

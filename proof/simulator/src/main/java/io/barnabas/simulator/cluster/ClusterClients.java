@@ -6,9 +6,10 @@ import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 
 /** Holds what the clients of a cluster share: the world, and whether they are to work. */
-public final class ClusterClients {
+final class ClusterClients {
 
   private final SimulatedWorld world;
   private final Watch watch;
@@ -52,11 +53,23 @@ public final class ClusterClients {
     world.schedule(delayNs, "client", () -> watch.guard(task));
   }
 
+  /** Does something after random pauses. */
+  void repeat(int maxPauseMs, BooleanSupplier isOver, Runnable action) {
+    later(
+        world.randomness().nextLong(maxPauseMs * 1_000_000L),
+        () -> {
+          if (!isOver.getAsBoolean()) {
+            action.run();
+            repeat(maxPauseMs, isOver, action);
+          }
+        });
+  }
+
   long nowMs() {
     return world.wallMs();
   }
 
-  public void stop() {
+  void stop() {
     running = false;
   }
 
@@ -68,7 +81,7 @@ public final class ClusterClients {
     acknowledged++;
   }
 
-  public int acknowledged() {
+  int acknowledged() {
     return acknowledged;
   }
 

@@ -31,7 +31,7 @@ final class ClusterNode {
 
   static final Path ROOT = Path.of("/data");
   static final Path SECOND_DIRECTORY = Path.of("/data/.second");
-  static final List<Path> DIRECTORIES = List.of(ROOT, SECOND_DIRECTORY);
+  static final List<Path> DIRECTORIES = List.of(ROOT, SECOND_DIRECTORY, Path.of("/data/.third"));
 
   /** As whoever starts processes again does it. */
   private static final long RESTART_NS = 50_000_000;

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * @param minInSync {@code min.insync.replicas}
  * @param site tells the clusters of one world apart, from 0
  */
-record ClusterShape(
+public record ClusterShape(
     int controllers,
     int brokers,
     boolean isCombined,

@@ -45,13 +45,16 @@ final class Consumer {
 
   private void act() {
     SimulatedPartition partition = partitions.get(chance.nextInt(partitions.size()));
+    if (!clients.isRunning()) {
+      return;
+    }
     PartitionImage image = partition.image();
-    if (!clients.isRunning() || image.leader() < 0) {
+    if (image.leader() < 0) {
       start();
       return;
     }
-    long promisedEnd = partition.history().promisedEnd();
-    long offset = chance.nextLong(promisedEnd + 1);
+    long first = partition.history().firstOffset();
+    long offset = first + chance.nextLong(partition.history().promisedEnd() - first + 1);
     List<Integer> replicas = image.replicas();
     int source =
         chance.nextInt(3) == 0 ? replicas.get(chance.nextInt(replicas.size())) : image.leader();

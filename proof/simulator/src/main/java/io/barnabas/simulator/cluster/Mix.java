@@ -17,24 +17,25 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What one seed of the mixed simulation consists of. Each seed leaves much out, because features
+ * What one cluster of the mixed simulation consists of. Each seed leaves much out, because features
  * and faults can mask each other (swarm testing).
  *
  * @param troubles what may happen to any node at any time
  * @param diskFaults what happens to one node's disk; the cluster heals before the next
  * @param accidents what happens after that, each to a healthy cluster
  */
-record Mix(
+public record Mix(
     ClusterShape shape,
     Set<Feature> features,
     List<Troubles.Kind> troubles,
     List<BadDisk.Kind> diskFaults,
     List<Accident.Kind> accidents,
     Tiering tiering) {
-  enum Feature {
+  public enum Feature {
     TRANSACTIONS,
     STALE_MARKERS,
     GROUPS,
@@ -45,8 +46,21 @@ record Mix(
     SEPARATE_METADATA,
     SHARES,
     /** Counts only with shares. */
-    DEAD_LETTERS
+    DEAD_LETTERS,
+    DELETE_RECORDS,
+    /** Each broker has two, and logs are moved between them. */
+    LOG_DIRECTORIES,
+    BALANCER
   }
+
+  /** These belong to the applications, and so move with them to another cluster. */
+  private static final Set<Feature> OF_APPLICATIONS =
+      EnumSet.complementOf(
+          EnumSet.of(
+              Feature.REASSIGNMENT,
+              Feature.SEPARATE_METADATA,
+              Feature.LOG_DIRECTORIES,
+              Feature.BALANCER));
 
   /** Segments roll, and are compacted and deleted, within a few seconds. */
   private static final Map<String, String> SETTINGS =
@@ -69,22 +83,19 @@ record Mix(
           metadata.log.max.record.bytes.between.snapshots=6000
           transaction.abort.timed.out.transaction.cleanup.interval.ms=500
           group.consumer.migration.policy=bidirectional
+          balancer.interval.ms=300
           """,
           List.of());
 
-  /** Every third seed has tiered storage. */
-  static Mix of(long seed) {
-    return of(seed, seed % 3 == 2);
-  }
-
-  static Mix of(long seed, boolean isTiered) {
+  public static Mix of(long seed, boolean isTiered) {
     SeededRandomness chance = new SeededRandomness(seed).fork();
-    boolean isCombined = chance.chance(600);
-    ClusterShape shape =
-        new ClusterShape(
-            isCombined ? 3 : 1, chance.chance(200) ? 4 : 3, isCombined, chance.chance(400), 2);
     Set<Feature> features = EnumSet.allOf(Feature.class);
-    features.removeIf(_ -> chance.chance(500));
+    features.removeIf(it -> chance.chance(it == Feature.BALANCER ? 750 : 500));
+    boolean isCombined = chance.chance(600);
+    // Only a fourth broker can be drained.
+    int brokers = chance.chance(features.contains(Feature.BALANCER) ? 800 : 100) ? 4 : 3;
+    ClusterShape shape =
+        new ClusterShape(isCombined ? 3 : 1, brokers, isCombined, chance.chance(400), 2);
     List<Troubles.Kind> troubles = new ArrayList<>(List.of(Troubles.Kind.values()));
     troubles.removeAll(
         List.of(Troubles.Kind.FULL_DISK, Troubles.Kind.LOST_DISK, Troubles.Kind.FAILED_WRITE));
@@ -93,26 +104,29 @@ record Mix(
     List<BadDisk.Kind> diskFaults =
         Stream.generate(() -> BadDisk.Kind.any(chance)).limit(chance.chance(150) ? 2 : 1).toList();
     List<Accident.Kind> accidents =
-        chance.chance(500) ? List.of(chance.oneOf(List.of(Accident.Kind.values()))) : List.of();
+        Stream.generate(() -> chance.oneOf(List.of(Accident.Kind.values())))
+            .limit(chance.chance(550) ? 0 : chance.chance(150) ? 2 : 1)
+            .toList();
     return new Mix(
         shape,
         features,
         troubles,
         diskFaults,
         accidents,
-        isTiered
-            ? Tiering.any(chance, !features.contains(Feature.SEPARATE_METADATA))
-            : Tiering.NONE);
+        isTiered ? Tiering.any(chance) : Tiering.NONE);
   }
 
-  /** For one of several clusters, which has a cleaner, and neither a bucket nor accidents. */
-  static Mix ofSite(long seed, int site) {
-    Mix any = of(seed, false);
-    Set<Feature> features = EnumSet.of(Feature.REASSIGNMENT, Feature.SEPARATE_METADATA);
-    features.retainAll(any.features);
-    features.add(Feature.COMPACTION);
-    return new Mix(
-        any.shape.at(site), features, any.troubles, any.diskFaults, List.of(), Tiering.NONE);
+  /** As the second cluster, which takes the applications of the first. */
+  public Mix after(Mix first) {
+    Set<Feature> all = EnumSet.allOf(Feature.class);
+    all.removeIf(it -> !(OF_APPLICATIONS.contains(it) ? first : this).has(it));
+    return new Mix(shape.at(1), all, troubles, diskFaults, accidents, tiering);
+  }
+
+  public Mix with(Set<Feature> more) {
+    Set<Feature> all = EnumSet.allOf(Feature.class);
+    all.removeIf(it -> !has(it) && !more.contains(it));
+    return new Mix(shape, all, troubles, diskFaults, accidents, tiering);
   }
 
   /** The same cluster and features, with nothing but one accident. */
@@ -120,17 +134,50 @@ record Mix(
     return new Mix(shape, features, List.of(), List.of(), List.of(accident), tiering);
   }
 
-  boolean has(Feature feature) {
+  public boolean has(Feature feature) {
     return features.contains(feature);
   }
 
-  Path dataDirectory() {
-    return has(Feature.SEPARATE_METADATA) ? ClusterNode.SECOND_DIRECTORY : ClusterNode.ROOT;
+  public boolean canDrain() {
+    return has(Feature.BALANCER) && shape.brokers() > 3;
+  }
+
+  /** The names of the features that take effect. */
+  public List<String> featureNames() {
+    List<Object> names = new ArrayList<>(features);
+    if (!has(Feature.SHARES)) {
+      names.remove(Feature.DEAD_LETTERS);
+    }
+    if (!has(Feature.TRANSACTIONS)) {
+      names.remove(Feature.STALE_MARKERS);
+    }
+    if (tiering.tiersTopics()) {
+      names.add("TIERING");
+    }
+    names.addAll(tiering.options());
+    return names.stream().map(Object::toString).toList();
+  }
+
+  public List<String> faultNames() {
+    return Stream.of(
+            troubles.stream().map(it -> "fault " + it),
+            diskFaults.stream().filter(it -> it != BadDisk.Kind.NONE).map(it -> "disk " + it),
+            accidents.stream().map(it -> "accident " + it))
+        .flatMap(it -> it)
+        .toList();
+  }
+
+  public List<Path> dataDirectories() {
+    int first = has(Feature.SEPARATE_METADATA) ? 1 : 0;
+    return ClusterNode.DIRECTORIES.subList(first, first + (has(Feature.LOG_DIRECTORIES) ? 2 : 1));
   }
 
   Map<String, String> settings() {
     Map<String, String> settings = new HashMap<>(SETTINGS);
-    settings.put("log.dirs", dataDirectory().toString());
+    settings.put(
+        "log.dirs",
+        dataDirectories().stream().map(Path::toString).collect(Collectors.joining(",")));
+    settings.put("balancer.enable", Boolean.toString(has(Feature.BALANCER)));
     settings.put("metadata.log.dir", ClusterNode.ROOT.toString());
     settings.put("log.cleaner.enable", Boolean.toString(has(Feature.COMPACTION)));
     settings.put("group.consumer.session.timeout.ms", Integer.toString(GroupWorkload.SESSION_MS));
@@ -144,10 +191,10 @@ record Mix(
     return settings;
   }
 
-  /** The topics that clients create. */
-  List<CreatableTopic> topics() {
+  /** The topics that applications write to. */
+  public List<CreatableTopic> topics(boolean compactsTransactions) {
     List<CreatableTopic> topics = new ArrayList<>();
-    int retentionBytes = has(Feature.RETENTION) ? PlainWorkload.RETENTION_BYTES : -1;
+    int retentionBytes = has(Feature.RETENTION) ? Retained.RETENTION_BYTES : -1;
     topics.add(
         topic(
             PlainWorkload.TOPIC,
@@ -163,8 +210,14 @@ record Mix(
               TransactionWorkload.TOPIC,
               TransactionWorkload.PARTITIONS,
               "cleanup.policy",
-              has(Feature.COMPACTION) ? "compact" : "delete"));
+              has(Feature.COMPACTION) && compactsTransactions ? "compact" : "delete"));
     }
+    return topics;
+  }
+
+  /** Those that each cluster has for itself. */
+  public List<CreatableTopic> localTopics() {
+    List<CreatableTopic> topics = new ArrayList<>();
     if (has(Feature.SHARES) && has(Feature.DEAD_LETTERS)) {
       topics.add(
           topic(ShareWorkload.DEAD_LETTER_TOPIC, 1, "errors.deadletterqueue.group.enable", "true"));
@@ -173,7 +226,7 @@ record Mix(
   }
 
   /** The coordinators' topics that are needed. */
-  List<String> internalTopics() {
+  public List<String> internalTopics() {
     List<String> topics = new ArrayList<>();
     if (has(Feature.TRANSACTIONS)) {
       topics.add(InternalTopics.TRANSACTIONS);
@@ -187,10 +240,15 @@ record Mix(
     return topics;
   }
 
-  private CreatableTopic topic(String name, int partitions, String setting, String value) {
+  /** It is tiered if it can be. */
+  public CreatableTopic topic(String name, int partitions, String setting, String value) {
     Map<String, String> configs =
         new TreeMap<>(value.equals("compact") ? Map.of() : tiering.topicSettings());
     configs.put(setting, value);
+    return topic(name, partitions, configs);
+  }
+
+  public static CreatableTopic topic(String name, int partitions, Map<String, String> configs) {
     return new CreatableTopic()
         .name(name)
         .numPartitions(partitions)

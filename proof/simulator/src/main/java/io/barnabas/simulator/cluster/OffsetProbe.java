@@ -21,13 +21,12 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes records, and asks a tiered partition's leader for its start, times and leader epochs. */
+/** Deletes records, and asks a partition's leader for its start, times and leader epochs. */
 final class OffsetProbe {
   private static final Logger LOG = LoggerFactory.getLogger(OffsetProbe.class);
   private static final long EARLIEST = -2;
   private static final long EARLIEST_LOCAL = -4;
 
-  private final BucketWitness witness;
   private final SimulatedPartition partition;
   private final ClusterClients.Connections connections;
   private final SeededRandomness chance;
@@ -37,9 +36,8 @@ final class OffsetProbe {
 
   private long lastStart = -1;
 
-  OffsetProbe(ClusterClients clients, BucketWitness witness) {
-    this.witness = witness;
-    partition = witness.partition();
+  OffsetProbe(ClusterClients clients, SimulatedPartition partition) {
+    this.partition = partition;
     connections = clients.newConnections();
     chance = clients.newChance();
   }
@@ -47,8 +45,10 @@ final class OffsetProbe {
   /** Up to the end, or to any offset; that may be within a batch. */
   void deleteRecords() {
     long offset =
-        Math.max(
-            0, partition.history().promisedEnd() - (chance.chance(300) ? 0 : chance.nextInt(60)));
+        Math.clamp(
+            partition.history().promisedEnd() - (chance.chance(300) ? 0 : chance.nextInt(60)),
+            0,
+            partition.history().deletionLimit());
     partition.history().deletionAsked(offset);
     var wanted =
         new DeleteRecordsRequest.DeleteRecordsTopic()
@@ -75,15 +75,18 @@ final class OffsetProbe {
         });
   }
 
-  void askAnything() {
+  void askAnything(BucketWitness witness) {
     Map.Entry<Long, RecordBatch> some =
         witness.batches().ceilingEntry(chance.nextLong(witness.catalog().endOffset() + 1));
-    if (some == null || chance.chance(400)) {
+    if (some == null
+        || some.getValue().isControl()
+        || some.getValue().recordCount() == 0
+        || chance.chance(400)) {
       askStart();
     } else if (chance.chance(500)) {
-      askTime(some.getValue());
+      askTime(witness, some.getValue());
     } else {
-      askEpoch(some.getValue());
+      askEpoch(witness, some.getValue());
     }
   }
 
@@ -99,7 +102,7 @@ final class OffsetProbe {
   }
 
   /** Once the partition is at rest, its leader and the bucket must agree. */
-  Optional<String> staleStart() {
+  Optional<String> staleStart(BucketWitness witness) {
     askStart();
     long start = witness.catalog().startOffset();
     return lastStart == start || !witness.isTiered()
@@ -108,7 +111,7 @@ final class OffsetProbe {
             "%s has the stale start %d; the bucket has %d".formatted(partition, lastStart, start));
   }
 
-  private void askStart() {
+  void askStart() {
     long least = leastStart;
     listOffset(
         EARLIEST,
@@ -118,14 +121,14 @@ final class OffsetProbe {
             throw new Violation(
                 "%s has deleted records again: %d to %d".formatted(partition, start, least));
           }
-          if (start > partition.history().deletedBelow()) {
+          if (start > partition.history().everDeletedBelow()) {
             throw new Violation("%s starts at %d without a reason".formatted(partition, start));
           }
         });
   }
 
   /** The one writer's times rise, and all records of a batch have the same. */
-  private void askTime(RecordBatch batch) {
+  private void askTime(BucketWitness witness, RecordBatch batch) {
     listOffset(
         batch.maxTimestamp(),
         offset -> {
@@ -141,7 +144,7 @@ final class OffsetProbe {
         });
   }
 
-  private void askEpoch(RecordBatch batch) {
+  private void askEpoch(BucketWitness witness, RecordBatch batch) {
     int epoch = batch.partitionLeaderEpoch();
     long latestEnd =
         witness.batches().values().stream()
@@ -175,7 +178,7 @@ final class OffsetProbe {
   }
 
   private boolean isKept(RecordBatch batch) {
-    return batch.baseOffset() >= partition.history().deletedBelow();
+    return batch.baseOffset() >= partition.history().everDeletedBelow();
   }
 
   private void listOffset(long timestamp, LongConsumer onOffset) {

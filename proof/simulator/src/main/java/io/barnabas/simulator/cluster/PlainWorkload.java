@@ -1,104 +1,122 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.record.RecordBatch;
 import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Patience;
+import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.batch.BatchFormat;
 import io.barnabas.simulator.batch.SeenBatch;
-import io.barnabas.simulator.batch.Sender;
-import io.barnabas.simulator.batch.Value;
+import io.barnabas.simulator.cluster.Mix.Feature;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 
 /**
- * Idempotent writers, a consumer and witnesses of the leaders, on a topic that may have retention.
+ * Idempotent writers. The first topic also has a consumer and witnesses of its leaders, and may
+ * have retention and DeleteRecords.
  */
-final class PlainWorkload implements ClusterWorkload {
-  static final String TOPIC = "topic0";
+public final class PlainWorkload implements ClusterWorkload {
+  public static final String TOPIC = "topic0";
   static final int PARTITIONS = 2;
-
-  /** More than a writer has in flight, so that every replica can still tell a duplicate. */
-  static final int RETENTION_BYTES = 4_000;
 
   private static final int MAX_PAUSE_NS = 200_000_000;
 
   private final ClusterClients clients;
-  private final List<SimulatedPartition> partitions;
+  private final Mix mix;
+  private final int firstWriter;
+  private final long producerId;
+  private final boolean isMirrored;
+  private final List<SimulatedPartition> watched = new ArrayList<>();
   private final List<Writer> writers = new ArrayList<>();
   private int acknowledgedAtCalm;
+  private boolean isCalm;
 
-  PlainWorkload(ClusterClients clients, List<SimulatedPartition> partitions, boolean hasRetention) {
-    this.clients = clients;
-    this.partitions = partitions;
-    for (SimulatedPartition partition : partitions) {
-      Retained retained = new Retained(partition.history());
-      writers.add(
-          new Writer(
-              clients,
-              partition,
-              writers.size(),
-              MAX_PAUSE_NS,
-              hasRetention ? retained::add : _ -> {}));
-    }
+  /**
+   * @param firstWriter tells the values of this workload from those of others
+   */
+  public PlainWorkload(Site site, int firstWriter, long producerId, boolean isMirrored) {
+    this.firstWriter = firstWriter;
+    this.producerId = producerId;
+    this.isMirrored = isMirrored;
+    clients = site.newClients();
+    mix = site.mix();
   }
 
-  /** The batches that retention must keep. With one writer, a value's number is its offset. */
-  private static final class Retained {
-    private final PartitionHistory history;
-    private final NavigableMap<Long, Long> offsetByPosition = new TreeMap<>();
-    private long bytes;
-
-    Retained(PartitionHistory history) {
-      this.history = history;
+  /**
+   * Begins to write to a partition.
+   *
+   * @param earlier what it holds already; needed only for retention
+   */
+  public void add(SimulatedPartition partition, List<RecordBatch> earlier) {
+    boolean isFirst = partition.topic().equals(TOPIC);
+    if (isFirst) {
+      watched.add(partition);
     }
-
-    void add(List<Value> batch) {
-      offsetByPosition.put(bytes, batch.getFirst().number());
-      bytes += BatchFormat.encode(Sender.ANONYMOUS, 0, batch).remaining();
-      Map.Entry<Long, Long> first = offsetByPosition.floorEntry(bytes - RETENTION_BYTES);
-      if (first != null) {
-        history.deletionAsked(first.getValue());
-      }
-    }
+    writers.add(
+        new Writer(
+            clients,
+            partition,
+            firstWriter + writers.size(),
+            producerId,
+            isMirrored ? 2 * MAX_PAUSE_NS : MAX_PAUSE_NS,
+            isFirst && mix.has(Feature.RETENTION)
+                ? new Retained(partition.history(), earlier, isMirrored)
+                : null));
+    writers.getLast().start();
   }
 
   @Override
   public void start() {
-    writers.forEach(Writer::start);
-    partitions.forEach(partition -> new LeaderWitness(clients, partition).start(2L * MAX_PAUSE_NS));
-    new Consumer(clients, partitions, MAX_PAUSE_NS / 2).start();
+    watched.forEach(partition -> new LeaderWitness(clients, partition).start(2L * MAX_PAUSE_NS));
+    new Consumer(clients, watched, isMirrored ? 2 * MAX_PAUSE_NS : MAX_PAUSE_NS / 2).start();
+    if (mix.has(Feature.DELETE_RECORDS)) {
+      SeededRandomness chance = clients.newChance();
+      List<OffsetProbe> probes = watched.stream().map(it -> new OffsetProbe(clients, it)).toList();
+      clients.repeat(1_500, () -> isCalm, () -> chance.oneOf(probes).deleteRecords());
+      clients.repeat(250, () -> isCalm, () -> chance.oneOf(probes).askStart());
+    }
   }
 
   @Override
   public void calm() {
+    isCalm = true;
     acknowledgedAtCalm = clients.acknowledged();
   }
 
   @Override
   public void finish(Patience patience) {
     patience.require(
-        () -> clients.acknowledged() > acknowledgedAtCalm + PARTITIONS, "Writers make no progress");
+        () -> clients.acknowledged() > acknowledgedAtCalm + writers.size(),
+        "Writers make no progress");
+    flush(patience);
+  }
+
+  /** Sends nothing new, and waits for all that was sent. */
+  public void flush(Patience patience) {
+    isCalm = true;
     clients.stop();
     patience.poll(
         () -> writers.stream().allMatch(Writer::isIdle), () -> "A batch is never acknowledged");
   }
 
   /** Checks all that one replica holds. */
-  static void audit(SimulatedPartition partition, StoredLog log) {
-    if (log.batches().isEmpty()
-        && partition.history().deletedBelow() >= partition.history().promisedEnd()) {
-      return;
+  public static void audit(SimulatedPartition partition, StoredLog log) {
+    PartitionHistory history = partition.history();
+    long start =
+        log.batches().isEmpty() ? history.promisedEnd() : log.batches().getFirst().baseOffset();
+    if (start > history.everDeletedBelow()) {
+      throw new Violation("%s starts at %d, no reason why".formatted(log.name(), start));
     }
     List<SeenBatch> batches =
-        log.batches().stream()
+        log.from(history.firstOffset()).stream()
             .flatMap(batch -> BatchFormat.decode(batch.bytes()).stream())
             .toList();
-    partition
-        .history()
-        .readWhole(
-            batches.isEmpty() ? 0 : batches.getFirst().baseOffset(), batches, log.endOffset());
+    if (!batches.isEmpty()) {
+      history.readWhole(batches.getFirst().baseOffset(), batches, log.endOffset());
+    } else if (Math.max(history.deletedBelow(), history.firstOffset()) < history.promisedEnd()) {
+      throw new Violation(
+          "%s lacks what was acknowledged below %d".formatted(log.name(), history.promisedEnd()));
+    }
   }
 }

@@ -7,6 +7,8 @@ import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.placement.ReplicaSpread;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -44,6 +46,7 @@ final class RestoreRun {
   private final SeededRandomness chance;
   private final ClusterClients clients;
   private final ClusterClients.Connections connections;
+  private final List<String> report = new ArrayList<>();
 
   RestoreRun(long seed, Mix mix) {
     this.mix = mix;
@@ -51,16 +54,19 @@ final class RestoreRun {
     patience = new Patience(world, watch, 30_000 * MS);
     Map<String, String> settings = mix.settings();
     settings.put("log.cleaner.enable", "false");
-    cluster = new SimulatedCluster(world, watch, Mix.of(seed).shape(), Flaws.NONE, settings);
+    settings.put("balancer.enable", "false");
+    cluster = new SimulatedCluster(world, watch, Mix.of(seed, false).shape(), Flaws.NONE, settings);
     chance = world.randomness().fork();
     clients = new ClusterClients(world, watch, cluster.shape());
     connections = clients.newConnections();
   }
 
   /**
+   * @param firstTopics those that the metadata had long before the copy; others may be too new
    * @param outcomes the old cluster's logs in the end, which tell what became of each transaction
    */
-  void run(BucketCopy copy, Function<SimulatedPartition, StoredLog> outcomes) {
+  void run(
+      BucketCopy copy, Set<String> firstTopics, Function<SimulatedPartition, StoredLog> outcomes) {
     ObjectStore store = cluster.bucket().connect();
     copy.objects().forEach(store::put);
     world.runFor(100 * MS);
@@ -69,13 +75,39 @@ final class RestoreRun {
     ClusterImage image = restore();
     cluster.restore(image);
     startAmidTroubles();
-    for (BucketCopy.Log log : copy.logs()) {
+    List<BucketCopy.Log> logs =
+        copy.logs().stream()
+            .filter(
+                it -> firstTopics.contains(it.partition().topic()) || isIn(image, it.partition()))
+            .toList();
+    for (BucketCopy.Log log : logs) {
       String topic = log.partition().topic();
       if (!topic.equals(InternalTopics.TRANSACTIONS) && !topic.equals(InternalTopics.SHARE_STATE)) {
+        requireReported(log);
         audit(log, outcomes.apply(log.partition()));
       }
     }
-    requireWrite(copy.logs().getFirst());
+    logs.stream()
+        .filter(it -> it.partition().topic().equals(PlainWorkload.TOPIC))
+        .findFirst()
+        .filter(_ -> !MirrorTopic.isReadOnly(image, PlainWorkload.TOPIC))
+        .ifPresent(this::requireWrite);
+  }
+
+  private static boolean isIn(ClusterImage image, SimulatedPartition partition) {
+    TopicImage topic = image.topics().find(partition.topicId());
+    return topic != null && topic.partition(partition.index()) != null;
+  }
+
+  /** The tool must report the offsets that the audit then reads. */
+  private void requireReported(BucketCopy.Log log) {
+    String line =
+        "] %s: start offset %d, end offset %d,"
+            .formatted(log.partition(), log.catalog().startOffset(), log.catalog().endOffset());
+    if (!InternalTopics.contains(log.partition().topic())
+        && report.stream().noneMatch(it -> it.contains(line))) {
+      throw new Violation("The restore does not report '%s': %s".formatted(line, report));
+    }
   }
 
   /** The tool is killed, and run again. */
@@ -83,10 +115,12 @@ final class RestoreRun {
     SimulatedProcess killed = world.start(world.newVolume(ClusterNode.ROOT), 1);
     patience.waitFor(restore(killed)::isDone, chance.nextLong(400 * MS));
     killed.kill();
+    report.clear();
     cluster.bucket().calm();
     CompletableFuture<ClusterImage> restored =
         restore(world.start(world.newVolume(ClusterNode.ROOT), 1));
     patience.require(restored::isDone, "The restore does not end");
+    report.forEach(LOG::info);
     return restored.join();
   }
 
@@ -100,7 +134,7 @@ final class RestoreRun {
             tool.shards().getFirst(),
             cluster.bucket().connect(tool),
             cluster.broker(1).config(),
-            LOG::info)
+            report::add)
         .run(target, false)
         .toCompletableFuture();
   }
@@ -129,7 +163,8 @@ final class RestoreRun {
     long end = log.catalog().endOffset();
     long start =
         mix.has(Mix.Feature.RETENTION)
-            ? Math.clamp(log.partition().history().deletedBelow(), log.catalog().startOffset(), end)
+            ? Math.clamp(
+                log.partition().history().everDeletedBelow(), log.catalog().startOffset(), end)
             : log.catalog().startOffset();
     Predicate<StoredLog.Stored> isKept = it -> it.offset() >= start && it.offset() < end;
     List<StoredLog.Stored> expected =

@@ -88,7 +88,7 @@ final class SimulatedCluster implements Routes {
         (name, value) -> {
           if (value.isEmpty()) {
             properties.remove(name);
-          } else if (shape.isBroker(id)) {
+          } else if (shape.isBroker(id) || name.startsWith("balancer.")) {
             properties.put(name, value);
           }
         });

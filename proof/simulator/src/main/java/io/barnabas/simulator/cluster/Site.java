@@ -1,43 +1,50 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Routes;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
+import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.share.ClusterKnowledge;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running cluster of some {@link Mix}: starts it, has faults happen, and tells when it has
- * healed.
+ * A running cluster of some {@link Mix}: starts it, tells when it has healed, and reads its files
+ * in the end.
  */
 public final class Site {
   private static final Logger LOG = LoggerFactory.getLogger(Site.class);
   private static final long MS = 1_000_000;
   private static final long REST_NS = 700 * MS;
-  private static final long SCRUB_PASS_NS = 1_000 * MS;
   private static final long WINDOW_NS = 500 * MS;
   private static final int MAX_EVENTS_IN_WINDOW = 40_000;
   private static final List<String> TOPIC_BY_KEY_TYPE =
@@ -51,26 +58,40 @@ public final class Site {
   private final ClusterClients clients;
   private final QuorumWitness quorum;
   private final Set<String> watchedTopics = new LinkedHashSet<>();
-  private @Nullable BadDisk badDisk;
+  private final Set<String> firstTopics = new HashSet<>();
+  private final Set<String> cutTopics = new HashSet<>();
+  private final Map<String, PartitionHistory> histories;
+  private final Hardships hardships;
+  private final Optional<Bucket> bucket;
+  private boolean isCalm;
 
-  Site(SimulatedWorld world, Watch watch, Patience patience, Mix mix) {
+  private Site(
+      SimulatedWorld world,
+      Watch watch,
+      Patience patience,
+      Mix mix,
+      Map<String, PartitionHistory> histories) {
     this.world = world;
     this.watch = watch;
     this.patience = patience;
     this.mix = mix;
+    this.histories = histories;
     cluster = new SimulatedCluster(world, watch, mix.shape(), Flaws.NONE, mix.settings());
     clients = newClients();
     quorum = new QuorumWitness(clients, cluster);
+    hardships = new Hardships(world, patience, this);
+    bucket =
+        Optional.of(mix.tiering())
+            .filter(Tiering::isOn)
+            .map(it -> new Bucket(cluster, clients, watch, it, this::partitions));
   }
 
-  /** Two clusters in one world, each with a shape and faults of its own. Both are off. */
-  public static List<Site> pair(SimulatedWorld world, Watch watch, Patience patience) {
+  /** Clusters in one world, which are off. Partitions of the same name share their history. */
+  public static List<Site> of(
+      SimulatedWorld world, Watch watch, Patience patience, List<Mix> mixes) {
+    Map<String, PartitionHistory> histories = new HashMap<>();
     List<Site> sites =
-        Stream.of(0, 1)
-            .map(
-                it ->
-                    new Site(world, watch, patience, Mix.ofSite(world.randomness().nextLong(), it)))
-            .toList();
+        mixes.stream().map(it -> new Site(world, watch, patience, it, histories)).toList();
     SimulatedCluster.nameThreads(world, sites.stream().map(Site::cluster).toList());
     return sites;
   }
@@ -82,6 +103,40 @@ public final class Site {
     awaitHealth();
     quorum.start(500 * MS);
     create(topics, internalTopics);
+    firstTopics.addAll(watchedTopics);
+    bucket.ifPresent(it -> it.awaitMetadata(patience));
+    bucket.ifPresent(Bucket::start);
+    if (mix.has(Feature.LOG_DIRECTORIES)) {
+      SeededRandomness chance = clients.newChance();
+      ClusterClients.Connections connections = clients.newConnections();
+      clients.repeat(700, () -> isCalm, () -> moveAnyLog(chance, connections));
+    }
+  }
+
+  private void moveAnyLog(SeededRandomness chance, ClusterClients.Connections connections) {
+    if (!partitions().isEmpty()) {
+      SimulatedPartition partition = chance.oneOf(partitions());
+      connections
+          .to(chance.oneOf(partition.image().replicas()))
+          .ask(
+              2,
+              moveLog(partition.topic(), partition.index(), chance.oneOf(mix.dataDirectories())),
+              Message.class,
+              _ -> {},
+              () -> {});
+    }
+  }
+
+  public static AlterReplicaLogDirsRequest moveLog(String topic, int index, Path directory) {
+    var logs =
+        new AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic()
+            .name(topic)
+            .partitions(List.of(index));
+    var target =
+        new AlterReplicaLogDirsRequest.AlterReplicaLogDir()
+            .path(directory.toString())
+            .topics(List.of(logs));
+    return new AlterReplicaLogDirsRequest().dirs(List.of(target));
   }
 
   /** A retry without a back-off must fail its seed, not just make it slow. */
@@ -137,7 +192,7 @@ public final class Site {
     watchedTopics.addAll(topics);
   }
 
-  /** Those of the watched topics, each with a new history. */
+  /** Those of the watched topics. */
   public List<SimulatedPartition> partitions() {
     return watchedTopics.stream()
         .map(image().topics()::find)
@@ -145,29 +200,38 @@ public final class Site {
         .flatMap(
             topic ->
                 IntStream.range(0, topic.partitions().size())
-                    .mapToObj(index -> SimulatedPartition.of(cluster, topic, index)))
+                    .mapToObj(
+                        index ->
+                            new SimulatedPartition(
+                                cluster,
+                                topic.name(),
+                                topic.id(),
+                                index,
+                                historyOf(topic.name() + "-" + index))))
         .toList();
   }
 
-  /**
-   * Starts the faults and reassignments of its mix, and returns what ends them.
-   *
-   * @param withDisk whether a disk goes bad too, unless one has before
-   */
-  public Runnable suffer(boolean withDisk) {
-    Troubles troubles = new Troubles(world, cluster, quorum, mix.troubles());
-    Administrator administrator = new Administrator(clients, partitions(), cluster);
-    List<Runnable> ends = new ArrayList<>(List.of(administrator::end, troubles::end));
-    troubles.start();
-    if (mix.has(Mix.Feature.REASSIGNMENT) && !partitions().isEmpty()) {
-      administrator.start();
-    }
-    if (withDisk && badDisk == null) {
-      badDisk = new BadDisk(world, cluster, mix.diskFaults().getFirst());
-      badDisk.start(mix.dataDirectory());
-      ends.addFirst(badDisk::end);
-    }
-    return () -> ends.forEach(Runnable::run);
+  public PartitionHistory historyOf(String partition) {
+    return histories.computeIfAbsent(partition, PartitionHistory::new);
+  }
+
+  /** After a promotion the clusters' logs differ, so the applications need new histories. */
+  public void renewHistories() {
+    histories.replaceAll((_, history) -> history.next());
+  }
+
+  /** From now on records of these topics may be set aside. */
+  public void beginCut(List<String> topics) {
+    cutTopics.addAll(topics);
+    bucket.ifPresent(it -> it.beginCut(topics));
+  }
+
+  public void endCut() {
+    bucket.ifPresent(Bucket::endCut);
+  }
+
+  boolean mayBeCut(Path file) {
+    return cutTopics.stream().anyMatch(topic -> file.toString().contains("/" + topic + "-"));
   }
 
   /** Returns what starts the broker again. */
@@ -183,13 +247,6 @@ public final class Site {
 
   public void awaitRest() {
     patience.poll(this::staysHealthy, () -> unhealthy().orElse("The cluster never comes to rest"));
-  }
-
-  void awaitScrub(BadDisk disk) {
-    if (disk.needsScrub()) {
-      patience.waitFor(() -> false, SCRUB_PASS_NS);
-      awaitHealth();
-    }
   }
 
   private Optional<String> unhealthy() {
@@ -226,29 +283,83 @@ public final class Site {
         .anyMatch(files::contains);
   }
 
+  /** Ends the faults of the store, and the moves of logs. */
+  public void calm() {
+    isCalm = true;
+    hardships.settle(true);
+    bucket.ifPresent(Bucket::calm);
+  }
+
+  /** Once nobody writes, the bucket must catch up and come to rest. */
+  public void finishUploads(ToLongFunction<SimulatedPartition> endOffset) {
+    bucket.ifPresent(it -> it.finish(patience, endOffset));
+  }
+
   /** Shuts the brokers down once they have healed, so that their files can be read. */
   public void stop() {
-    if (badDisk != null) {
-      badDisk.restartIfUnnoticed();
-      awaitHealth();
-      awaitScrub(badDisk);
-    }
     // A paused controller may still have a reassignment to begin.
     patience.poll(
         () -> cluster.nodes().stream().noneMatch(ClusterNode::isPaused), () -> "A pause lasts");
     patience.poll(quorum::seesAllVote, () -> "A controller has lost its vote");
     awaitRest();
     cluster.stopBrokers(patience);
+    hardships.requireGoodReplicasUnharmed();
   }
 
-  /** The files of all replicas, after {@link #stop}. */
-  public List<StoredLog> logsOf(SimulatedPartition partition) {
+  /** After {@link #stop}: compares the replicas' files, and hands each to a further check. */
+  public void audit(BiConsumer<SimulatedPartition, StoredLog> check) {
+    for (SimulatedPartition partition : partitions()) {
+      // Replicas prune the share state at their own pace, so their latest keys differ.
+      if (!partition.topic().equals(InternalTopics.SHARE_STATE)) {
+        List<StoredLog> logs = logsOf(partition);
+        // Coordinators write on timers, also while their brokers shut down one after the other.
+        long endOffset =
+            InternalTopics.contains(partition.topic())
+                ? logs.stream().mapToLong(StoredLog::endOffset).min().orElseThrow()
+                : Long.MAX_VALUE;
+        for (StoredLog log : logs) {
+          log.requireSameAs(logs.getFirst(), endOffset);
+          check.accept(partition, log);
+        }
+      }
+    }
+  }
+
+  /** After {@link #stop}: restores another cluster from the backup, if there is one. */
+  public void restore(long seed) {
+    bucket
+        .flatMap(Bucket::copy)
+        .ifPresent(
+            copy -> new RestoreRun(seed, mix).run(copy, firstTopics, it -> logsOf(it).getFirst()));
+  }
+
+  private List<StoredLog> logsOf(SimulatedPartition partition) {
     return partition.image().replicas().stream()
         .map(id -> StoredLog.of(partition, cluster.broker(id)))
+        .map(log -> bucket.map(it -> it.witnessOf(partition).complete(log)).orElse(log))
         .toList();
   }
 
-  public ClusterClients newClients() {
+  public Mix mix() {
+    return mix;
+  }
+
+  public Hardships hardships() {
+    return hardships;
+  }
+
+  public ClusterKnowledge knowledge() {
+    return new ClusterKnowledge(
+        cluster.brokers().stream().map(ClusterNode::id).toList(),
+        cluster::image,
+        (id, fact) -> cluster.broker(id).knows(fact));
+  }
+
+  Optional<Bucket> bucket() {
+    return bucket;
+  }
+
+  ClusterClients newClients() {
     return new ClusterClients(world, watch, mix.shape());
   }
 

@@ -74,6 +74,10 @@ public record StoredLog(String name, List<RecordBatch> batches) {
     return next;
   }
 
+  public List<RecordBatch> from(long offset) {
+    return batches.stream().filter(it -> it.baseOffset() >= offset).toList();
+  }
+
   public long endOffset() {
     return batches.isEmpty() ? 0 : batches.getLast().nextOffset();
   }

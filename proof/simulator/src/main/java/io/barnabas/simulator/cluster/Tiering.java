@@ -13,26 +13,23 @@ import java.util.TreeMap;
  *
  * @param topicSettings of all topics that are not compacted
  */
-record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskIntervalMs) {
+public record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskIntervalMs) {
   static final Tiering NONE = new Tiering(Set.of(), Map.of(), 0);
 
   static final int BACKUP_LAG_MS = 1_500;
 
-  enum Option {
+  public enum Option {
     /** Requests are slow, lost, late or repeated, and there are outages. */
     STORE_FAULTS,
-    DELETE_RECORDS,
-    /** Between a broker's two log directories. */
-    MOVES,
     /** In the end all brokers are killed, and start while the store refuses. */
     COLD_START,
     /** A new cluster is restored from the bucket as it was at some moment. */
     BACKUP
   }
 
-  static Tiering any(SeededRandomness chance, boolean mayMove) {
+  static Tiering any(SeededRandomness chance) {
     Set<Option> options = EnumSet.allOf(Option.class);
-    options.removeIf(it -> chance.chance(500) || (it == Option.MOVES && !mayMove));
+    options.removeIf(_ -> chance.chance(500));
     Map<String, String> settings = new TreeMap<>();
     settings.put("remote.storage.enable", "true");
     settings.put("segment.ms", chance.oneOf(List.of("150", "400", "800")));
@@ -47,6 +44,18 @@ record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskI
 
   boolean isOn() {
     return !topicSettings.isEmpty();
+  }
+
+  /** Else the bucket holds only a backup. */
+  boolean tiersTopics() {
+    return topicSettings.containsKey("remote.storage.enable");
+  }
+
+  /** What a mirror topic does not take from its source. */
+  public Map<String, String> mirrorSettings() {
+    Map<String, String> settings = new TreeMap<>(topicSettings);
+    settings.remove("segment.ms");
+    return settings;
   }
 
   boolean has(Option option) {
@@ -64,9 +73,6 @@ record Tiering(Set<Option> options, Map<String, String> topicSettings, int taskI
       settings.put("remote.backup.enable", "true");
       settings.put("remote.backup.key", "A".repeat(43));
       settings.put("remote.backup.max.lag.ms", Integer.toString(BACKUP_LAG_MS));
-    }
-    if (has(Option.MOVES)) {
-      settings.put("log.dirs", ClusterNode.ROOT + "," + ClusterNode.SECOND_DIRECTORY);
     }
     return settings;
   }

@@ -15,12 +15,13 @@ import io.barnabas.simulator.batch.Sender;
 import io.barnabas.simulator.batch.Value;
 import java.util.ArrayList;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Produces to one partition, idempotently and with acks=all. What is not acknowledged it sends
  * again, in order, to whoever leads by then.
  */
-public final class Writer {
+final class Writer {
   private static final int VERSION = 13;
   private static final int TIMEOUT_MS = 300;
   private static final long GIVE_UP_NS = 900_000_000;
@@ -39,7 +40,7 @@ public final class Writer {
   private final ClusterClients.Connections connections;
   private final List<Batch> unacknowledged = new ArrayList<>();
   private final int maxPauseNs;
-  private final java.util.function.Consumer<List<Value>> onNewBatch;
+  private final @Nullable Retained retained;
   private int leader;
   private int nextSequence;
 
@@ -50,28 +51,22 @@ public final class Writer {
    * @param number tells this writer's values and producer id from those of others
    */
   Writer(ClusterClients clients, SimulatedPartition partition, int number) {
-    this(clients, partition, number, MAX_PAUSE_NS, _ -> {});
+    this(clients, partition, number, FIRST_PRODUCER_ID + number, MAX_PAUSE_NS, null);
   }
 
+  /**
+   * @param retained null without retention
+   */
   Writer(
-      ClusterClients clients,
-      SimulatedPartition partition,
-      int number,
-      int maxPauseNs,
-      java.util.function.Consumer<List<Value>> onNewBatch) {
-    this(clients, partition, number, FIRST_PRODUCER_ID + number, maxPauseNs, onNewBatch);
-  }
-
-  public Writer(
       ClusterClients clients,
       SimulatedPartition partition,
       int number,
       long producerId,
       int maxPauseNs,
-      java.util.function.Consumer<List<Value>> onNewBatch) {
+      @Nullable Retained retained) {
     this.producerId = producerId;
     this.maxPauseNs = maxPauseNs;
-    this.onNewBatch = onNewBatch;
+    this.retained = retained;
     this.clients = clients;
     this.partition = partition;
     this.number = number;
@@ -93,21 +88,25 @@ public final class Writer {
     }
   }
 
-  public boolean isIdle() {
+  boolean isIdle() {
     return unacknowledged.isEmpty();
   }
 
-  public void start() {
+  void start() {
     clients.later(chance.nextInt(maxPauseNs), this::act);
   }
 
   private void act() {
     if (unacknowledged.stream().anyMatch(batch -> batch.failed)) {
       sendAgain();
-    } else if (clients.isRunning() && unacknowledged.size() < maxInFlight) {
+    } else if (clients.isRunning()
+        && unacknowledged.size() < maxInFlight
+        && (retained == null || retained.hasRoom())) {
       send(newBatch());
     }
-    start();
+    if (clients.isRunning() || !isIdle()) {
+      start();
+    }
   }
 
   private void sendAgain() {
@@ -125,7 +124,9 @@ public final class Writer {
       values.add(new Value(number, nextSequence++));
     }
     partition.history().sent(values);
-    onNewBatch.accept(values);
+    if (retained != null) {
+      retained.add(values);
+    }
     Batch batch = new Batch(sender, values);
     unacknowledged.add(batch);
     return batch;

@@ -15,8 +15,7 @@ import java.util.function.IntSupplier;
 
 /** What the members of the share group have in common. */
 final class QueueWorld {
-  static final String GROUP = "queue";
-
+  private final String group;
   private final SimulatedWorld world;
   private final Watch watch;
   private final Routes routes;
@@ -31,7 +30,9 @@ final class QueueWorld {
       Watch watch,
       Routes routes,
       ClusterKnowledge knowledge,
+      String group,
       boolean hasDeadLetters) {
+    this.group = group;
     this.world = world;
     this.watch = watch;
     this.routes = routes;
@@ -45,6 +46,10 @@ final class QueueWorld {
 
   WireClient newClient(IntSupplier route) {
     return new WireClient(world, watch, route);
+  }
+
+  String group() {
+    return group;
   }
 
   Routes routes() {

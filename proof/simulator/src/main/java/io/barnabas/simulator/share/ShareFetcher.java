@@ -119,7 +119,7 @@ final class ShareFetcher {
     }
     ShareFetchRequest request =
         new ShareFetchRequest()
-            .groupId(QueueWorld.GROUP)
+            .groupId(world.group())
             .memberId(memberId)
             .shareSessionEpoch(session.advance())
             .shareAcquireMode((byte) (isExact ? 1 : 0))

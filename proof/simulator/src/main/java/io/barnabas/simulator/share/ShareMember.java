@@ -2,10 +2,12 @@ package io.barnabas.simulator.share;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
+import java.util.Set;
 
 /** A member of the share group. It sometimes leaves and joins again, which must reset no state. */
 final class ShareMember {
@@ -17,13 +19,15 @@ final class ShareMember {
   private final SeededRandomness chance;
   private final WireClient client;
   private int epoch = JOINING;
+  private boolean isLeaving;
+  private boolean hasLeft;
 
   ShareMember(QueueWorld world, String memberId) {
     this.world = world;
     this.memberId = memberId;
     chance = world.newChance();
     client =
-        world.newClient(() -> world.routes().coordinator(InternalTopics.OFFSETS, QueueWorld.GROUP));
+        world.newClient(() -> world.routes().coordinator(InternalTopics.OFFSETS, world.group()));
   }
 
   void start() {
@@ -32,7 +36,7 @@ final class ShareMember {
   }
 
   private void heartbeat() {
-    var request = new ShareGroupHeartbeatRequest().groupId(QueueWorld.GROUP).memberId(memberId);
+    var request = new ShareGroupHeartbeatRequest().groupId(world.group()).memberId(memberId);
     if (epoch == JOINING) {
       request.subscribedTopicNames(
           world.partitions().stream().map(DeliveryHistory::topic).distinct().toList());
@@ -59,6 +63,28 @@ final class ShareMember {
       }
     }
     pause();
+  }
+
+  /** Asks to leave for good, unless that is under way. Returns whether it has left. */
+  boolean tryLeave() {
+    if (!isLeaving && !hasLeft) {
+      isLeaving = true;
+      client.ask(
+          1,
+          new ShareGroupHeartbeatRequest()
+              .groupId(world.group())
+              .memberId(memberId)
+              .memberEpoch(LEAVING),
+          ShareGroupHeartbeatResponse.class,
+          response -> {
+            isLeaving = false;
+            hasLeft =
+                Set.of(ErrorCode.NONE, ErrorCode.UNKNOWN_MEMBER_ID, ErrorCode.GROUP_ID_NOT_FOUND)
+                    .contains(WireClient.errorOf(response.errorCode()));
+          },
+          () -> isLeaving = false);
+    }
+    return hasLeft;
   }
 
   private void pause() {

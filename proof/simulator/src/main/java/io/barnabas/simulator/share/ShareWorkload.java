@@ -56,6 +56,7 @@ public final class ShareWorkload implements ClusterWorkload {
   private final QueueWorld world;
   private final WireClient admin;
   private final QueueAudit audit;
+  private final List<ShareMember> members;
   private String configured = "";
   private String lag = "";
   private boolean isDrained;
@@ -65,11 +66,12 @@ public final class ShareWorkload implements ClusterWorkload {
       Watch watch,
       Routes routes,
       ClusterKnowledge knowledge,
+      String group,
       List<String> topics) {
     this.world =
-        new QueueWorld(world, watch, routes, knowledge, topics.contains(DEAD_LETTER_TOPIC));
-    admin =
-        this.world.newClient(() -> routes.coordinator(InternalTopics.OFFSETS, QueueWorld.GROUP));
+        new QueueWorld(world, watch, routes, knowledge, group, topics.contains(DEAD_LETTER_TOPIC));
+    admin = this.world.newClient(() -> routes.coordinator(InternalTopics.OFFSETS, group));
+    members = List.of(new ShareMember(this.world, "one"), new ShareMember(this.world, "other"));
     audit = new QueueAudit(this.world.settings().isReadCommitted());
     topics.stream().filter(name -> !name.equals(DEAD_LETTER_TOPIC)).forEach(this::subscribe);
   }
@@ -85,10 +87,10 @@ public final class ShareWorkload implements ClusterWorkload {
   @Override
   public void start() {
     Predicate<ClusterImage> isConfigured =
-        image -> !image.configs(ConfigResource.ofGroup(QueueWorld.GROUP)).isEmpty();
+        image -> !image.configs(ConfigResource.ofGroup(world.group())).isEmpty();
     Runnable again = () -> world.later(RETRY_MS, this::start);
     if (world.knowledge().allKnow(isConfigured)) {
-      List.of("one", "other").forEach(id -> new ShareMember(world, id).start());
+      members.forEach(ShareMember::start);
     } else if (isConfigured.test(world.knowledge().latest().get())) {
       again.run();
     } else {
@@ -114,7 +116,7 @@ public final class ShareWorkload implements ClusterWorkload {
             List.of(
                 new AlterConfigsResource()
                     .resourceType(GROUP_RESOURCE)
-                    .resourceName(QueueWorld.GROUP)
+                    .resourceName(world.group())
                     .configs(configs)));
   }
 
@@ -134,8 +136,16 @@ public final class ShareWorkload implements ClusterWorkload {
     world.stop();
   }
 
+  /** The members stop where they are, and leave the group. */
+  public void leave(Patience patience) {
+    world.stop();
+    patience.poll(
+        () -> members.stream().filter(it -> !it.tryLeave()).count() == 0,
+        () -> "A share member can't leave");
+  }
+
   private void askForLag() {
-    var group = new DescribeShareGroupOffsetsRequestGroup().groupId(QueueWorld.GROUP).topics(null);
+    var group = new DescribeShareGroupOffsetsRequestGroup().groupId(world.group()).topics(null);
     admin.ask(
         1,
         // As the console asks: others are told no lag for a partition that never had a record.

@@ -1,7 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.mixed.MixedSimulation;
+import io.barnabas.simulator.mixed.Plan;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
@@ -10,17 +11,17 @@ import java.util.List;
  * The mixed simulation with only compaction, reassignment and power cuts, for four rounds. A new
  * replica of a compacted log then often crashes, which few of the usual mixes bring about.
  */
-public final class CompactedMoves implements Simulation {
+public final class CompactedMoves extends MixedSimulation {
   @Override
-  public Outcome run(long seed) {
+  public Plan plan(long seed) {
     Mix mix =
         new Mix(
-            Mix.of(seed).shape(),
+            Mix.of(seed, false).shape(),
             EnumSet.of(Feature.COMPACTION, Feature.REASSIGNMENT),
             List.of(Troubles.Kind.POWER_CUT),
             Collections.nCopies(4, BadDisk.Kind.NONE),
             List.of(),
             Tiering.NONE);
-    return new MixedRun(seed, mix).run();
+    return Plan.of(mix);
   }
 }

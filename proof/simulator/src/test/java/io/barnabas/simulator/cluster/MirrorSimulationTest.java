@@ -5,8 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.simulator.DefectLog;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
-import io.barnabas.simulator.mirror.MirrorSimulation;
-import io.barnabas.simulator.mirror.Plan;
+import io.barnabas.simulator.mixed.Mirroring;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
 import java.util.Collections;
@@ -36,7 +35,7 @@ class MirrorSimulationTest {
   @Tag("long")
   void collidingProducerIdsAreFound() throws ReflectiveOperationException {
     assertFound(
-        Plan::hasCollidingIds,
+        Mirroring::hasCollidingIds,
         "acknowledged|keyed record is refused",
         returns(REPLICATION + "MirrorTerms", "resetsProducers", false));
   }
@@ -61,7 +60,10 @@ class MirrorSimulationTest {
         it ->
             Collections.indexOfSubList(
                     it.out().events(),
-                    List.of(Plan.Event.CATCH_UP, Plan.Event.DELETE_RECORDS, Plan.Event.CATCH_UP))
+                    List.of(
+                        Mirroring.Event.CATCH_UP,
+                        Mirroring.Event.DELETE_RECORDS,
+                        Mirroring.Event.CATCH_UP))
                 >= 0,
         "does not follow the log start",
         Change.insteadOfCall(MIRROR, "maintain", "deleteRecordsBefore", code -> code.pop2().pop()));
@@ -84,7 +86,7 @@ class MirrorSimulationTest {
   @Tag("long")
   void anUnnoticedDivergenceIsFound() throws ReflectiveOperationException {
     assertFound(
-        it -> it.mishap().equals(Optional.of(Plan.Mishap.UNCLEAN_ELECTION)),
+        it -> it.mishap().equals(Optional.of(Mirroring.Mishap.UNCLEAN_ELECTION)),
         "does not fail",
         Change.insteadOfCall(MIRROR, "diverged", "fail", code -> code.pop2().iconst_1()));
   }
@@ -112,9 +114,12 @@ class MirrorSimulationTest {
     return Change.atReturn(className, methodName, code -> code.pop().loadConstant(result ? 1 : 0));
   }
 
-  private static void assertFound(Predicate<Plan> isRelevant, String symptom, Change... fault)
+  private static void assertFound(Predicate<Mirroring> isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {
     MixedSimulationTest.assertFound(
-        new MirrorSimulation(), seed -> isRelevant.test(Plan.of(seed)), symptom, fault);
+        new MirrorSimulation(),
+        seed -> isRelevant.test(new MirrorSimulation().plan(seed).mirroring().orElseThrow()),
+        symptom,
+        fault);
   }
 }

@@ -12,6 +12,8 @@ import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Mix.Feature;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
+import io.barnabas.simulator.mixed.MixedSimulation;
+import io.barnabas.simulator.mixed.Plan;
 import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
@@ -43,7 +45,7 @@ class MixedSimulationTest {
         .run(
             "MixedSimulationTest",
             seed ->
-                Mix.of(seed).has(Feature.SHARES)
+                Plan.of(seed).first().has(Feature.SHARES)
                     ? SOUND.run(seed)
                     : new Simulation.Outcome(0, "no share group"));
   }
@@ -57,7 +59,13 @@ class MixedSimulationTest {
     SeedRange.fromProperties(5)
         .run(
             "MixedSimulationTest",
-            DefectLog.watching(seed -> new MixedRun(seed, Mix.of(seed).withOnly(kind)).run()));
+            DefectLog.watching(
+                new MixedSimulation() {
+                  @Override
+                  public Plan plan(long seed) {
+                    return Plan.of(Plan.of(seed).first().withOnly(kind));
+                  }
+                }));
   }
 
   @Test
@@ -184,7 +192,11 @@ class MixedSimulationTest {
 
   private static void assertFound(Predicate<Mix> isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {
-    assertFound(new MixedSimulation(), seed -> isRelevant.test(Mix.of(seed)), symptom, fault);
+    assertFound(
+        new MixedSimulation(),
+        seed -> Plan.of(seed).mirroring().isEmpty() && isRelevant.test(Plan.of(seed).first()),
+        symptom,
+        fault);
   }
 
   /** Some seed must show the symptom with the fault, and hold without it. */

@@ -1,7 +1,8 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.mixed.MixedSimulation;
+import io.barnabas.simulator.mixed.Plan;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -9,11 +10,16 @@ import java.util.Set;
 /**
  * The mixed simulation with tiered storage, many elections and no coordinators, which is faster.
  */
-public final class TieredElections implements Simulation {
+public final class TieredElections extends MixedSimulation {
   @Override
-  public Outcome run(long seed) {
+  public Plan plan(long seed) {
     Mix usual = Mix.of(seed, true);
-    Set<Feature> features = EnumSet.of(Feature.RETENTION, Feature.REASSIGNMENT);
+    Set<Feature> features =
+        EnumSet.of(
+            Feature.RETENTION,
+            Feature.REASSIGNMENT,
+            Feature.DELETE_RECORDS,
+            Feature.LOG_DIRECTORIES);
     features.retainAll(usual.features());
     List<Troubles.Kind> troubles =
         List.of(
@@ -21,15 +27,13 @@ public final class TieredElections implements Simulation {
             Troubles.Kind.RESTART_IN_ORDER,
             Troubles.Kind.PAUSE,
             Troubles.Kind.CUT_FROM_ALL);
-    return new MixedRun(
-            seed,
-            new Mix(
-                usual.shape(),
-                features,
-                troubles,
-                usual.diskFaults(),
-                usual.accidents(),
-                usual.tiering()))
-        .run();
+    return Plan.of(
+        new Mix(
+            usual.shape(),
+            features,
+            troubles,
+            usual.diskFaults(),
+            usual.accidents(),
+            usual.tiering()));
   }
 }

@@ -1,13 +1,14 @@
 package io.barnabas.simulator.cluster;
 
-import io.barnabas.simulator.Simulation;
+import io.barnabas.simulator.mixed.MixedSimulation;
+import io.barnabas.simulator.mixed.Plan;
 
-/** The mixed simulation, with tiered storage in every seed. Odd seeds have more elections. */
-public final class TieredSimulation implements Simulation {
+/** A bucket in every seed. Odd seeds have more elections. */
+public final class TieredSimulation extends MixedSimulation {
   @Override
-  public Outcome run(long seed) {
+  public Plan plan(long seed) {
     return seed % 2 == 0
-        ? new MixedRun(seed, Mix.of(seed, true)).run()
-        : new TieredElections().run(seed);
+        ? Plan.of(seed, Mix.of(seed, true), false)
+        : new TieredElections().plan(seed);
   }
 }

@@ -1,90 +1,84 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
-import static io.barnabas.simulator.mirror.Applications.GROWING;
-import static io.barnabas.simulator.mirror.Applications.LATE;
+import static io.barnabas.simulator.mixed.Applications.GROWING;
+import static io.barnabas.simulator.mixed.Applications.LATE;
 
-import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
-import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.simulator.Simulation.Outcome;
+import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Violation;
-import io.barnabas.simulator.cluster.SimulatedPartition;
-import io.barnabas.simulator.cluster.Site;
-import io.barnabas.simulator.cluster.StoredLog;
+import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.cluster.PlainWorkload;
 import io.barnabas.simulator.compaction.KeyedWorkload;
 import io.barnabas.simulator.transaction.TransactionWorkload;
 import java.util.ArrayList;
-import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.ToLongFunction;
 
-/** Runs one seed of the mirror simulation. */
-final class MirrorRun {
-  private static final Logger LOG = LoggerFactory.getLogger(MirrorRun.class);
+/** Moves the applications to the second cluster over a mirror link, and perhaps back. */
+final class Migration {
+  static final List<String> TOPICS =
+      List.of(
+          PlainWorkload.TOPIC,
+          GROWING,
+          KeyedWorkload.TOPIC,
+          TransactionWorkload.TOPIC,
+          LATE,
+          BadDay.TOPIC);
 
-  private static final List<String> FIRST_TOPICS =
-      List.of(Applications.SUBSCRIBED, GROWING, KeyedWorkload.TOPIC, TransactionWorkload.TOPIC);
-  private static final List<String> TOPICS =
-      Stream.concat(FIRST_TOPICS.stream(), Stream.of(LATE, BadDay.TOPIC)).toList();
-
-  private final Plan plan;
   private final Scene scene;
   private final SeededRandomness chance;
-  private final List<Site> sites;
   private final Storms storms;
-  private final Map<Partition, Long> deletedBelow = new HashMap<>();
-  private final List<Runnable> lastChecks = new ArrayList<>();
-  private final List<String> story = new ArrayList<>();
+  private final Mirroring plan;
+  private final SiteClient first;
+  private final SiteClient second;
+  private final Runnable interlude;
+  private final List<Tail> tails = new ArrayList<>();
 
-  MirrorRun(long seed) {
-    plan = Plan.of(seed);
-    scene = Scene.of(seed);
+  /**
+   * @param interlude what else may happen between two steps
+   */
+  Migration(
+      Scene scene, Storms storms, Mirroring plan, List<SiteClient> clusters, Runnable interlude) {
+    this.scene = scene;
+    this.storms = storms;
+    this.plan = plan;
+    this.interlude = interlude;
     chance = scene.chance();
-    sites = Site.pair(scene.world(), scene.watch(), scene.patience());
-    storms = new Storms(scene, sites);
+    first = clusters.getFirst();
+    second = clusters.getLast();
   }
 
-  Outcome run() {
-    try {
-      moveAndReturn(
-          new SiteClient(scene, sites.getFirst()), new SiteClient(scene, sites.getLast()));
-    } catch (RuntimeException | AssertionError e) {
-      Violation violation =
-          new Violation(this + ": " + (e instanceof Violation ? e.getMessage() : e));
-      violation.initCause(e);
-      throw violation;
-    }
-    return new Outcome(scene.world().trace().hash(), toString());
-  }
-
-  private void moveAndReturn(SiteClient first, SiteClient second) {
-    startClusters();
+  /** Returns the applications of the last term, which run. */
+  Applications run() {
+    first.site().create(List.of(plainTopic(first, GROWING)), List.of());
+    first.site().watch(TOPICS);
+    second.site().watch(TOPICS);
     long firstId = takeProducerIds(first, 0);
     // Both clusters count from 0, so ids that are older than the link collide.
     long earlyId = plan.hasCollidingIds() ? takeProducerIds(second, 1) : -1;
-    Applications applications = new Applications(scene, first, 0, firstId);
+    Applications applications = new Applications(scene, first, 0, firstId, true);
     applications.start();
     scene.pass(2_000);
     if (chance.chance(500)) {
       deleteRecords(first, first, applications.anyPlainPartition());
     }
     Link link = new Link(scene, first, second);
-    tell(earlyId < 0 ? "link" : "link with colliding ids");
+    limitDeletion(_ -> 0);
+    scene.tell(earlyId < 0 ? "link" : "link with colliding ids");
     storms.begin();
     link.create(TOPICS);
-    link.awaitTopics(FIRST_TOPICS);
+    link.awaitTopics(link.topicsToCopy());
     copy(link, applications, plan.out());
     plan.mishap().ifPresent(it -> haveBadDay(link, it));
     applications =
@@ -94,8 +88,10 @@ final class MirrorRun {
             plan.out().isFailover(),
             () ->
                 new Applications(
-                    scene, second, 1, earlyId < 0 ? second.newProducerId(null) : earlyId));
+                    scene, second, 1, earlyId < 0 ? second.newProducerId(null) : earlyId, true));
     if (plan.back().isPresent()) {
+      limitDeletion(it -> link.noted(it).end().offset());
+      interlude.run();
       Link back = failBack(link);
       copy(back, applications, plan.back().get());
       applications =
@@ -103,55 +99,50 @@ final class MirrorRun {
               back,
               applications,
               plan.back().get().isFailover(),
-              () -> new Applications(scene, first, 2, firstId));
+              () -> new Applications(scene, first, 2, firstId, true));
     }
-    finish(applications);
-    lastChecks.forEach(Runnable::run);
+    first.site().endCut();
+    limitDeletion(_ -> Long.MAX_VALUE);
+    return applications;
   }
 
-  private void startClusters() {
-    List<String> internal = List.of(InternalTopics.OFFSETS, InternalTopics.TRANSACTIONS);
-    sites
-        .getFirst()
-        .start(
-            List.of(
-                topic(Applications.SUBSCRIBED, 2, "delete"),
-                topic(GROWING, 1, "delete"),
-                topic(KeyedWorkload.TOPIC, 1, "compact"),
-                topic(
-                    TransactionWorkload.TOPIC,
-                    TransactionWorkload.PARTITIONS,
-                    chance.chance(300) ? "compact" : "delete")),
-            internal);
-    sites.getLast().start(List.of(), internal);
-    sites.forEach(site -> site.watch(TOPICS));
+  /** Once the brokers have stopped. */
+  void audit() {
+    tails.forEach(it -> it.requireSetAside(first.site()));
   }
 
-  private static CreatableTopic topic(String name, int partitions, String cleanupPolicy) {
-    return topic(name, partitions, "cleanup.policy", cleanupPolicy);
+  /**
+   * Not simulated: retention or a purge that overtakes a copy, which stops the partition. {@link
+   * BadDay} has that by itself.
+   */
+  private void limitDeletion(ToLongFunction<Partition> limit) {
+    for (Partition partition : first.partitions()) {
+      if (partition.topic().equals(PlainWorkload.TOPIC)) {
+        first.history(partition).limitDeletion(limit.applyAsLong(partition));
+      }
+    }
   }
 
-  static CreatableTopic topic(String name, int partitions, String setting, String value) {
-    return new CreatableTopic()
-        .name(name)
-        .numPartitions(partitions)
-        .replicationFactor((short) 3)
-        .configs(List.of(new CreatableTopicConfig().name(setting).value(value)));
+  private static CreatableTopic plainTopic(SiteClient cluster, String name) {
+    return cluster.site().mix().topic(name, 1, "cleanup.policy", "delete");
   }
 
   /** Returns that of the idempotent producers. */
   private static long takeProducerIds(SiteClient cluster, int term) {
     long id = cluster.newProducerId(null);
-    Applications.transactionalIds(term).forEach(cluster::newProducerId);
+    if (cluster.site().mix().has(Feature.TRANSACTIONS)) {
+      Applications.transactionalIds(term).forEach(cluster::newProducerId);
+    }
     return id;
   }
 
-  private void copy(Link link, Applications applications, Plan.Move move) {
-    for (Plan.Event event : move.events()) {
+  private void copy(Link link, Applications applications, Mirroring.Move move) {
+    link.tierMirrors();
+    for (Mirroring.Event event : move.events()) {
       storms.begin();
       scene.pass(600);
 
-      tell(event);
+      scene.tell(event);
       switch (event) {
         case DELETE_RECORDS ->
             deleteRecords(
@@ -161,7 +152,8 @@ final class MirrorRun {
                     link.partitions().stream()
                         .filter(it -> Applications.PLAIN.contains(it.topic()))
                         .toList()));
-        case NEW_TOPIC -> link.source().site().create(List.of(topic(LATE, 1, "delete")), List.of());
+        case NEW_TOPIC ->
+            link.source().site().create(List.of(plainTopic(link.source(), LATE)), List.of());
         case NEW_PARTITION -> grow(link.source());
         case COMMIT -> applications.bookmark();
         case PAUSE -> pause(link);
@@ -169,14 +161,15 @@ final class MirrorRun {
         case CATCH_UP -> link.partitionsToCopy().forEach(link::awaitCopied);
       }
       applications.writeToNewPartitions();
+      limitDeletion(link.target()::endOffset);
     }
+    interlude.run();
   }
 
   /** Deletes some or all of what {@code keeper} has. */
   private void deleteRecords(SiteClient source, SiteClient keeper, Partition partition) {
     long end = keeper.endOffset(partition);
     long offset = chance.chance(400) ? end : chance.nextLong(end + 1);
-    deletedBelow.merge(partition, offset, Math::max);
     source.deleteRecords(partition, offset);
   }
 
@@ -208,16 +201,15 @@ final class MirrorRun {
     }
   }
 
-  private void haveBadDay(Link link, Plan.Mishap kind) {
-    tell(kind);
+  private void haveBadDay(Link link, Mirroring.Mishap kind) {
+    scene.tell(kind);
     new BadDay(scene, storms, link).happen(kind);
-    deletedBelow.put(BadDay.PARTITION, link.source().startOffset(BadDay.PARTITION));
   }
 
   /** Returns the applications of the next term, which run. */
   private Applications promote(
       Link link, Applications old, boolean isFailover, Supplier<Applications> successors) {
-    tell(isFailover ? "failover" : "cutover");
+    scene.tell(isFailover ? "failover" : "cutover");
     storms.begin();
     scene.pass(500);
     if (!isFailover) {
@@ -235,91 +227,78 @@ final class MirrorRun {
     storms.ambush(link.target().site(), () -> link.hasReached(aim));
     link.promote(isFailover);
     storms.rejoin();
-    tell("promoted");
+    scene.tell("promoted");
     offsets.requireUsable();
     if (!isFailover) {
       offsets.requireEqual();
     }
+    link.tierMirrors();
+    List<Partition> copied = isFailover ? link.partitions() : link.partitionsToCopy();
+    Map<Partition, PartitionHistory> histories = renewHistories(link, copied);
     Applications next = successors.get();
     next.start();
     storms.begin();
-    for (Partition partition : isFailover ? link.partitions() : link.partitionsToCopy()) {
-      new CopyAudit(link, partition, old, isFailover).run(deletedBelow.getOrDefault(partition, 0L));
-      // A copy that had not begun goes on below its source's start.
-      deletedBelow.computeIfPresent(
-          partition, (_, it) -> Math.min(it, link.noted(partition).end().offset()));
-    }
+    histories.forEach(
+        (partition, history) ->
+            new CopyAudit(link, partition, old, isFailover)
+                .run(
+                    Math.max(
+                        history.deletedBelow(), link.target().history(partition).deletedBelow())));
     old.stop();
-    old.audit();
-    if (chance.chance(500)) {
-      old.finishTransactions();
-    }
+    old.retire(chance.chance(500));
     return next;
   }
 
+  /** Returns the old ones. Nothing more is deleted, so that both clusters can be compared. */
+  private Map<Partition, PartitionHistory> renewHistories(Link link, List<Partition> copied) {
+    limitDeletion(_ -> 0);
+    Map<Partition, PartitionHistory> old = new LinkedHashMap<>();
+    copied.forEach(it -> old.put(it, link.source().history(it)));
+    link.target().site().renewHistories();
+    // A copy that had not begun goes on below its source's start.
+    old.forEach(
+        (partition, history) ->
+            link.target()
+                .history(partition)
+                .deletionAsked(
+                    Math.min(history.deletedBelow(), link.noted(partition).end().offset())));
+    return old;
+  }
+
   private Link failBack(Link link) {
-    tell("failback");
+    scene.tell("failback");
     storms.begin();
     scene.pass(1_000);
     // The old cluster may have deleted beyond the point to which it returns.
     if (chance.chance(100)) {
-      Partition partition = new Partition(Applications.SUBSCRIBED, 0);
-      tell("deleted tail");
+      Partition partition = new Partition(GROWING, 0);
+      scene.tell("deleted tail");
       long end = link.source().endOffset(partition);
-      link.source().deleteRecords(partition, end);
-      if (end == link.noted(partition).end().offset()) {
-        deletedBelow.put(partition, end); // without a tail, nothing is copied anew
-      }
+      // Without a tail nothing is copied anew, so the records stay deleted.
+      boolean staysDeleted = end == link.noted(partition).end().offset();
+      PartitionHistory history = link.source().history(partition);
+      (staysDeleted ? history : history.next()).deletionAsked(end);
+      link.source().insist(() -> link.source().tryDelete(partition, end), ErrorCode.NONE::equals);
     }
+    link.source().site().beginCut(TOPICS);
     List<String> topics = link.topics();
     // A topic that was too new for the failover would be in the way of its namesake.
     link.topicsToCopy().stream()
         .filter(it -> !topics.contains(it))
         .forEach(link.source()::deleteTopic);
     Link back = link.reversed();
-    List<Tail> tails =
-        link.partitions().stream()
-            .filter(it -> !link.isCompacted(it.topic()))
-            .map(it -> Tail.of(link, it))
-            .toList();
+    link.partitions().stream()
+        .filter(it -> !link.isCompacted(it.topic()))
+        .forEach(it -> tails.add(Tail.of(link, it)));
     // A failback is refused until the new source has every partition.
     while (!link.partitions().containsAll(link.partitionsToCopy())) {
       grow(link.target());
     }
     back.create(TOPICS);
     storms.ambush(back.target().site(), () -> back.hasReached(MirrorState.MIRRORING));
-    back.failBack(topics);
+    List<String> deleted = back.failBack(topics);
+    tails.removeIf(it -> deleted.contains(it.partition().topic()));
     tails.forEach(it -> it.requireCut(back));
-    lastChecks.add(() -> tails.forEach(it -> it.requireSetAside(back.target().site())));
     return back;
-  }
-
-  private void finish(Applications applications) {
-    tell("end");
-    storms.awaitCalm();
-    applications.bookmark();
-    applications.finishGroup();
-    applications.finishTransactions();
-    applications.stop();
-    applications.audit();
-    for (Site site : sites) {
-      site.stop();
-      for (SimulatedPartition partition : site.partitions()) {
-        if (!InternalTopics.contains(partition.topic())) {
-          List<StoredLog> logs = site.logsOf(partition);
-          logs.forEach(log -> log.requireSameAs(logs.getFirst(), Long.MAX_VALUE));
-        }
-      }
-    }
-  }
-
-  private void tell(Object step) {
-    LOG.info("Step: {}", step);
-    story.add(step.toString());
-  }
-
-  @Override
-  public String toString() {
-    return "%s at %d ms".formatted(story, scene.world().nowNs() / Scene.MS);
   }
 }

@@ -1,4 +1,4 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.simulator.cluster.SimulatedPartition;
 

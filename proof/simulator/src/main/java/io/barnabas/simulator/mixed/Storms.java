@@ -1,4 +1,4 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.environment.simulated.SimulatedVolume;
@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Spells of faults on both clusters, and on the network between them. */
+/** Spells of faults on all clusters, and on the network between them. */
 final class Storms {
   private static final Logger LOG = LoggerFactory.getLogger(Storms.class);
   private static final int MAX_STORM_MS = 3_000;
@@ -27,8 +27,10 @@ final class Storms {
   Storms(Scene scene, List<Site> sites) {
     this.scene = scene;
     this.sites = sites;
+    List<SimulatedVolume> others =
+        sites.stream().skip(1).flatMap(it -> it.brokerMachines().stream()).toList();
     for (SimulatedVolume one : sites.getFirst().brokerMachines()) {
-      for (SimulatedVolume other : sites.getLast().brokerMachines()) {
+      for (SimulatedVolume other : others) {
         links.add(scene.world().network().link(one, other));
         links.add(scene.world().network().link(other, one));
       }
@@ -42,7 +44,9 @@ final class Storms {
     }
     isRaging = true;
     List<Runnable> ends =
-        sites.stream().map(site -> site.suffer(scene.chance().chance(150))).toList();
+        sites.stream()
+            .map(site -> site.hardships().beginStorm(scene.chance().chance(300)))
+            .toList();
     scene.later(MAX_CUT_MS, this::disturbLinks);
     scene.later(
         MAX_STORM_MS,
@@ -73,7 +77,7 @@ final class Storms {
   }
 
   private void disturbLinks() {
-    if (!isRaging) {
+    if (!isRaging || links.isEmpty()) {
       return;
     }
     int perMille = scene.chance().oneOf(List.of(100, 400, 1_000));

@@ -1,6 +1,5 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
-import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
@@ -24,6 +23,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,6 +32,8 @@ import org.slf4j.LoggerFactory;
 /** A mirror link, as its operator works it. Commands are repeated until they succeed. */
 record Link(Scene scene, SiteClient source, SiteClient target) {
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+  private static final Pattern ONLY_REMOTE =
+      Pattern.compile("Can't truncate (\\S+): .* only in remote storage");
 
   Link reversed() {
     return new Link(scene, /* source= */ target, /* target= */ source);
@@ -106,7 +109,9 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
   }
 
   List<Partition> partitionsToCopy() {
-    return source.partitions().stream().filter(it -> !InternalTopics.contains(it.topic())).toList();
+    return source.partitions().stream()
+        .filter(it -> Migration.TOPICS.contains(it.topic()))
+        .toList();
   }
 
   List<String> topicsToCopy() {
@@ -227,8 +232,40 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
             topic -> MirrorTopic.of(image, topic).filter(MirrorTopic::isPromoted).isPresent());
   }
 
-  void failBack(List<String> topics) {
-    command(new MirrorCommand.Failback(scene.chance().chance(500) ? topics : List.of()));
+  /** Returns the topics that had to be deleted and copied anew, as the manual says. */
+  List<String> failBack(List<String> topics) {
+    List<String> left = new ArrayList<>(topics);
+    boolean namesTopics = scene.chance().chance(500);
+    target.insist(
+        () -> {
+          var response =
+              send(new MirrorCommand.Failback(namesTopics ? List.copyOf(left) : List.of()));
+          Matcher refusal = ONLY_REMOTE.matcher(response.map(it -> it.errorMessage()).orElse(""));
+          if (refusal.find()) {
+            left.remove(refusal.group(1));
+            target.deleteTopic(refusal.group(1));
+          }
+          return response;
+        },
+        it -> it.errorCode() == 0);
+    List<String> deleted = topics.stream().filter(it -> !left.contains(it)).toList();
+    if (!deleted.isEmpty()) {
+      command(new MirrorCommand.Start(deleted));
+    }
     awaitTopics(topics);
+    return deleted;
+  }
+
+  /** Tiering is each cluster's own, so the operator switches it on for new mirror topics. */
+  void tierMirrors() {
+    Map<String, String> settings = target.site().mix().tiering().mirrorSettings();
+    for (String topic : topics()) {
+      ConfigResource resource = ConfigResource.ofTopic(topic);
+      if (!isCompacted(topic)
+          && !topic.equals(BadDay.TOPIC)
+          && !target.site().image().configs(resource).keySet().containsAll(settings.keySet())) {
+        target.configure(resource, settings);
+      }
+    }
   }
 }

@@ -1,7 +1,7 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.simulator.Violation;
-import io.barnabas.simulator.mirror.SiteClient.Committed;
+import io.barnabas.simulator.mixed.SiteClient.Committed;
 import java.util.Map;
 
 /** Compares the groups' offsets in both clusters. Made before a promotion, and run after it. */

@@ -1,8 +1,9 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Outbound;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
@@ -10,6 +11,8 @@ import io.barnabas.protocol.message.DeleteRecordsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ListOffsetsRequest;
@@ -22,6 +25,7 @@ import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.Site;
@@ -34,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,6 +66,14 @@ final class SiteClient {
 
   List<Partition> partitions() {
     return site.partitions().stream().map(Partition::of).toList();
+  }
+
+  PartitionHistory history(Partition partition) {
+    return site.historyOf(partition.toString());
+  }
+
+  int port(int broker) {
+    return site.brokerPorts().get(broker - 1);
   }
 
   int anyBroker() {
@@ -129,6 +142,33 @@ final class SiteClient {
     site.awaitKnown(isGone, topic + " is not deleted");
   }
 
+  /** Sets some settings with IncrementalAlterConfigs, once. */
+  Optional<ErrorCode> tryConfigure(ConfigResource resource, Map<String, String> settings) {
+    var wanted =
+        new IncrementalAlterConfigsRequest.AlterConfigsResource()
+            .resourceType(resource.type().id())
+            .resourceName(resource.name())
+            .configs(
+                new TreeMap<>(settings)
+                    .entrySet().stream()
+                        .map(
+                            it ->
+                                new IncrementalAlterConfigsRequest.AlterableConfig()
+                                    .name(it.getKey())
+                                    .value(it.getValue()))
+                        .toList());
+    return ask(
+            anyBroker(),
+            1,
+            new IncrementalAlterConfigsRequest().resources(List.of(wanted)),
+            IncrementalAlterConfigsResponse.class)
+        .map(it -> WireClient.errorOf(it.responses().getFirst().errorCode()));
+  }
+
+  void configure(ConfigResource resource, Map<String, String> settings) {
+    insist(() -> tryConfigure(resource, settings), ErrorCode.NONE::equals);
+  }
+
   long newProducerId(@Nullable String transactionalId) {
     var request =
         new InitProducerIdRequest()
@@ -173,6 +213,7 @@ final class SiteClient {
 
   void deleteRecords(Partition partition, long belowOffset) {
     LOG.info("Deleting {} of {} below {}", partition, site, belowOffset);
+    history(partition).deletionAsked(belowOffset);
     insist(() -> tryDelete(partition, belowOffset), ErrorCode.NONE::equals);
   }
 
@@ -266,6 +307,12 @@ final class SiteClient {
 
   private int coordinator(String group) {
     return site.routes().coordinator(InternalTopics.OFFSETS, group);
+  }
+
+  /** All that may not have been deleted. */
+  StoredLog readKept(Partition partition, PartitionHistory history) {
+    long start = Math.max(startOffset(partition), history.deletedBelow());
+    return read(partition, Math.min(start, endOffset(partition)));
   }
 
   /** All that some replica has committed from an offset on. */

@@ -3,59 +3,86 @@ package io.barnabas.simulator.cluster;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.log.segment.SegmentPaths;
-import io.barnabas.protocol.Message;
-import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
-import io.barnabas.simulator.ClusterWorkload;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.cluster.Tiering.Option;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Disturbs the store, deletes records and moves logs. It must be finished after the writers. */
-final class TieredWorkload implements ClusterWorkload {
-  private static final Logger LOG = LoggerFactory.getLogger(TieredWorkload.class);
+/** Watches a cluster's bucket, disturbs it, and copies it for a restore. */
+final class Bucket {
+  private static final Logger LOG = LoggerFactory.getLogger(Bucket.class);
   private static final long MS = 1_000_000;
 
   private final SimulatedCluster cluster;
   private final ClusterClients clients;
-  private final ClusterClients.Connections connections;
   private final Tiering tiering;
   private final SeededRandomness chance;
-  private final List<BucketWitness> witnesses;
-  private final List<OffsetProbe> probes;
+  private final Supplier<List<SimulatedPartition>> partitions;
+
+  /** By topic id and index. Partitions come and go, so each gets its witness on first use. */
+  private final Map<String, BucketWitness> witnesses = new HashMap<>();
+
+  private final Map<BucketWitness, OffsetProbe> probes = new HashMap<>();
+  private final Set<String> cutTopics = new HashSet<>();
+  private boolean isCutting;
   private boolean isCalm;
   private @Nullable BucketCopy copy;
 
-  TieredWorkload(
+  Bucket(
       SimulatedCluster cluster,
       ClusterClients clients,
       Watch watch,
       Tiering tiering,
-      List<SimulatedPartition> partitions) {
+      Supplier<List<SimulatedPartition>> partitions) {
     this.cluster = cluster;
     this.clients = clients;
     this.tiering = tiering;
-    connections = clients.newConnections();
+    this.partitions = partitions;
     chance = clients.newChance();
-    witnesses = partitions.stream().map(BucketWitness::new).toList();
-    probes =
-        witnesses.stream()
-            .limit(PlainWorkload.PARTITIONS)
-            .map(it -> new OffsetProbe(clients, it))
-            .toList();
     cluster
         .bucket()
         .observe(
-            (kind, key) -> watch.guard(() -> witnesses.forEach(it -> it.onRequest(kind, key))));
+            (kind, key) -> watch.guard(() -> witnesses().forEach(it -> it.onRequest(kind, key))));
+  }
+
+  private List<BucketWitness> witnesses() {
+    return partitions.get().stream().map(this::witnessOf).toList();
+  }
+
+  private List<BucketWitness> plain() {
+    return witnesses().stream()
+        .filter(it -> it.partition().topic().equals(PlainWorkload.TOPIC))
+        .toList();
+  }
+
+  private OffsetProbe probeOf(BucketWitness witness) {
+    return probes.computeIfAbsent(witness, _ -> new OffsetProbe(clients, witness.partition()));
+  }
+
+  /** Until {@link #endCut} the logs are no measure for the bucket, nor for an earlier copy. */
+  void beginCut(List<String> topics) {
+    cutTopics.addAll(topics);
+    isCutting = true;
+    copy = null;
+  }
+
+  void endCut() {
+    isCutting = false;
   }
 
   /** A restore needs a copy of the metadata with the topics, which is due within the lag. */
@@ -65,38 +92,28 @@ final class TieredWorkload implements ClusterWorkload {
     }
   }
 
-  @Override
-  public void start() {
+  void start() {
     cluster.bucket().delay(MS, chance.oneOf(List.of(3, 10, 40)) * MS);
-    repeat(100, () -> chance.oneOf(probes).askAnything());
+    clients.repeat(100, () -> isCalm, this::probe);
     if (tiering.has(Option.STORE_FAULTS)) {
-      repeat(1_500, this::disturbStore);
-    }
-    if (tiering.has(Option.DELETE_RECORDS)) {
-      repeat(1_500, () -> chance.oneOf(probes).deleteRecords());
+      clients.repeat(1_500, () -> isCalm, this::disturbStore);
     }
     if (tiering.has(Option.BACKUP)) {
-      repeat(1_000, this::copyBucket);
-    }
-    if (tiering.has(Option.MOVES)) {
-      repeat(700, this::moveLog);
+      clients.repeat(1_000, () -> isCalm, this::copyBucket);
     }
   }
 
-  private void repeat(int maxPauseMs, Runnable action) {
-    clients.later(
-        chance.nextLong(maxPauseMs * MS),
-        () -> {
-          if (!isCalm) {
-            action.run();
-            repeat(maxPauseMs, action);
-          }
-        });
+  private void probe() {
+    List<BucketWitness> plain = plain();
+    if (!plain.isEmpty() && !isCutting) {
+      BucketWitness witness = chance.oneOf(plain);
+      probeOf(witness).askAnything(witness);
+    }
   }
 
   private void copyBucket() {
-    if (copy == null || chance.chance(300)) {
-      copy = BucketCopy.of(cluster.bucket(), witnesses);
+    if (!isCutting && (copy == null || chance.chance(300))) {
+      copy = BucketCopy.of(cluster.bucket(), witnesses());
     }
   }
 
@@ -113,44 +130,24 @@ final class TieredWorkload implements ClusterWorkload {
     }
   }
 
-  private void moveLog() {
-    SimulatedPartition partition = chance.oneOf(witnesses).partition();
-    var topic =
-        new AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic()
-            .name(partition.topic())
-            .partitions(List.of(partition.index()));
-    var target =
-        new AlterReplicaLogDirsRequest.AlterReplicaLogDir()
-            .path(chance.oneOf(ClusterNode.DIRECTORIES).toString())
-            .topics(List.of(topic));
-    connections
-        .to(chance.oneOf(partition.image().replicas()))
-        .ask(
-            2,
-            new AlterReplicaLogDirsRequest().dirs(List.of(target)),
-            Message.class,
-            _ -> {},
-            () -> {});
-  }
-
-  @Override
-  public void calm() {
+  void calm() {
     isCalm = true;
     cluster.bucket().calm();
   }
 
-  @Override
-  public void finish(Patience patience) {
+  /** After the writers have finished. */
+  void finish(Patience patience, ToLongFunction<SimulatedPartition> endOffset) {
     if (tiering.has(Option.COLD_START)) {
       startCold(patience);
     }
     patience.poll(() -> isIdle(patience), () -> "Idle partitions keep making requests");
     tiered().forEach(it -> patience.resolve(() -> backlog(it)));
-    probes.forEach(it -> patience.resolve(it::staleStart));
+    plain().forEach(it -> patience.resolve(() -> probeOf(it).staleStart(it)));
     if (tiering.has(Option.BACKUP)) {
-      for (BucketWitness plain : witnesses.subList(0, PlainWorkload.PARTITIONS)) {
+      for (BucketWitness plain : plain()) {
+        long end = endOffset.applyAsLong(plain.partition());
         patience.poll(
-            () -> plain.catalog().endOffset() >= plain.partition().history().promisedEnd(),
+            () -> plain.catalog().endOffset() >= end,
             () -> "The backup's uploads of %s are stuck".formatted(plain.partition()));
       }
     }
@@ -168,7 +165,7 @@ final class TieredWorkload implements ClusterWorkload {
     patience.poll(
         () -> cluster.brokers().stream().allMatch(ClusterNode::isReady),
         () -> "A broker does not start without the store: " + cluster.brokers());
-    probes.forEach(it -> it.requireServed(patience));
+    plain().forEach(it -> probeOf(it).requireServed(patience));
     cluster.bucket().calm();
   }
 
@@ -180,10 +177,11 @@ final class TieredWorkload implements ClusterWorkload {
 
   /** One manifest and one block, however many segments follow. */
   private void requireCheapRead(Patience patience) {
-    long before = witnesses.getFirst().dataReads();
-    probes.getFirst().readFirst();
+    BucketWitness first = plain().getFirst();
+    long before = first.dataReads();
+    probeOf(first).readFirst();
     patience.waitFor(() -> false, 200 * MS);
-    long reads = witnesses.getFirst().dataReads() - before;
+    long reads = first.dataReads() - before;
     if (reads > 2) {
       throw new Violation("One batch costs " + reads + " reads");
     }
@@ -229,13 +227,16 @@ final class TieredWorkload implements ClusterWorkload {
   }
 
   private Stream<BucketWitness> tiered() {
-    return witnesses.stream().filter(BucketWitness::isTiered);
+    return witnesses().stream().filter(BucketWitness::isTiered);
   }
 
   BucketWitness witnessOf(SimulatedPartition partition) {
-    return witnesses.stream()
-        .filter(it -> it.partition().equals(partition))
-        .findFirst()
-        .orElseThrow();
+    BucketWitness witness =
+        witnesses.computeIfAbsent(
+            partition.topicId() + "-" + partition.index(), _ -> new BucketWitness(partition));
+    if (cutTopics.contains(partition.topic())) {
+      witness.allowCut();
+    }
+    return witness;
   }
 }

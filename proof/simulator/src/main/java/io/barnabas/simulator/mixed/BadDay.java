@@ -1,11 +1,14 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.cluster.Mix;
+import io.barnabas.simulator.cluster.Site;
 import io.barnabas.simulator.cluster.StoredLog;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /** The source's log stops continuing the copy. The partition must fail, stay whole, and recover. */
@@ -13,17 +16,19 @@ record BadDay(Scene scene, Storms storms, Link link) {
   static final String TOPIC = "fragile";
   static final Partition PARTITION = new Partition(TOPIC, 0);
 
-  void happen(Plan.Mishap kind) {
+  void happen(Mirroring.Mishap kind) {
     storms.awaitCalm();
     link.source().site().awaitRest();
+    List<Site> sites = List.of(link.source().site(), link.target().site());
+    sites.forEach(it -> it.beginCut(List.of(TOPIC)));
     createTopic();
     link.source().write(PARTITION, 1 + scene.chance().nextInt(3));
-    Runnable startFollower = kind == Plan.Mishap.UNCLEAN_ELECTION ? killFollower() : () -> {};
+    Runnable startFollower = kind == Mirroring.Mishap.UNCLEAN_ELECTION ? killFollower() : () -> {};
     link.source().write(PARTITION, 1 + scene.chance().nextInt(3));
     link.awaitCopied(PARTITION);
     List<StoredLog.Stored> copied = link.target().read(PARTITION, 0).records(Long.MAX_VALUE);
     Runnable reconnect =
-        kind == Plan.Mishap.DELETED_BEFORE_COPIED || scene.chance().chance(600)
+        kind == Mirroring.Mishap.DELETED_BEFORE_COPIED || scene.chance().chance(600)
             ? disconnect()
             : () -> {};
     switch (kind) {
@@ -44,6 +49,7 @@ record BadDay(Scene scene, Storms storms, Link link) {
     link.recover(PARTITION);
     link.source().write(PARTITION, scene.chance().nextInt(3));
     link.awaitCopied(PARTITION);
+    sites.forEach(Site::endCut);
   }
 
   private void createTopic() {
@@ -51,7 +57,8 @@ record BadDay(Scene scene, Storms storms, Link link) {
         .site()
         .create(
             List.of(
-                MirrorRun.topic(TOPIC, 1, "min.insync.replicas", "1").replicationFactor((short) 2)),
+                Mix.topic(TOPIC, 1, Map.of("min.insync.replicas", "1"))
+                    .replicationFactor((short) 2)),
             List.of());
   }
 

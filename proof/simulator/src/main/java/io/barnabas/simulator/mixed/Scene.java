@@ -1,23 +1,44 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Watch;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** What all parts of a run share. */
-record Scene(SimulatedWorld world, Watch watch, Patience patience, SeededRandomness chance) {
+record Scene(
+    SimulatedWorld world,
+    Watch watch,
+    Patience patience,
+    SeededRandomness chance,
+    List<String> story) {
+  private static final Logger LOG = LoggerFactory.getLogger(Scene.class);
   static final long MS = 1_000_000;
   static final long LIMIT_NS = 30_000 * MS;
 
   static Scene of(long seed) {
     SimulatedWorld world = new SimulatedWorld(seed);
     Watch watch = new Watch();
-    return new Scene(world, watch, new Patience(world, watch, LIMIT_NS), world.randomness().fork());
+    return new Scene(
+        world,
+        watch,
+        new Patience(world, watch, LIMIT_NS),
+        world.randomness().fork(),
+        new ArrayList<>());
+  }
+
+  /** Notes a step for the report of a failure. */
+  void tell(Object step) {
+    LOG.info("Step: {}", step);
+    story.add(step.toString());
   }
 
   /** Lets a random time pass. */

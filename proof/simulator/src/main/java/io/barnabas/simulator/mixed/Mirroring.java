@@ -1,17 +1,19 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulator.cluster.Mix;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * The steps of one seed.
+ * A seed's second cluster, and the steps of the {@link Migration} to it.
  *
  * @param hasCollidingIds whether the second cluster gives out producer ids before its link exists
  */
-public record Plan(
-    boolean hasCollidingIds, Move out, Optional<Mishap> mishap, Optional<Move> back) {
+public record Mirroring(
+    Mix second, boolean hasCollidingIds, Move out, Optional<Mishap> mishap, Optional<Move> back) {
   /** What happens while a link copies, and how that ends. */
   public record Move(List<Event> events, boolean isFailover) {
     static Move any(SeededRandomness chance, int failoversPerMille) {
@@ -40,9 +42,18 @@ public record Plan(
     DELETED_BEFORE_COPIED
   }
 
-  public static Plan of(long seed) {
-    SeededRandomness chance = new SeededRandomness(~seed).fork();
-    return new Plan(
+  List<String> traits() {
+    List<String> traits = new ArrayList<>();
+    second.featureNames().forEach(it -> traits.add("second " + it));
+    traits.add(out.isFailover() ? "out by FAILOVER" : "out by CUTOVER");
+    back.ifPresent(it -> traits.add(it.isFailover() ? "back by FAILOVER" : "back by CUTOVER"));
+    mishap.ifPresent(it -> traits.add("mishap " + it));
+    return traits;
+  }
+
+  static Mirroring any(SeededRandomness chance, Mix first) {
+    return new Mirroring(
+        Mix.of(chance.nextLong(), chance.chance(400)).after(first),
         chance.chance(600),
         Move.any(chance, 500),
         Optional.of(chance.oneOf(List.of(Mishap.values()))).filter(_ -> chance.chance(350)),

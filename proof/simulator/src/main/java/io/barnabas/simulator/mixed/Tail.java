@@ -1,4 +1,4 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.record.RecordBatch;
@@ -14,10 +14,14 @@ record Tail(Partition partition, long offset, boolean hasPrefix, List<RecordBatc
   static Tail of(Link link, Partition partition) {
     long offset = link.noted(partition).end().offset();
     long start = link.source().startOffset(partition);
+    // A tiered log's uploads hold the outcome of a transaction that was open at that offset.
+    boolean isRecopied =
+        link.noted(partition).end().abortedTransactions() > 0
+            && !link.source().site().mix().tiering().mirrorSettings().isEmpty();
     return new Tail(
         partition,
         offset,
-        start < offset,
+        start < offset && !isRecopied,
         link.source().read(partition, Math.max(start, offset)).batches());
   }
 

@@ -1,0 +1,84 @@
+package io.barnabas.simulator.mixed;
+
+import io.barnabas.protocol.Message;
+import io.barnabas.simulator.cluster.Mix;
+import io.barnabas.simulator.cluster.Mix.Feature;
+import java.util.Optional;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
+
+/**
+ * Something that an operator does amid faults. Once it has reported success, it waits for what must
+ * then come true, and hands what must stay true to {@link Promises}.
+ */
+public interface Command {
+  void give(Desk desk);
+
+  /** To add a command, add its line. A seed gives its commands in this order. */
+  enum Kind {
+    DRAIN(Mix::canDrain, PlacementCommands::drain),
+    CREATE_TOPIC(_ -> true, TopicCommands::create),
+    DELETE_TOPIC(_ -> true, TopicCommands::delete),
+    CONFIGURE_TOPIC(_ -> true, ConfigCommands::configureTopic),
+    CONFIGURE_CLUSTER(_ -> true, ConfigCommands::configureCluster),
+    REASSIGN(_ -> true, PlacementCommands::reassign),
+    MOVE_LOG(it -> it.has(Feature.LOG_DIRECTORIES), PlacementCommands::moveLog);
+
+    @SuppressWarnings("ImmutableEnumChecker") // it has no state
+    private final Predicate<Mix> suits;
+
+    @SuppressWarnings("ImmutableEnumChecker") // it has no state
+    private final Command command;
+
+    Kind(Predicate<Mix> suits, Command command) {
+      this.suits = suits;
+      this.command = command;
+    }
+
+    boolean suits(Mix mix) {
+      return suits.test(mix);
+    }
+
+    void give(Desk desk) {
+      command.give(desk);
+    }
+  }
+
+  /** What a command works with. */
+  record Desk(Scene scene, SiteClient cluster, Promises promises) {
+    /** In the end every broker must confirm it. A later promise of that name replaces this one. */
+    void promise(String name, Rule rule) {
+      promises.keep(name + " in " + cluster, () -> complaint(rule));
+    }
+
+    /** Waits until every broker confirms it. */
+    void await(Rule rule) {
+      scene.resolve(() -> complaint(rule));
+    }
+
+    private Optional<String> complaint(Rule rule) {
+      return IntStream.rangeClosed(1, cluster.site().brokerPorts().size())
+          .boxed()
+          .flatMap(
+              broker -> rule.complaint(broker).map(it -> "broker " + broker + " " + it).stream())
+          .findFirst();
+    }
+
+    /** Asks one broker until it responds. */
+    <R extends Message> R ask(int broker, int version, Message request, Class<R> type) {
+      return cluster.insist(
+          () -> cluster.ask(cluster.port(broker), version, request, type), _ -> true);
+    }
+  }
+
+  /** Asks a broker as a client would, and says what is wrong. */
+  interface Rule {
+    Optional<String> complaint(int broker);
+
+    static Optional<String> expect(Object found, Object expected) {
+      return found.equals(expected)
+          ? Optional.empty()
+          : Optional.of("has %s, not %s".formatted(found, expected));
+    }
+  }
+}

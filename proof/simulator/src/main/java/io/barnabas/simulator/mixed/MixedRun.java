@@ -1,0 +1,144 @@
+package io.barnabas.simulator.mixed;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.simulator.Simulation.Outcome;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.cluster.Mix;
+import io.barnabas.simulator.cluster.Site;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Runs one {@link Plan}. */
+final class MixedRun {
+  private final Plan plan;
+  private final Scene scene;
+  private final List<Site> sites;
+  private final List<SiteClient> clusters;
+  private final Storms storms;
+  private final Promises promises;
+  private final Set<SiteClient> commanded = new HashSet<>();
+
+  MixedRun(long seed, Plan plan) {
+    this.plan = plan;
+    scene = Scene.of(seed);
+    sites = Site.of(scene.world(), scene.watch(), scene.patience(), plan.mixes());
+    clusters = sites.stream().map(it -> new SiteClient(scene, it)).toList();
+    storms = new Storms(scene, sites);
+    promises = new Promises(scene);
+  }
+
+  Outcome run() {
+    try {
+      startClusters();
+      Optional<Migration> migration =
+          plan.mirroring().map(it -> new Migration(scene, storms, it, clusters, this::interlude));
+      Applications applications = migration.map(Migration::run).orElseGet(this::startApplications);
+      for (SiteClient cluster : clusters) {
+        giveCommands(cluster);
+        storms.awaitCalm();
+        cluster.site().hardships().sufferDiskFaults();
+        sufferAccidents(cluster.site());
+      }
+      finish(applications);
+      migration.ifPresent(Migration::audit);
+      sites.forEach(site -> site.restore(scene.chance().nextLong()));
+    } catch (RuntimeException | AssertionError e) {
+      Violation violation =
+          new Violation(this + ": " + (e instanceof Violation ? e.getMessage() : e));
+      violation.initCause(e);
+      throw violation;
+    }
+    return new Outcome(
+        scene.world().trace().hash(),
+        "%s, %s, %d events"
+            .formatted(plan.first().features(), this, scene.world().trace().count()));
+  }
+
+  private void startClusters() {
+    for (Site site : sites) {
+      Mix mix = site.mix();
+      List<CreatableTopic> topics = new ArrayList<>();
+      Set<String> internal = new LinkedHashSet<>(mix.internalTopics());
+      if (site == sites.getFirst()) {
+        topics.addAll(mix.topics(sites.size() == 1 || scene.chance().chance(500)));
+      }
+      if (sites.size() > 1) {
+        internal.add(InternalTopics.OFFSETS);
+      }
+      topics.addAll(mix.localTopics());
+      site.start(topics, List.copyOf(internal));
+    }
+  }
+
+  private Applications startApplications() {
+    SiteClient home = clusters.getFirst();
+    Applications applications = new Applications(scene, home, 0, home.newProducerId(null), false);
+    applications.start();
+    return applications;
+  }
+
+  /** Between two steps of a migration, commands and accidents may come early. */
+  private void interlude() {
+    for (SiteClient cluster : clusters) {
+      if (scene.chance().chance(250)) {
+        giveCommands(cluster);
+      }
+      if (scene.chance().chance(300)) {
+        sufferAccidents(cluster.site());
+      }
+    }
+  }
+
+  private void giveCommands(SiteClient cluster) {
+    if (commanded.add(cluster)) {
+      for (Command.Kind kind : plan.commands()) {
+        if (kind.suits(cluster.site().mix())) {
+          scene.tell(kind + " in " + cluster);
+          storms.begin();
+          scene.pass(300);
+          kind.give(new Command.Desk(scene, cluster, promises));
+        }
+      }
+    }
+  }
+
+  private void sufferAccidents(Site site) {
+    if (site.hardships().hasAccidentLeft()) {
+      storms.awaitCalm();
+      scene.tell("accident in " + site);
+      site.hardships().sufferAccidents();
+    }
+  }
+
+  private void finish(Applications applications) {
+    scene.tell("end");
+    sites.forEach(Site::calm);
+    applications.finish();
+    promises.requireKept();
+    for (SiteClient cluster : clusters) {
+      cluster.site().finishUploads(it -> cluster.endOffset(Partition.of(it)));
+    }
+    for (Site site : sites) {
+      site.stop();
+      if (site == applications.home().site()) {
+        applications.auditFiles();
+      } else {
+        site.audit((_, _) -> {});
+      }
+    }
+  }
+
+  @Override
+  public String toString() {
+    return "%s %s at %d ms"
+        .formatted(
+            scene.story(),
+            sites.stream().map(Site::hardships).toList(),
+            scene.world().nowNs() / Scene.MS);
+  }
+}

@@ -1,0 +1,20 @@
+package io.barnabas.simulator.mixed;
+
+import io.barnabas.simulator.Simulation;
+
+/**
+ * Runs the {@link Plan} of a seed. Nothing that was acknowledged may be lost, and what a command
+ * reported must be true. Afterwards the clusters must heal by themselves, every client must make
+ * progress, and the replicas must agree.
+ */
+public class MixedSimulation implements Simulation {
+  /** A preset overrides this, to force or narrow what is drawn. */
+  public Plan plan(long seed) {
+    return Plan.of(seed);
+  }
+
+  @Override
+  public final Outcome run(long seed) {
+    return new MixedRun(seed, plan(seed)).run();
+  }
+}

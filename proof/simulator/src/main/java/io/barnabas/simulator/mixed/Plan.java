@@ -1,0 +1,51 @@
+package io.barnabas.simulator.mixed;
+
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.simulator.cluster.Mix;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * All that a seed combines. Moments and victims are drawn while it runs.
+ *
+ * @param commands what an operator does amid faults, in each cluster
+ */
+public record Plan(Mix first, List<Command.Kind> commands, Optional<Mirroring> mirroring) {
+  /** Every third seed has a bucket. Every eighth has a second cluster, which costs far more. */
+  public static Plan of(long seed) {
+    return of(seed, Mix.of(seed, Math.floorMod(seed, 3) == 2), Math.floorMod(seed, 8) == 7);
+  }
+
+  public static Plan of(long seed, Mix first, boolean isMirrored) {
+    SeededRandomness chance = new SeededRandomness(~seed).fork();
+    List<Command.Kind> commands = new ArrayList<>(List.of(Command.Kind.values()));
+    int perMille = chance.chance(400) ? 400 : 0;
+    commands.removeIf(it -> !chance.chance(it == Command.Kind.DRAIN ? 700 : perMille));
+    return new Plan(
+        first, commands, isMirrored ? Optional.of(Mirroring.any(chance, first)) : Optional.empty());
+  }
+
+  /** One cluster, without commands. */
+  public static Plan of(Mix only) {
+    return new Plan(only, List.of(), Optional.empty());
+  }
+
+  List<Mix> mixes() {
+    return Stream.concat(Stream.of(first), mirroring.map(Mirroring::second).stream()).toList();
+  }
+
+  /** The names of its features, commands and faults, to count which of them meet. */
+  public Set<String> traits() {
+    Set<String> traits = new TreeSet<>(first.featureNames());
+    for (Mix mix : mixes()) {
+      traits.addAll(mix.faultNames());
+      commands.stream().filter(it -> it.suits(mix)).forEach(it -> traits.add("command " + it));
+    }
+    mirroring.ifPresent(it -> traits.addAll(it.traits()));
+    return traits;
+  }
+}

@@ -1,0 +1,44 @@
+package io.barnabas.simulator.mixed;
+
+import io.barnabas.simulator.Violation;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** What commands have reported, and must stay true through all that follows. */
+final class Promises {
+  private static final int MAX_PAUSE_MS = 200;
+
+  private final Scene scene;
+  private final Map<String, Supplier<Optional<String>>> complaints = new LinkedHashMap<>();
+
+  Promises(Scene scene) {
+    this.scene = scene;
+  }
+
+  /** It is checked once the clusters have healed, and may make requests. */
+  void keep(String name, Supplier<Optional<String>> complaint) {
+    complaints.put(name, complaint);
+  }
+
+  /** It is checked from now on, again and again, and must not let time pass. */
+  void keepAlways(String name, Supplier<Optional<String>> complaint) {
+    complaint
+        .get()
+        .ifPresent(
+            it -> {
+              throw new Violation(broken(name, it));
+            });
+    scene.later(MAX_PAUSE_MS, () -> keepAlways(name, complaint));
+  }
+
+  void requireKept() {
+    complaints.forEach(
+        (name, complaint) -> scene.resolve(() -> complaint.get().map(it -> broken(name, it))));
+  }
+
+  private static String broken(String name, String complaint) {
+    return "The promise '%s' is broken: %s".formatted(name, complaint);
+  }
+}
