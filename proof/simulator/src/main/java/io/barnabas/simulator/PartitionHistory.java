@@ -38,6 +38,8 @@ public final class PartitionHistory {
   /** Records below may be gone. */
   private long deletedBelow;
 
+  private long confirmedStart;
+
   /** What lies below belongs to earlier histories. */
   private long firstOffset;
 
@@ -110,6 +112,15 @@ public final class PartitionHistory {
   public void deletionAsked(long beforeOffset) {
     deletedBelow = Math.max(deletedBelow, beforeOffset);
     deletions.everBelow = Math.max(deletions.everBelow, beforeOffset);
+  }
+
+  /** Records below an offset were reported deleted; 0 once nobody can know that any more. */
+  public void setConfirmedStart(long offset) {
+    confirmedStart = offset;
+  }
+
+  public long confirmedStart() {
+    return confirmedStart;
   }
 
   /** Up to where nothing may be missing. */

@@ -1,6 +1,7 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SimulatedNetwork;
+import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.cluster.Accident.Scene;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,6 +124,20 @@ final class Accidents {
                     "remote-log-checkpoint",
                     "broker-incarnation"));
     scene.cluster().brokers().forEach(node -> node.end(false));
+    if (ending.equals("offset-checkpoint")) {
+      // As in Kafka, nothing else knows a log start within a segment, unless the bucket does.
+      for (SimulatedPartition partition : scene.plainPartitions()) {
+        PartitionHistory history = partition.history();
+        long stored =
+            scene
+                .bucket()
+                .map(it -> it.witnessOf(partition))
+                .filter(BucketWitness::isTiered)
+                .map(it -> it.catalog().startOffset())
+                .orElse(0L);
+        history.setConfirmedStart(Math.min(history.confirmedStart(), stored));
+      }
+    }
     for (ClusterNode node : scene.cluster().brokers()) {
       DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
       rest.files().keySet().removeIf(file -> file.toString().endsWith(ending) && !isMetadata(file));

@@ -31,9 +31,6 @@ final class OffsetProbe {
   private final ClusterClients.Connections connections;
   private final SeededRandomness chance;
 
-  /** What DeleteRecords has confirmed. */
-  private long leastStart;
-
   private long lastStart = -1;
 
   OffsetProbe(ClusterClients clients, SimulatedPartition partition) {
@@ -70,7 +67,9 @@ final class OffsetProbe {
               && partition.image().partitionEpoch() == epoch
               && partition.image().isr().containsAll(replicas)) {
             LOG.info("{} is deleted below {}", partition, offset);
-            leastStart = Math.max(leastStart, offset);
+            partition
+                .history()
+                .setConfirmedStart(Math.max(partition.history().confirmedStart(), offset));
           }
         });
   }
@@ -82,7 +81,7 @@ final class OffsetProbe {
         || some.getValue().isControl()
         || some.getValue().recordCount() == 0
         || chance.chance(400)) {
-      askStart();
+      askStart(0);
     } else if (chance.chance(500)) {
       askTime(witness, some.getValue());
     } else {
@@ -103,7 +102,7 @@ final class OffsetProbe {
 
   /** Once the partition is at rest, its leader and the bucket must agree. */
   Optional<String> staleStart(BucketWitness witness) {
-    askStart();
+    askStart(0);
     long start = witness.catalog().startOffset();
     return lastStart == start || !witness.isTiered()
         ? Optional.empty()
@@ -111,8 +110,12 @@ final class OffsetProbe {
             "%s has the stale start %d; the bucket has %d".formatted(partition, lastStart, start));
   }
 
-  void askStart() {
-    long least = leastStart;
+  /** Only in the cluster where the records were deleted. */
+  void askDeleted() {
+    askStart(partition.history().confirmedStart());
+  }
+
+  private void askStart(long least) {
     listOffset(
         EARLIEST,
         start -> {

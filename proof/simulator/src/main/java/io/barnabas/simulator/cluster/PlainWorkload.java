@@ -74,7 +74,7 @@ public final class PlainWorkload implements ClusterWorkload {
       SeededRandomness chance = clients.newChance();
       List<OffsetProbe> probes = watched.stream().map(it -> new OffsetProbe(clients, it)).toList();
       clients.repeat(1_500, () -> isCalm, () -> chance.oneOf(probes).deleteRecords());
-      clients.repeat(250, () -> isCalm, () -> chance.oneOf(probes).askStart());
+      clients.repeat(150, () -> !clients.isRunning(), () -> chance.oneOf(probes).askDeleted());
     }
   }
 

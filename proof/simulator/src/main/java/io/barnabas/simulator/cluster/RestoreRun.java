@@ -115,7 +115,6 @@ final class RestoreRun {
     SimulatedProcess killed = world.start(world.newVolume(ClusterNode.ROOT), 1);
     patience.waitFor(restore(killed)::isDone, chance.nextLong(400 * MS));
     killed.kill();
-    report.clear();
     cluster.bucket().calm();
     CompletableFuture<ClusterImage> restored =
         restore(world.start(world.newVolume(ClusterNode.ROOT), 1));
@@ -245,8 +244,13 @@ final class RestoreRun {
     cluster.bucket().observe((kind, key) -> watch.guard(() -> witness.onRequest(kind, key)));
     new Writer(clients, partition, PlainWorkload.PARTITIONS).start();
     long end = log.catalog().endOffset();
+    // A marker at the end of a former mirror makes it forget its source's producers.
+    boolean wasMirror = MirrorTopic.of(cluster.image(), partition.topic()).isPresent();
     patience.poll(
-        () -> partition.history().at(end) != null && witness.catalog().endOffset() > end,
+        () ->
+            (partition.history().at(end) != null
+                    || (wasMirror && partition.history().at(end + 1) != null))
+                && witness.catalog().endOffset() > end,
         () -> "The restored %s does not go on at %d".formatted(partition, end));
   }
 

@@ -132,8 +132,8 @@ final class SiteClient {
   }
 
   void deleteTopic(String topic) {
-    Predicate<ClusterImage> isGone = image -> image.topics().find(topic) == null;
     Uuid id = Objects.requireNonNull(site.image().topics().find(topic)).id();
+    Predicate<ClusterImage> isGone = image -> image.topics().find(id) == null;
     change(
         6,
         new DeleteTopicsRequest()

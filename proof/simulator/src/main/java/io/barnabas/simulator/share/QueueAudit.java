@@ -6,6 +6,7 @@ import io.barnabas.record.ControlRecordType;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.transaction.TransactionWorkload;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -59,8 +60,7 @@ final class QueueAudit {
           }
         });
     // The keys of transactions are unique, so compaction removes only what was aborted.
-    boolean hasAllCommitted =
-        isReadCommitted && batches.stream().anyMatch(RecordBatch::isTransactional);
+    boolean hasAllCommitted = isReadCommitted && history.topic().equals(TransactionWorkload.TOPIC);
     for (Delivery delivery : history.deliveries()) {
       Record record = committed.get(delivery.offset());
       if (delivery.isRecord()
