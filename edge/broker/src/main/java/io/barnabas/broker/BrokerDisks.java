@@ -87,7 +87,7 @@ final class BrokerDisks {
     }
     if (directory.usableBytes() >= 0 && !directory.isCordoned()) {
       DiskSpace space = new DiskSpace(directory.totalBytes(), directory.usableBytes());
-      disks.roomBytes().merge(broker, DiskReserve.DEFAULT.allowed(space), Long::sum);
+      disks.roomBytes().merge(broker, DiskReserve.DEFAULT.allowed(space), DiskReserve::sum);
     }
   }
 }

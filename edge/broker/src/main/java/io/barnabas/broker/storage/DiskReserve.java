@@ -19,4 +19,9 @@ public record DiskReserve(long bytes) {
     long kept = bytes >= 0 ? bytes : Math.min(MAX_DEFAULT_BYTES, room.totalBytes() / DEFAULT_SHARE);
     return Math.max(0, room.usableBytes() - kept);
   }
+
+  /** Adds the room of two directories. Elastic file systems report 8 EiB each. */
+  public static long sum(long bytes, long moreBytes) {
+    return bytes + Math.min(moreBytes, Long.MAX_VALUE - bytes);
+  }
 }

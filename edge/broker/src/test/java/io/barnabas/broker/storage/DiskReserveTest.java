@@ -162,4 +162,11 @@ class DiskReserveTest {
         broker.connect().ask(7, new ListOffsetsRequest().replicaId(-1).topics(List.of(topic)));
     return answer.topics().getFirst().partitions().getFirst().offset();
   }
+
+  @Test
+  void theRoomOfTwoElasticFileSystemsDoesNotOverflow() {
+    long room = DiskReserve.DEFAULT.allowed(new DiskSpace(Long.MAX_VALUE, Long.MAX_VALUE));
+    assertThat(DiskReserve.sum(room, room)).isEqualTo(Long.MAX_VALUE);
+    assertThat(DiskReserve.sum(2, 3)).isEqualTo(5);
+  }
 }

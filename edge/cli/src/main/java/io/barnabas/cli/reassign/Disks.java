@@ -45,7 +45,7 @@ public record Disks(Map<TopicPartition, Long> sizeBytes, Map<Integer, Long> room
       long room =
           DiskReserve.DEFAULT.allowed(
               new DiskSpace(directory.totalBytes(), directory.usableBytes()));
-      roomBytes.merge(broker, room, Long::sum);
+      roomBytes.merge(broker, room, DiskReserve::sum);
     }
   }
 
