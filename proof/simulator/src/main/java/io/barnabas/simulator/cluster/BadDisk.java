@@ -53,6 +53,8 @@ final class BadDisk {
   private final ClusterNode node;
   private final Path directory;
   private String details = "";
+  private final boolean hasOtherDirectory;
+  private int startsBefore;
   private boolean wasRunning;
   private boolean isInPartition;
 
@@ -63,6 +65,7 @@ final class BadDisk {
     chance = world.randomness().fork();
     node = chance.oneOf(cluster.brokers());
     directory = chance.oneOf(directories);
+    hasOtherDirectory = directories.size() > 1;
   }
 
   /** Whether a node has a reason in this fault to give a log up. */
@@ -106,6 +109,7 @@ final class BadDisk {
 
   void start() {
     LOG.info("{}", this);
+    startsBefore = node.isReady() ? node.starts() : -1;
     switch (kind) {
       case NONE -> {}
       case BIT_FLIP, SHORTENED_FILE, LOST_FILE -> damageAtSomeMoment();
@@ -130,6 +134,11 @@ final class BadDisk {
     node.makeRoom();
     node.volume().setFaults(FaultPlan.NONE);
     node.volume().setHung(false);
+    // As in Kafka, a directory that is broken at a start stays offline until the next.
+    if (kind == Kind.FAILED && hasOtherDirectory && node.starts() != startsBefore) {
+      node.end(false);
+      node.start();
+    }
   }
 
   private void damageAtSomeMoment() {

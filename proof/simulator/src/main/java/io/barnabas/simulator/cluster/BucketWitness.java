@@ -160,6 +160,10 @@ final class BucketWitness {
           ByteBuffer.allocate(block.sizeBytes())
               .put(0, content(objects.key(segment, block)), block.position(), block.sizeBytes());
       for (RecordBatch batch : RecordBatches.whole(bytes)) {
+        if (batch.baseOffset() >= segment.endOffset()) {
+          require(mayBeCut, "has a segment that is longer than its catalog says");
+          return;
+        }
         require(batch.isCrcValid(), "has a corrupt batch");
         require(batches.isEmpty() || batch.baseOffset() >= end(), "has segments that overlap");
         require(batch.baseOffset() <= end() || !isTiered(), "has a gap");

@@ -46,6 +46,7 @@ final class ClusterNode {
   private @Nullable Life life;
   private @Nullable Throwable lastFailure;
   private boolean isScrapped;
+  private int starts;
   private FaultPlan flaws = FaultPlan.NONE;
   private long pausedUntilNs;
 
@@ -97,6 +98,10 @@ final class ClusterNode {
     return volume;
   }
 
+  int starts() {
+    return starts;
+  }
+
   boolean isReady() {
     return life != null && life.broker != null;
   }
@@ -108,6 +113,7 @@ final class ClusterNode {
     }
     Life begun = new Life(world.start(volume, 1 + chance.nextInt(2)));
     life = begun;
+    starts++;
 
     watch.when(
         Broker.start(

@@ -63,6 +63,7 @@ public final class Site {
   private final Map<String, PartitionHistory> histories;
   private final Hardships hardships;
   private final Optional<Bucket> bucket;
+  private final int clustersInWorld;
   private boolean isCalm;
 
   private Site(
@@ -70,7 +71,9 @@ public final class Site {
       Watch watch,
       Patience patience,
       Mix mix,
-      Map<String, PartitionHistory> histories) {
+      Map<String, PartitionHistory> histories,
+      int clustersInWorld) {
+    this.clustersInWorld = clustersInWorld;
     this.world = world;
     this.watch = watch;
     this.patience = patience;
@@ -91,7 +94,9 @@ public final class Site {
       SimulatedWorld world, Watch watch, Patience patience, List<Mix> mixes) {
     Map<String, PartitionHistory> histories = new HashMap<>();
     List<Site> sites =
-        mixes.stream().map(it -> new Site(world, watch, patience, it, histories)).toList();
+        mixes.stream()
+            .map(it -> new Site(world, watch, patience, it, histories, mixes.size()))
+            .toList();
     SimulatedCluster.nameThreads(world, sites.stream().map(Site::cluster).toList());
     return sites;
   }
@@ -105,7 +110,7 @@ public final class Site {
     create(topics, internalTopics);
     firstTopics.addAll(watchedTopics);
     bucket.ifPresent(it -> it.awaitMetadata(patience));
-    bucket.ifPresent(Bucket::start);
+    bucket.ifPresent(it -> it.start(clustersInWorld > 1));
     if (mix.has(Feature.LOG_DIRECTORIES)) {
       SeededRandomness chance = clients.newChance();
       ClusterClients.Connections connections = clients.newConnections();
@@ -142,7 +147,7 @@ public final class Site {
   /** A retry without a back-off must fail its seed, not just make it slow. */
   private void requireNoLivelock(long eventsBefore) {
     long events = world.trace().count();
-    if (events - eventsBefore > MAX_EVENTS_IN_WINDOW) {
+    if (events - eventsBefore > (long) clustersInWorld * MAX_EVENTS_IN_WINDOW) {
       throw new Violation(
           "Livelock: %d events in %d ms".formatted(events - eventsBefore, WINDOW_NS / MS));
     }

@@ -38,7 +38,7 @@ record Scene(
   /** Notes a step for the report of a failure. */
   void tell(Object step) {
     LOG.info("Step: {}", step);
-    story.add(step.toString());
+    story.add(step + " at " + world.nowNs() / MS);
   }
 
   /** Lets a random time pass. */
