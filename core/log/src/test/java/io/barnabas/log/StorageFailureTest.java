@@ -85,6 +85,16 @@ class StorageFailureTest {
     assertThat(fixture.append(log, batch("a")).baseOffset()).isZero();
   }
 
+  @Test
+  void aLookupThatCannotWriteTheTailFirstGetsAStorageError() {
+    LogFixture journaled = new LogFixture(1, true, JournalTerms.DEFAULT, 1 << 20);
+    PartitionLog asked = journaled.open(CONFIG, StartPoint.UNKNOWN);
+    journaled.append(asked, batch("kept"));
+    journaled.volume.setFaults(failing(op -> op.path().toString().endsWith(".log")));
+    assertThatThrownBy(() -> journaled.await(asked.offsetForTimestamp(0)))
+        .isInstanceOf(LogException.StorageFailure.class);
+  }
+
   /** With a journal what is acknowledged may be in memory only, as far as the files go. */
   @Test
   void aLogThatCannotBeClosedKeepsWhatIsNotYetInItsFiles() {

@@ -222,7 +222,7 @@ public final class LogReader {
       return readAgain(request);
     }
     if (segment.writtenBytes() > lookup.fileBytes()) {
-      return settle.get().thenCompose(_ -> readAgain(request));
+      return settled().thenCompose(_ -> readAgain(request));
     }
     Segment next = state.segments().after(segment);
     return next == null
@@ -303,9 +303,20 @@ public final class LogReader {
       return replacement.thenCompose(_ -> lookUp(question));
     }
     if (state.segments().all().stream().anyMatch(segment -> segment.pendingBytes() > 0)) {
-      return settle.get().thenCompose(_ -> lookUpInFiles(question));
+      return settled().thenCompose(_ -> lookUpInFiles(question));
     }
     return lookUpInFiles(question);
+  }
+
+  private CompletionStage<Void> settled() {
+    return settle
+        .get()
+        .exceptionallyCompose(
+            recovery(
+                error ->
+                    CompletableFuture.failedFuture(
+                        new LogException.StorageFailure(
+                            "The log can't be written: " + error, error))));
   }
 
   private <T> CompletionStage<T> lookUpInFiles(Function<TimeLookup, DiskWork<T>> question) {
