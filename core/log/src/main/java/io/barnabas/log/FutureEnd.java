@@ -5,6 +5,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.log.directory.FolderEnd;
+import io.barnabas.log.integrity.MissingSegments;
 import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -47,7 +48,8 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     SegmentPaths end = new SegmentPaths(source.folder(), endOffset);
     SegmentPaths copiedEnd = new SegmentPaths(copy.folder(), endOffset);
     copyIfThere(volume, end.producerSnapshot(), copiedEnd.producerSnapshot());
-    for (String name : List.of(LeaderEpochs.FILE_NAME, LocalTier.CHECKPOINT_FILE)) {
+    for (String name :
+        List.of(LeaderEpochs.FILE_NAME, LocalTier.CHECKPOINT_FILE, MissingSegments.FILE_NAME)) {
       copyIfThere(volume, source.folder().resolve(name), copy.folder().resolve(name));
     }
     if (endsBefore(volume)) {
