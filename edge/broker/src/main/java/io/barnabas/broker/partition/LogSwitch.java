@@ -8,6 +8,7 @@ import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.LogReplacement;
+import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.Replica;
 import java.io.IOException;
@@ -140,6 +141,11 @@ final class LogSwitch {
   /** Deletes what is left of the log where it is not any more. */
   void deleteRest(PartitionPlace place) {
     boolean moved = place.identity().equals(target);
+    ShardJournal left = logOwner.journalIn(old.directory());
+    if (moved && left != null) {
+      // After a crash its entries would be taken for those of a later log of this partition.
+      Stages.watch(left.forgetFound(old));
+    }
     Stages.watch(
         shard
             .disk()

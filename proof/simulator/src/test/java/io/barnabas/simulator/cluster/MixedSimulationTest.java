@@ -160,6 +160,20 @@ class MixedSimulationTest {
 
   @Test
   @Tag("long")
+  void journalEntriesThatOutliveAMoveAreFound() throws ReflectiveOperationException {
+    assertFound(
+        new DirectoryMoves(),
+        _ -> true,
+        "has a good disk",
+        Change.insteadOfCall(
+            "io.barnabas.broker.partition.LogSwitch",
+            "deleteRest",
+            "journalIn",
+            code -> code.pop2().aconst_null()));
+  }
+
+  @Test
+  @Tag("long")
   void anAcceptThatIsConfirmedBeforeItIsStoredIsFound() throws ReflectiveOperationException {
     assertFound(
         mix -> mix.has(Feature.SHARES),
