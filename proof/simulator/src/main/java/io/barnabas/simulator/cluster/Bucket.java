@@ -92,11 +92,8 @@ final class Bucket {
     }
   }
 
-  /**
-   * @param isFast for audits of copies, which read every segment of every replica in turn
-   */
-  void start(boolean isFast) {
-    cluster.bucket().delay(MS, (isFast ? 3 : chance.oneOf(List.of(3, 10, 40))) * MS);
+  void start() {
+    cluster.bucket().delay(MS, chance.oneOf(List.of(3, 10, 40)) * MS);
     clients.repeat(100, () -> isCalm, this::probe);
     if (tiering.has(Option.STORE_FAULTS)) {
       clients.repeat(1_500, () -> isCalm, this::disturbStore);

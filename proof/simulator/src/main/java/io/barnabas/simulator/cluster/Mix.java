@@ -123,6 +123,19 @@ public record Mix(
     return new Mix(shape.at(1), all, troubles, diskFaults, accidents, tiering);
   }
 
+  /** For a long run, whose catalogs would else need pages. */
+  public Mix withLongSegments() {
+    Map<String, String> settings = new TreeMap<>(tiering.topicSettings());
+    settings.replace("segment.ms", "800");
+    return new Mix(
+        shape,
+        features,
+        troubles,
+        diskFaults,
+        accidents,
+        new Tiering(tiering.options(), settings, tiering.taskIntervalMs()));
+  }
+
   public Mix with(Set<Feature> more) {
     Set<Feature> all = EnumSet.allOf(Feature.class);
     all.removeIf(it -> !has(it) && !more.contains(it));

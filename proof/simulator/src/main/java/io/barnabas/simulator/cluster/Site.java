@@ -110,7 +110,7 @@ public final class Site {
     create(topics, internalTopics);
     firstTopics.addAll(watchedTopics);
     bucket.ifPresent(it -> it.awaitMetadata(patience));
-    bucket.ifPresent(it -> it.start(clustersInWorld > 1));
+    bucket.ifPresent(Bucket::start);
     if (mix.has(Feature.LOG_DIRECTORIES)) {
       SeededRandomness chance = clients.newChance();
       ClusterClients.Connections connections = clients.newConnections();

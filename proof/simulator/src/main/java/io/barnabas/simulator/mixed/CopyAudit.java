@@ -20,8 +20,8 @@ import java.util.stream.Stream;
  * Compares every replica of a promoted partition with its source, and with the promotion's report.
  */
 record CopyAudit(Link link, Partition partition, Applications writers, boolean isFailover) {
-  /** Only records below {@code deletedBelow} may have been deleted. */
-  void run(long deletedBelow) {
+  /** Only records below {@code deletedBelow} may have been deleted. Returns the comparison. */
+  Runnable begin(long deletedBelow) {
     SiteClient target = link.target();
     MirrorPartition.End report = link.noted(partition).end();
     long start = target.startOffset(partition);
@@ -33,24 +33,36 @@ record CopyAudit(Link link, Partition partition, Applications writers, boolean i
       throw violation("ends at %d, before %s".formatted(end, report));
     }
     long from = Math.min(deletedBelow, report.offset());
-    List<StoredLog> copies = readReplicas(from, end, false);
-    StoredLog source = link.source().read(partition, deletedBelow);
-    for (StoredLog copy : copies) {
+    List<ReplicaRead> copies = readReplicas(from, end, false);
+    List<ReplicaRead> visible =
+        partition.topic().equals(TransactionWorkload.TOPIC)
+            ? readReplicas(from, report.offset(), true)
+            : List.of();
+    ReplicaRead origin =
+        link.source()
+            .beginRead(partition, 0, deletedBelow, link.source().endOffset(partition), false);
+    return () -> {
+      StoredLog source = origin.await();
+      compare(source, copies, deletedBelow, report);
+      visible.forEach(it -> requireTransactions(source, it.await(), report));
+      requireReported(source, Math.max(deletedBelow, source.endOffset()), report);
+    };
+  }
+
+  private void compare(
+      StoredLog source, List<ReplicaRead> copies, long deletedBelow, MirrorPartition.End report) {
+    for (ReplicaRead read : copies) {
+      StoredLog copy = read.await();
       writers.requireAcknowledged(
           partition, copy, deletedBelow, isFailover ? report.offset() : Long.MAX_VALUE);
       requireWithin(source, copy, deletedBelow, report.offset());
       requireWithin(copy, source, deletedBelow, report.offset());
     }
-    if (partition.topic().equals(TransactionWorkload.TOPIC)) {
-      readReplicas(from, report.offset(), true)
-          .forEach(it -> requireTransactions(source, it, report));
-    }
-    requireReported(source, Math.max(deletedBelow, source.endOffset()), report);
   }
 
-  private List<StoredLog> readReplicas(long from, long end, boolean committed) {
+  private List<ReplicaRead> readReplicas(long from, long end, boolean committed) {
     return IntStream.range(0, link.target().replicas(partition).size())
-        .mapToObj(it -> link.target().read(partition, it, from, end, committed))
+        .mapToObj(it -> link.target().beginRead(partition, it, from, end, committed))
         .toList();
   }
 

@@ -238,12 +238,14 @@ final class Migration {
     Applications next = successors.get();
     next.start();
     storms.begin();
+    List<Runnable> comparisons = new ArrayList<>();
     histories.forEach(
-        (partition, history) ->
-            new CopyAudit(link, partition, old, isFailover)
-                .run(
-                    Math.max(
-                        history.deletedBelow(), link.target().history(partition).deletedBelow())));
+        (partition, history) -> {
+          long deletedBelow =
+              Math.max(history.deletedBelow(), link.target().history(partition).deletedBelow());
+          comparisons.add(new CopyAudit(link, partition, old, isFailover).begin(deletedBelow));
+        });
+    comparisons.forEach(Runnable::run);
     old.stop();
     old.retire(chance.chance(500));
     return next;

@@ -25,8 +25,9 @@ public record Plan(Mix first, List<Command.Kind> commands, Optional<Mirroring> m
     List<Command.Kind> commands = new ArrayList<>(List.of(Command.Kind.values()));
     int perMille = chance.chance(400) ? 400 : 0;
     commands.removeIf(it -> !chance.chance(it == Command.Kind.DRAIN ? 700 : perMille));
-    return new Plan(
-        first, commands, isMirrored ? Optional.of(Mirroring.any(chance, first)) : Optional.empty());
+    return isMirrored
+        ? new Plan(first.withLongSegments(), commands, Optional.of(Mirroring.any(chance, first)))
+        : new Plan(first, commands, Optional.empty());
   }
 
   /** One cluster, without commands. */

@@ -9,8 +9,6 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
-import io.barnabas.protocol.message.FetchRequest;
-import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.InitProducerIdRequest;
@@ -26,7 +24,6 @@ import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.simulator.PartitionHistory;
-import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.Site;
 import io.barnabas.simulator.cluster.StoredLog;
@@ -320,61 +317,14 @@ final class SiteClient {
     return read(partition, 0, fromOffset, endOffset(partition), false);
   }
 
-  /**
-   * Reads all that a replica serves, and waits until that reaches {@code endOffset}.
-   *
-   * @param replica its place in the assignment, which may change meanwhile
-   */
   StoredLog read(
       Partition partition, int replica, long fromOffset, long endOffset, boolean committed) {
-    StoredLog log =
-        new StoredLog(
-            "%s on replica %d of %s".formatted(partition, replica, site), new ArrayList<>());
-    long deadlineNs = scene.world().nowNs() + Scene.LIMIT_NS;
-    long offset = fromOffset;
-    while (true) {
-      long asked = offset;
-      var data = fetch(partition, replica, asked, committed);
-      offset = log.addFetched(asked, data);
-      if (offset >= endOffset && (committed || offset == asked || offset >= data.highWatermark())) {
-        return log;
-      }
-      if (scene.world().nowNs() > deadlineNs) {
-        throw new Violation(
-            "%s hangs at %d of %d: %s".formatted(log.name(), offset, endOffset, data));
-      }
-      if (offset == asked) {
-        scene.pass(100);
-      }
-    }
+    return beginRead(partition, replica, fromOffset, endOffset, committed).await();
   }
 
-  private FetchResponse.PartitionData fetch(
-      Partition partition, int replica, long offset, boolean committed) {
-    return insist(
-            () -> {
-              var wanted =
-                  new FetchRequest.FetchPartition()
-                      .partition(partition.index())
-                      .currentLeaderEpoch(leaderEpoch(partition))
-                      .fetchOffset(offset)
-                      .partitionMaxBytes(1 << 20);
-              var topic =
-                  new FetchRequest.FetchTopic()
-                      .topic(partition.topic())
-                      .partitions(List.of(wanted));
-              var request =
-                  new FetchRequest()
-                      .isolationLevel((byte) (committed ? 1 : 0))
-                      .sessionEpoch(-1)
-                      .topics(List.of(topic));
-              List<Integer> ports = replicas(partition);
-              return ask(ports.get(replica % ports.size()), 12, request, FetchResponse.class)
-                  .map(it -> it.responses().getFirst());
-            },
-            it -> it.partitions().getFirst().errorCode() == 0)
-        .partitions()
-        .getFirst();
+  ReplicaRead beginRead(
+      Partition partition, int replica, long fromOffset, long endOffset, boolean committed) {
+    return new ReplicaRead(scene, this, partition, replica, endOffset, committed).from(fromOffset);
   }
 
   @Override

@@ -2,6 +2,8 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.simulator.cluster.Mix.Feature;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
+import io.barnabas.simulator.mixed.MixedSimulation;
+import io.barnabas.simulator.mixed.Plan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +33,10 @@ class StaleOffsetsTest {
 
   private static void assertFound(Change fault) throws ReflectiveOperationException {
     MixedSimulationTest.assertFound(
-        new MixedSimulation(), seed -> Mix.of(seed).has(Feature.TRANSACTIONS), STALE, fault);
+        new MixedSimulation(),
+        seed ->
+            Plan.of(seed).mirroring().isEmpty() && Plan.of(seed).first().has(Feature.TRANSACTIONS),
+        STALE,
+        fault);
   }
 }

@@ -1,0 +1,110 @@
+package io.barnabas.simulator.mixed;
+
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.WireClient;
+import io.barnabas.simulator.cluster.StoredLog;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Reads all that a replica serves, until that reaches an offset. Many can be under way at once. */
+final class ReplicaRead {
+  private static final int RETRY_MS = 100;
+
+  private final Scene scene;
+  private final SiteClient cluster;
+  private final Partition partition;
+  private final long endOffset;
+  private final boolean committed;
+  private final WireClient client;
+  private final StoredLog log;
+  private long offset;
+  private short errorCode;
+  private boolean isDone;
+
+  /**
+   * @param replica its place in the assignment, which may change meanwhile
+   */
+  ReplicaRead(
+      Scene scene,
+      SiteClient cluster,
+      Partition partition,
+      int replica,
+      long endOffset,
+      boolean committed) {
+    this.scene = scene;
+    this.cluster = cluster;
+    this.partition = partition;
+    this.endOffset = endOffset;
+    this.committed = committed;
+    log =
+        new StoredLog(
+            "%s on replica %d of %s".formatted(partition, replica, cluster), new ArrayList<>());
+    client =
+        new WireClient(
+            scene.world(),
+            scene.watch(),
+            () -> {
+              List<Integer> ports = cluster.replicas(partition);
+              return ports.get(replica % ports.size());
+            });
+  }
+
+  ReplicaRead from(long firstOffset) {
+    offset = firstOffset;
+    fetch();
+    return this;
+  }
+
+  StoredLog await() {
+    scene.patience().waitFor(() -> isDone, Scene.LIMIT_NS);
+    if (!isDone) {
+      throw new Violation(
+          "%s hangs at %d of %d: %s"
+              .formatted(log.name(), offset, endOffset, WireClient.errorOf(errorCode)));
+    }
+    client.drop();
+    return log;
+  }
+
+  private void fetch() {
+    var wanted =
+        new FetchRequest.FetchPartition()
+            .partition(partition.index())
+            .currentLeaderEpoch(cluster.leaderEpoch(partition))
+            .fetchOffset(offset)
+            .partitionMaxBytes(1 << 20);
+    var topic = new FetchRequest.FetchTopic().topic(partition.topic()).partitions(List.of(wanted));
+    client.ask(
+        12,
+        new FetchRequest()
+            .isolationLevel((byte) (committed ? 1 : 0))
+            .sessionEpoch(-1)
+            .topics(List.of(topic)),
+        FetchResponse.class,
+        response -> onFetched(response.responses().getFirst().partitions().getFirst()),
+        this::retry);
+  }
+
+  private void onFetched(FetchResponse.PartitionData data) {
+    errorCode = data.errorCode();
+    if (errorCode != 0) {
+      retry();
+      return;
+    }
+    long asked = offset;
+    offset = log.addFetched(asked, data);
+    if (offset >= endOffset && (committed || offset == asked || offset >= data.highWatermark())) {
+      isDone = true;
+    } else if (offset == asked) {
+      retry();
+    } else {
+      fetch();
+    }
+  }
+
+  private void retry() {
+    scene.later(RETRY_MS, this::fetch);
+  }
+}
