@@ -40,6 +40,7 @@ final class Bucket {
   private final Map<BucketWitness, OffsetProbe> probes = new HashMap<>();
   private final Set<String> cutTopics = new HashSet<>();
   private boolean isCutting;
+  private boolean isSpared;
   private boolean isCalm;
   private @Nullable BucketCopy copy;
 
@@ -122,7 +123,15 @@ final class Bucket {
     return Optional.ofNullable(copy);
   }
 
+  void spare(boolean spares) {
+    isSpared = spares;
+    cluster.bucket().calm();
+  }
+
   private void disturbStore() {
+    if (isSpared) {
+      return;
+    }
     cluster.bucket().misbehave(chance.oneOf(List.of(0, 20, 100)));
     if (chance.chance(200)) {
       LOG.info("The store is down");

@@ -136,12 +136,6 @@ public record Mix(
         new Tiering(tiering.options(), settings, tiering.taskIntervalMs()));
   }
 
-  public Mix with(Set<Feature> more) {
-    Set<Feature> all = EnumSet.allOf(Feature.class);
-    all.removeIf(it -> !has(it) && !more.contains(it));
-    return new Mix(shape, all, troubles, diskFaults, accidents, tiering);
-  }
-
   /** The same cluster and features, with nothing but one accident. */
   Mix withOnly(Accident.Kind accident) {
     return new Mix(shape, features, List.of(), List.of(), List.of(accident), tiering);

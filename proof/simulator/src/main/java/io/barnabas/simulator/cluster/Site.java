@@ -235,6 +235,11 @@ public final class Site {
     bucket.ifPresent(Bucket::endCut);
   }
 
+  /** Suspends or resumes the faults of the store. */
+  public void spareStore(boolean spares) {
+    bucket.ifPresent(it -> it.spare(spares));
+  }
+
   boolean mayBeCut(Path file) {
     return cutTopics.stream().anyMatch(topic -> file.toString().contains("/" + topic + "-"));
   }

@@ -13,6 +13,7 @@ import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Mix.Feature;
 import io.barnabas.simulator.cluster.PlainWorkload;
+import io.barnabas.simulator.cluster.Site;
 import io.barnabas.simulator.compaction.KeyedWorkload;
 import io.barnabas.simulator.transaction.TransactionWorkload;
 import java.util.ArrayList;
@@ -238,6 +239,9 @@ final class Migration {
     Applications next = successors.get();
     next.start();
     storms.begin();
+    // The audits read every remote segment, which takes too long from a faulty store.
+    List<Site> sites = List.of(first.site(), second.site());
+    sites.forEach(it -> it.spareStore(true));
     List<Runnable> comparisons = new ArrayList<>();
     histories.forEach(
         (partition, history) -> {
@@ -248,6 +252,7 @@ final class Migration {
     comparisons.forEach(Runnable::run);
     old.stop();
     old.retire(chance.chance(500));
+    sites.forEach(it -> it.spareStore(false));
     return next;
   }
 

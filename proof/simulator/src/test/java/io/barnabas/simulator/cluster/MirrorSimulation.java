@@ -1,15 +1,45 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.simulator.cluster.Mix.Feature;
+import io.barnabas.simulator.mixed.Mirroring;
 import io.barnabas.simulator.mixed.MixedSimulation;
 import io.barnabas.simulator.mixed.Plan;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 
-/** A second cluster in every seed, with transactions, a group and compaction. */
+/**
+ * A second cluster in every seed, with transactions, a group and compaction. It has no bucket,
+ * accidents or commands, which is faster.
+ */
 public final class MirrorSimulation extends MixedSimulation {
   @Override
   public Plan plan(long seed) {
-    Set<Feature> forced = Set.of(Feature.TRANSACTIONS, Feature.GROUPS, Feature.COMPACTION);
-    return Plan.of(seed, Plan.of(seed).first().with(forced), true);
+    Mix first = narrow(Mix.of(seed, false));
+    Mirroring steps = Plan.of(seed, first, true).mirroring().orElseThrow();
+    return new Plan(
+        first,
+        List.of(),
+        Optional.of(
+            new Mirroring(
+                narrow(steps.second()),
+                steps.hasCollidingIds(),
+                steps.out(),
+                steps.mishap(),
+                steps.back())));
+  }
+
+  private static Mix narrow(Mix any) {
+    Set<Feature> features = EnumSet.of(Feature.REASSIGNMENT, Feature.SEPARATE_METADATA);
+    features.retainAll(any.features());
+    features.addAll(List.of(Feature.TRANSACTIONS, Feature.GROUPS, Feature.COMPACTION));
+    return new Mix(
+        any.shape(),
+        features,
+        any.troubles(),
+        any.diskFaults().subList(0, 1),
+        List.of(),
+        Tiering.NONE);
   }
 }

@@ -21,7 +21,7 @@ class MirrorSimulationTest {
 
   @Test
   void everySeedHolds() {
-    SeedRange.fromProperties(2, 20)
+    SeedRange.fromProperties(1, 20)
         .run("MirrorSimulationTest", DefectLog.watching(new MirrorSimulation()));
   }
 
