@@ -28,7 +28,6 @@ public final class KeyedWorkload implements ClusterWorkload {
   public static final String TOPIC = "keyed";
 
   private static final int VERSION = 9;
-  private static final long PRODUCER_ID = 1L << 40;
   private static final int QUIET_OFFSET = 13;
   private static final int TIMEOUT_MS = 300;
   private static final int MAX_PAUSE_NS = 150_000_000;
@@ -43,10 +42,6 @@ public final class KeyedWorkload implements ClusterWorkload {
   private Runnable onCalm = () -> {};
   private boolean calm;
   private boolean finished;
-
-  public KeyedWorkload(SimulatedWorld world, Watch watch, Routes routes) {
-    this(world, watch, routes, PRODUCER_ID, 0);
-  }
 
   /** Continues a log that ends at {@code firstOffset}; the history counts from there. */
   public KeyedWorkload(

@@ -11,7 +11,6 @@ import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.Watch;
 import io.barnabas.simulator.WireClient;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -36,17 +35,6 @@ public final class TransactionWorkload implements ClusterWorkload {
   private final List<TransactionalProducer> zombies = new ArrayList<>();
   private final List<CommittedReader> readers = new ArrayList<>();
   private final List<Integer> commitsAtCalm = new ArrayList<>();
-
-  public TransactionWorkload(
-      SimulatedWorld world, Watch watch, Routes routes, boolean sendsStaleMarkers) {
-    this(
-        world,
-        watch,
-        routes,
-        sendsStaleMarkers,
-        List.of("payments0", "payments1"),
-        Collections.nCopies(PARTITIONS, 0L));
-  }
 
   /** Continues partitions that end at {@code firstOffsets}. The ids must not have committed yet. */
   public TransactionWorkload(
