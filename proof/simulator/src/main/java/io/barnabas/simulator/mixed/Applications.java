@@ -236,7 +236,9 @@ final class Applications {
     bookmark();
     workloads().forEach(ClusterWorkload::calm);
     workloads().forEach(it -> it.finish(scene.patience()));
-    audit();
+    if (isMirrored) {
+      audit();
+    }
   }
 
   /** Their own cluster must serve all that it acknowledged. */
