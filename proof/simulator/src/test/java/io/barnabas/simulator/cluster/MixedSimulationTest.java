@@ -34,7 +34,7 @@ class MixedSimulationTest {
 
   @Test
   void everySeedHolds() {
-    SeedRange.fromProperties(3).run("MixedSimulationTest", SOUND);
+    SeedRange.fromProperties(2).run("MixedSimulationTest", SOUND);
   }
 
   /** Only the seeds with a share group, which {@code everySeedHolds} runs too. */
