@@ -23,7 +23,7 @@ final class ConfigCommands {
   }
 
   static void configureCluster(Command.Desk desk) {
-    set(desk, ConfigResource.ALL_BROKERS, "log.retention.ms", false);
+    set(desk, ConfigResource.ALL_BROKERS, "log.retention.ms", desk.scene().chance().chance(500));
   }
 
   /** The value is some days, which changes nothing for the applications. */
