@@ -122,7 +122,11 @@ public final class TieringBugs {
         new Bug(
             "KAFKA-16780: one read downloads the later segments' indexes",
             "One batch costs",
-            redirect("RemoteReader", ".*read.*", "getOrDefault", "farAhead")),
+            Change.insteadOfCall(
+                "io.barnabas.replication.remote.RemoteReader",
+                ".*read.*",
+                "aheadAt",
+                code -> code.pop2().pop().loadConstant(32))),
         new Bug(
             "Redpanda 14402: epochs come from the local log",
             "wrong end of epoch",
@@ -179,10 +183,6 @@ public final class TieringBugs {
     return log.logStartOffset() > log.segments().first().baseOffset()
         ? Long.MAX_VALUE
         : log.logStartOffset();
-  }
-
-  public static Object farAhead(Map<?, ?> streams, Object offset, Object otherwise) {
-    return 32;
   }
 
   public static CompletionStage<?> afterListing(CompletionStage<?> opened, ObjectStore store) {
