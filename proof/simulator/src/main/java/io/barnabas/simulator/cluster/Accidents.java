@@ -1,6 +1,7 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SimulatedNetwork;
+import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.cluster.Accident.Scene;
 import java.nio.file.Path;
 import java.util.List;
@@ -123,6 +124,20 @@ final class Accidents {
                     "remote-log-checkpoint",
                     "broker-incarnation"));
     scene.cluster().brokers().forEach(node -> node.end(false));
+    if (ending.equals("offset-checkpoint")) {
+      // As in Kafka, nothing else knows a log start within a segment, unless the bucket does.
+      for (SimulatedPartition partition : scene.plainPartitions()) {
+        PartitionHistory history = partition.history();
+        long stored =
+            scene
+                .bucket()
+                .map(it -> it.witnessOf(partition))
+                .filter(BucketWitness::isTiered)
+                .map(it -> it.catalog().startOffset())
+                .orElse(0L);
+        history.setConfirmedStart(Math.min(history.confirmedStart(), stored));
+      }
+    }
     for (ClusterNode node : scene.cluster().brokers()) {
       DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
       rest.files().keySet().removeIf(file -> file.toString().endsWith(ending) && !isMetadata(file));
@@ -144,16 +159,22 @@ final class Accidents {
     for (ClusterNode node : scene.cluster().brokers()) {
       DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
       for (SimulatedPartition partition : scene.plainPartitions()) {
-        Path folder = scene.dataDirectory().resolve(partition.toString());
+        Path folder =
+            ClusterNode.DIRECTORIES.stream()
+                .map(it -> it.resolve(partition.toString()))
+                .filter(it -> rest.files().keySet().stream().anyMatch(file -> file.startsWith(it)))
+                .findFirst()
+                .orElse(ClusterNode.ROOT.resolve(partition.toString()));
         List<String> baseOffsets =
             rest.files().keySet().stream()
                 .filter(file -> file.startsWith(folder) && file.toString().endsWith(".log"))
                 .map(file -> folder.relativize(file).toString().replace(".log", ""))
                 .toList();
         Optional<BucketWitness> witness =
-            scene.tiered().map(it -> it.witnessOf(partition)).filter(BucketWitness::isTiered);
-        long uploaded = witness.map(it -> it.catalog().endOffset()).orElse(Long.MAX_VALUE);
-        if (baseOffsets.size() > 1 && Long.parseLong(baseOffsets.get(1)) <= uploaded) {
+            scene.bucket().map(it -> it.witnessOf(partition)).filter(BucketWitness::isTiered);
+        long limit =
+            witness.map(it -> it.catalog().endOffset()).orElse(partition.history().deletionLimit());
+        if (baseOffsets.size() > 1 && Long.parseLong(baseOffsets.get(1)) <= limit) {
           String oldest = folder.resolve(baseOffsets.getFirst() + ending).toString();
           rest.files().keySet().removeIf(file -> file.toString().startsWith(oldest));
           if (witness.isEmpty()) {

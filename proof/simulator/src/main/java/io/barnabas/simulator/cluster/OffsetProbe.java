@@ -21,25 +21,20 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes records, and asks a tiered partition's leader for its start, times and leader epochs. */
+/** Deletes records, and asks a partition's leader for its start, times and leader epochs. */
 final class OffsetProbe {
   private static final Logger LOG = LoggerFactory.getLogger(OffsetProbe.class);
   private static final long EARLIEST = -2;
   private static final long EARLIEST_LOCAL = -4;
 
-  private final BucketWitness witness;
   private final SimulatedPartition partition;
   private final ClusterClients.Connections connections;
   private final SeededRandomness chance;
 
-  /** What DeleteRecords has confirmed. */
-  private long leastStart;
-
   private long lastStart = -1;
 
-  OffsetProbe(ClusterClients clients, BucketWitness witness) {
-    this.witness = witness;
-    partition = witness.partition();
+  OffsetProbe(ClusterClients clients, SimulatedPartition partition) {
+    this.partition = partition;
     connections = clients.newConnections();
     chance = clients.newChance();
   }
@@ -47,8 +42,10 @@ final class OffsetProbe {
   /** Up to the end, or to any offset; that may be within a batch. */
   void deleteRecords() {
     long offset =
-        Math.max(
-            0, partition.history().promisedEnd() - (chance.chance(300) ? 0 : chance.nextInt(60)));
+        Math.clamp(
+            partition.history().promisedEnd() - (chance.chance(300) ? 0 : chance.nextInt(60)),
+            0,
+            partition.history().deletionLimit());
     partition.history().deletionAsked(offset);
     var wanted =
         new DeleteRecordsRequest.DeleteRecordsTopic()
@@ -70,20 +67,25 @@ final class OffsetProbe {
               && partition.image().partitionEpoch() == epoch
               && partition.image().isr().containsAll(replicas)) {
             LOG.info("{} is deleted below {}", partition, offset);
-            leastStart = Math.max(leastStart, offset);
+            partition
+                .history()
+                .setConfirmedStart(Math.max(partition.history().confirmedStart(), offset));
           }
         });
   }
 
-  void askAnything() {
+  void askAnything(BucketWitness witness) {
     Map.Entry<Long, RecordBatch> some =
         witness.batches().ceilingEntry(chance.nextLong(witness.catalog().endOffset() + 1));
-    if (some == null || chance.chance(400)) {
-      askStart();
+    if (some == null
+        || some.getValue().isControl()
+        || some.getValue().recordCount() == 0
+        || chance.chance(400)) {
+      askStart(0);
     } else if (chance.chance(500)) {
-      askTime(some.getValue());
+      askTime(witness, some.getValue());
     } else {
-      askEpoch(some.getValue());
+      askEpoch(witness, some.getValue());
     }
   }
 
@@ -99,8 +101,8 @@ final class OffsetProbe {
   }
 
   /** Once the partition is at rest, its leader and the bucket must agree. */
-  Optional<String> staleStart() {
-    askStart();
+  Optional<String> staleStart(BucketWitness witness) {
+    askStart(0);
     long start = witness.catalog().startOffset();
     return lastStart == start || !witness.isTiered()
         ? Optional.empty()
@@ -108,8 +110,12 @@ final class OffsetProbe {
             "%s has the stale start %d; the bucket has %d".formatted(partition, lastStart, start));
   }
 
-  private void askStart() {
-    long least = leastStart;
+  /** Only in the cluster where the records were deleted. */
+  void askDeleted() {
+    askStart(partition.history().confirmedStart());
+  }
+
+  private void askStart(long least) {
     listOffset(
         EARLIEST,
         start -> {
@@ -118,14 +124,14 @@ final class OffsetProbe {
             throw new Violation(
                 "%s has deleted records again: %d to %d".formatted(partition, start, least));
           }
-          if (start > partition.history().deletedBelow()) {
+          if (start > partition.history().everDeletedBelow()) {
             throw new Violation("%s starts at %d without a reason".formatted(partition, start));
           }
         });
   }
 
   /** The one writer's times rise, and all records of a batch have the same. */
-  private void askTime(RecordBatch batch) {
+  private void askTime(BucketWitness witness, RecordBatch batch) {
     listOffset(
         batch.maxTimestamp(),
         offset -> {
@@ -141,7 +147,7 @@ final class OffsetProbe {
         });
   }
 
-  private void askEpoch(RecordBatch batch) {
+  private void askEpoch(BucketWitness witness, RecordBatch batch) {
     int epoch = batch.partitionLeaderEpoch();
     long latestEnd =
         witness.batches().values().stream()
@@ -175,7 +181,7 @@ final class OffsetProbe {
   }
 
   private boolean isKept(RecordBatch batch) {
-    return batch.baseOffset() >= partition.history().deletedBelow();
+    return batch.baseOffset() >= partition.history().everDeletedBelow();
   }
 
   private void listOffset(long timestamp, LongConsumer onOffset) {

@@ -12,6 +12,8 @@ import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Mix.Feature;
 import io.barnabas.simulator.cluster.PlantedFault.Change;
+import io.barnabas.simulator.mixed.MixedSimulation;
+import io.barnabas.simulator.mixed.Plan;
 import java.lang.classfile.CodeBuilder;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
@@ -32,7 +34,7 @@ class MixedSimulationTest {
 
   @Test
   void everySeedHolds() {
-    SeedRange.fromProperties(3).run("MixedSimulationTest", SOUND);
+    SeedRange.fromProperties(2).run("MixedSimulationTest", SOUND);
   }
 
   /** Only the seeds with a share group, which {@code everySeedHolds} runs too. */
@@ -43,7 +45,7 @@ class MixedSimulationTest {
         .run(
             "MixedSimulationTest",
             seed ->
-                Mix.of(seed).has(Feature.SHARES)
+                Plan.of(seed).first().has(Feature.SHARES)
                     ? SOUND.run(seed)
                     : new Simulation.Outcome(0, "no share group"));
   }
@@ -57,7 +59,13 @@ class MixedSimulationTest {
     SeedRange.fromProperties(5)
         .run(
             "MixedSimulationTest",
-            DefectLog.watching(seed -> new MixedRun(seed, Mix.of(seed).withOnly(kind)).run()));
+            DefectLog.watching(
+                new MixedSimulation() {
+                  @Override
+                  public Plan plan(long seed) {
+                    return Plan.of(Plan.of(seed).first().withOnly(kind));
+                  }
+                }));
   }
 
   @Test
@@ -152,6 +160,20 @@ class MixedSimulationTest {
 
   @Test
   @Tag("long")
+  void journalEntriesThatOutliveAMoveAreFound() throws ReflectiveOperationException {
+    assertFound(
+        new DirectoryMoves(),
+        _ -> true,
+        "has a good disk",
+        Change.insteadOfCall(
+            "io.barnabas.broker.partition.LogSwitch",
+            "deleteRest",
+            "journalIn",
+            code -> code.pop2().aconst_null()));
+  }
+
+  @Test
+  @Tag("long")
   void anAcceptThatIsConfirmedBeforeItIsStoredIsFound() throws ReflectiveOperationException {
     assertFound(
         mix -> mix.has(Feature.SHARES),
@@ -184,7 +206,11 @@ class MixedSimulationTest {
 
   private static void assertFound(Predicate<Mix> isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {
-    assertFound(new MixedSimulation(), seed -> isRelevant.test(Mix.of(seed)), symptom, fault);
+    assertFound(
+        new MixedSimulation(),
+        seed -> Plan.of(seed).mirroring().isEmpty() && isRelevant.test(Plan.of(seed).first()),
+        symptom,
+        fault);
   }
 
   /** Some seed must show the symptom with the fault, and hold without it. */

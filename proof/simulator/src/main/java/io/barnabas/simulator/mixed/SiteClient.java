@@ -1,15 +1,16 @@
-package io.barnabas.simulator.mirror;
+package io.barnabas.simulator.mixed;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Outbound;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
-import io.barnabas.protocol.message.FetchRequest;
-import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ListOffsetsRequest;
@@ -22,7 +23,7 @@ import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
-import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.Site;
 import io.barnabas.simulator.cluster.StoredLog;
@@ -34,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -61,6 +63,14 @@ final class SiteClient {
 
   List<Partition> partitions() {
     return site.partitions().stream().map(Partition::of).toList();
+  }
+
+  PartitionHistory history(Partition partition) {
+    return site.historyOf(partition.toString());
+  }
+
+  int port(int broker) {
+    return site.brokerPorts().get(broker - 1);
   }
 
   int anyBroker() {
@@ -119,14 +129,41 @@ final class SiteClient {
   }
 
   void deleteTopic(String topic) {
-    Predicate<ClusterImage> isGone = image -> image.topics().find(topic) == null;
     Uuid id = Objects.requireNonNull(site.image().topics().find(topic)).id();
+    Predicate<ClusterImage> isGone = image -> image.topics().find(id) == null;
     change(
         6,
         new DeleteTopicsRequest()
             .topics(List.of(new DeleteTopicsRequest.DeleteTopicState().topicId(id))),
         isGone);
     site.awaitKnown(isGone, topic + " is not deleted");
+  }
+
+  /** Sets some settings with IncrementalAlterConfigs, once. */
+  Optional<ErrorCode> tryConfigure(ConfigResource resource, Map<String, String> settings) {
+    var wanted =
+        new IncrementalAlterConfigsRequest.AlterConfigsResource()
+            .resourceType(resource.type().id())
+            .resourceName(resource.name())
+            .configs(
+                new TreeMap<>(settings)
+                    .entrySet().stream()
+                        .map(
+                            it ->
+                                new IncrementalAlterConfigsRequest.AlterableConfig()
+                                    .name(it.getKey())
+                                    .value(it.getValue()))
+                        .toList());
+    return ask(
+            anyBroker(),
+            1,
+            new IncrementalAlterConfigsRequest().resources(List.of(wanted)),
+            IncrementalAlterConfigsResponse.class)
+        .map(it -> WireClient.errorOf(it.responses().getFirst().errorCode()));
+  }
+
+  void configure(ConfigResource resource, Map<String, String> settings) {
+    insist(() -> tryConfigure(resource, settings), ErrorCode.NONE::equals);
   }
 
   long newProducerId(@Nullable String transactionalId) {
@@ -173,6 +210,7 @@ final class SiteClient {
 
   void deleteRecords(Partition partition, long belowOffset) {
     LOG.info("Deleting {} of {} below {}", partition, site, belowOffset);
+    history(partition).deletionAsked(belowOffset);
     insist(() -> tryDelete(partition, belowOffset), ErrorCode.NONE::equals);
   }
 
@@ -268,66 +306,25 @@ final class SiteClient {
     return site.routes().coordinator(InternalTopics.OFFSETS, group);
   }
 
+  /** All that may not have been deleted. */
+  StoredLog readKept(Partition partition, PartitionHistory history) {
+    long start = Math.max(startOffset(partition), history.deletedBelow());
+    return read(partition, Math.min(start, endOffset(partition)));
+  }
+
   /** All that some replica has committed from an offset on. */
   StoredLog read(Partition partition, long fromOffset) {
     return read(partition, 0, fromOffset, endOffset(partition), false);
   }
 
-  /**
-   * Reads all that a replica serves, and waits until that reaches {@code endOffset}.
-   *
-   * @param replica its place in the assignment, which may change meanwhile
-   */
   StoredLog read(
       Partition partition, int replica, long fromOffset, long endOffset, boolean committed) {
-    StoredLog log =
-        new StoredLog(
-            "%s on replica %d of %s".formatted(partition, replica, site), new ArrayList<>());
-    long deadlineNs = scene.world().nowNs() + Scene.LIMIT_NS;
-    long offset = fromOffset;
-    while (true) {
-      long asked = offset;
-      var data = fetch(partition, replica, asked, committed);
-      offset = log.addFetched(asked, data);
-      if (offset >= endOffset && (committed || offset == asked || offset >= data.highWatermark())) {
-        return log;
-      }
-      if (scene.world().nowNs() > deadlineNs) {
-        throw new Violation(
-            "%s hangs at %d of %d: %s".formatted(log.name(), offset, endOffset, data));
-      }
-      if (offset == asked) {
-        scene.pass(100);
-      }
-    }
+    return beginRead(partition, replica, fromOffset, endOffset, committed).await();
   }
 
-  private FetchResponse.PartitionData fetch(
-      Partition partition, int replica, long offset, boolean committed) {
-    return insist(
-            () -> {
-              var wanted =
-                  new FetchRequest.FetchPartition()
-                      .partition(partition.index())
-                      .currentLeaderEpoch(leaderEpoch(partition))
-                      .fetchOffset(offset)
-                      .partitionMaxBytes(1 << 20);
-              var topic =
-                  new FetchRequest.FetchTopic()
-                      .topic(partition.topic())
-                      .partitions(List.of(wanted));
-              var request =
-                  new FetchRequest()
-                      .isolationLevel((byte) (committed ? 1 : 0))
-                      .sessionEpoch(-1)
-                      .topics(List.of(topic));
-              List<Integer> ports = replicas(partition);
-              return ask(ports.get(replica % ports.size()), 12, request, FetchResponse.class)
-                  .map(it -> it.responses().getFirst());
-            },
-            it -> it.partitions().getFirst().errorCode() == 0)
-        .partitions()
-        .getFirst();
+  ReplicaRead beginRead(
+      Partition partition, int replica, long fromOffset, long endOffset, boolean committed) {
+    return new ReplicaRead(scene, this, partition, replica, endOffset, committed).from(fromOffset);
   }
 
   @Override
