@@ -22,7 +22,7 @@ import java.util.function.Predicate;
  * Loads the broker anew, with methods that do something wrong. So the broker's own code has no
  * switch for faults.
  */
-final class PlantedFault extends ClassLoader {
+class PlantedFault extends ClassLoader {
   private final List<Change> changes;
 
   /** What becomes of all methods whose names match. */
@@ -116,7 +116,7 @@ final class PlantedFault extends ClassLoader {
   }
 
   /** What lies below the changed classes is compiled already, and stays. */
-  private boolean isShared(String name) {
+  boolean isShared(String name) {
     return !name.startsWith("io.barnabas.")
         || name.matches(
             "io.barnabas.(environment|protocol|record|simulator.(Simulation|Violation))\\b.*")
@@ -134,13 +134,18 @@ final class PlantedFault extends ClassLoader {
       if (in == null) {
         throw new ClassNotFoundException(name);
       }
-      byte[] bytes = in.readAllBytes();
-      for (Change change : changes) {
-        bytes = name.equals(change.className()) ? change.applyTo(bytes) : bytes;
-      }
+      byte[] bytes = change(name, in.readAllBytes());
       return defineClass(name, bytes, 0, bytes.length);
     } catch (IOException e) {
       throw new ClassNotFoundException(name, e);
     }
+  }
+
+  byte[] change(String name, byte[] sound) {
+    byte[] bytes = sound;
+    for (Change change : changes) {
+      bytes = name.equals(change.className()) ? change.applyTo(bytes) : bytes;
+    }
+    return bytes;
   }
 }

@@ -1,0 +1,34 @@
+package io.barnabas.simulator.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.simulator.Simulation;
+import io.barnabas.simulator.mixed.MixedSimulation;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** An exception in any callback or timer of the server fails the seed that meets it. */
+class PlantedExceptionsTest {
+  @Test
+  void noneIsHidden() throws ReflectiveOperationException {
+    plant(6, 20);
+  }
+
+  @Test
+  @Tag("long")
+  void noneIsHiddenInManySeeds() throws ReflectiveOperationException {
+    plant(Integer.getInteger("seeds", 1_500), 1_000);
+  }
+
+  private static void plant(int seeds, int atLeast) throws ReflectiveOperationException {
+    Simulation trapped = new TrappedBroker().simulation(MixedSimulation.class);
+    Traps traps = new Traps();
+    for (int seed = 0; seed < seeds; seed++) {
+      // A trap in the start of a node ends the run, so most runs begin undisturbed.
+      traps.run(trapped, seed, seed % 6 * 4_000);
+    }
+    System.out.println(traps.seen().size() + " planted exceptions were seen");
+    assertThat(traps.hidden()).isEmpty();
+    assertThat(traps.seen()).hasSizeGreaterThanOrEqualTo(atLeast);
+  }
+}
