@@ -2,11 +2,13 @@ package io.barnabas.record;
 
 import static io.barnabas.record.RecordInput.require;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Varint;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Walks the records of a batch in bounded memory, however large they are, and without an object for
@@ -56,6 +58,27 @@ public abstract class RecordScanner implements AutoCloseable {
 
   public final void copyValue(Consumer<ByteBuffer> sink) {
     in.copy(valueStart, valueBytes, sink);
+  }
+
+  /** The whole key in a new array. */
+  @Internal
+  public final @Nullable ByteBuffer keyCopy() {
+    return copyOf(keyStart, keyBytes);
+  }
+
+  /** The whole value in a new array. */
+  @Internal
+  public final @Nullable ByteBuffer valueCopy() {
+    return copyOf(valueStart, valueBytes);
+  }
+
+  private @Nullable ByteBuffer copyOf(long start, int length) {
+    if (length < 0) {
+      return null;
+    }
+    ByteBuffer bytes = ByteBuffer.allocate(length);
+    in.copy(start, length, bytes::put);
+    return bytes.flip();
   }
 
   /** Copies of the headers; empty if they are more or larger than this. */

@@ -7,8 +7,6 @@ import io.barnabas.record.RecordScanner;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Reads messages of the formats v0 and v1. */
 public final class LegacyMessages {
@@ -26,8 +24,8 @@ public final class LegacyMessages {
     List<Record> records = new ArrayList<>();
     try (RecordScanner record = new LegacyScanner(message, maxExpandedBytes)) {
       while (record.next()) {
-        ByteBuffer key = collect(record.keyBytes(), record::copyKey);
-        ByteBuffer value = collect(record.valueBytes(), record::copyValue);
+        ByteBuffer key = record.keyCopy();
+        ByteBuffer value = record.valueCopy();
         records.add(new Record(record.offset(), record.timestampMs(), key, value, List.of()));
       }
     }
@@ -39,14 +37,5 @@ public final class LegacyMessages {
     return batch.isLegacy()
         ? new LegacyScanner(batch, maxExpandedBytes)
         : batch.scan(maxExpandedBytes);
-  }
-
-  private static @Nullable ByteBuffer collect(int length, Consumer<Consumer<ByteBuffer>> field) {
-    if (length < 0) {
-      return null;
-    }
-    ByteBuffer bytes = ByteBuffer.allocate(length);
-    field.accept(bytes::put);
-    return bytes.flip();
   }
 }

@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 
 /**
  * Finds offsets: the first, the last, that of a time. Follows leaders that move.
@@ -42,6 +43,17 @@ public final class OffsetLookup {
     Map<TopicPartition, ListedOffset> found = new HashMap<>();
     findEach(specs, readCommitted)
         .forEach((partition, outcome) -> found.put(partition, outcome.orThrow()));
+    return found;
+  }
+
+  /** One kind of offset of each partition. Throws {@link ClientException} if one can't be told. */
+  @Internal
+  public SortedMap<TopicPartition, Long> findAll(
+      Collection<TopicPartition> partitions, OffsetSpec spec) {
+    Map<TopicPartition, OffsetSpec> specs = new HashMap<>();
+    partitions.forEach(partition -> specs.put(partition, spec));
+    SortedMap<TopicPartition, Long> found = new TreeMap<>();
+    find(specs, false).forEach((partition, listed) -> found.put(partition, listed.offset()));
     return found;
   }
 

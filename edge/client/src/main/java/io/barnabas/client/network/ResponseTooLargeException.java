@@ -1,6 +1,8 @@
 package io.barnabas.client.network;
 
+import io.barnabas.environment.Internal;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A broker's response is larger than its client has memory for.
@@ -12,5 +14,12 @@ public final class ResponseTooLargeException extends IOException {
 
   public ResponseTooLargeException(long bytes, int maxBytes) {
     super("a response of " + bytes + " bytes is too large: the memory here allows " + maxBytes);
+  }
+
+  /** Whether a failure is one of these, or was caused by one. */
+  @Internal
+  public static boolean isBehind(@Nullable Throwable failure) {
+    return failure != null
+        && (failure instanceof ResponseTooLargeException || isBehind(failure.getCause()));
   }
 }

@@ -143,14 +143,14 @@ final class Roles {
   /** Each ACL of a request can fail by itself, so nothing is allowed before the denials hold. */
   private void grant(String principal, Set<Rule> granted) {
     for (List<Rule> step : denialsThenAllowances(granted.stream())) {
-      admin.create(step.stream().map(rule -> rule.creation(principal)).toList());
+      admin.create(step.stream().map(rule -> rule.creation(principal, "*")).toList());
     }
   }
 
   private void revoke(String principal, Set<Rule> old, Set<Rule> kept) {
     for (List<Rule> step :
         denialsThenAllowances(old.stream().filter(rule -> !kept.contains(rule))).reversed()) {
-      admin.delete(step.stream().map(rule -> rule.deletion(principal)).toList());
+      admin.delete(step.stream().map(rule -> rule.deletion(principal, "*")).toList());
     }
   }
 

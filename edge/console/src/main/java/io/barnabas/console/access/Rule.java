@@ -1,6 +1,7 @@
 package io.barnabas.console.access;
 
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
@@ -17,8 +18,10 @@ import java.util.Optional;
  * @param name {@code *} for all
  * @param prefixed whether it is about all names that begin so
  */
-record Rule(Operation operation, ResourceType type, String name, boolean prefixed, boolean denies) {
-  Rule {
+@Internal
+public record Rule(
+    Operation operation, ResourceType type, String name, boolean prefixed, boolean denies) {
+  public Rule {
     if (operation == null || type == null || name == null || name.isEmpty()) {
       throw new BadRequestException("a rule has an operation, a kind and a name");
     }
@@ -57,24 +60,24 @@ record Rule(Operation operation, ResourceType type, String name, boolean prefixe
     return type == other.type && (pattern().covers(other.name) || other.pattern().covers(name));
   }
 
-  AclCreation creation(String principal) {
+  public AclCreation creation(String principal, String host) {
     return new AclCreation()
         .resourceType(type.id())
         .resourceName(name)
         .resourcePatternType(pattern().kindId())
         .principal(principal)
-        .host("*")
+        .host(host)
         .operation(operation.id())
         .permissionType(permissionId());
   }
 
-  DeleteAclsFilter deletion(String principal) {
+  public DeleteAclsFilter deletion(String principal, String host) {
     return new DeleteAclsFilter()
         .resourceTypeFilter(type.id())
         .resourceNameFilter(name)
         .patternTypeFilter(pattern().kindId())
         .principalFilter(principal)
-        .hostFilter("*")
+        .hostFilter(host)
         .operation(operation.id())
         .permissionType(permissionId());
   }

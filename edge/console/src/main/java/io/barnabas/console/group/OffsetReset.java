@@ -2,7 +2,6 @@ package io.barnabas.console.group;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.group.CommittedOffset;
@@ -69,11 +68,11 @@ public final class OffsetReset {
                 .map(partition -> new TopicPartition(wish.topic(), partition.index()))
                 .toList();
     Map<TopicPartition, CommittedOffset> committed = offsets.fetchAll(group);
-    Map<TopicPartition, Long> starts = find(partitions, OffsetSpec.EARLIEST);
-    Map<TopicPartition, Long> ends = find(partitions, OffsetSpec.LATEST);
+    Map<TopicPartition, Long> starts = lookup.findAll(partitions, OffsetSpec.EARLIEST);
+    Map<TopicPartition, Long> ends = lookup.findAll(partitions, OffsetSpec.LATEST);
     Map<TopicPartition, Long> atTime =
         wish.to().equals("time")
-            ? find(partitions, OffsetSpec.ofTime(Math.max(0, wish.value())))
+            ? lookup.findAll(partitions, OffsetSpec.ofTime(Math.max(0, wish.value())))
             : Map.of();
     List<Change> changes = new ArrayList<>();
     Map<TopicPartition, CommittedOffset> renewed = new HashMap<>();
@@ -102,15 +101,5 @@ public final class OffsetReset {
       offsets.commit(group, Committer.OUTSIDE, renewed);
     }
     return changes;
-  }
-
-  private Map<TopicPartition, Long> find(
-      List<TopicPartition> partitions, OffsetSpec specification) {
-    Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-    partitions.forEach(partition -> wanted.put(partition, specification));
-    Map<TopicPartition, ListedOffset> found = lookup.find(wanted, false);
-    Map<TopicPartition, Long> offsets = new HashMap<>();
-    found.forEach((partition, offset) -> offsets.put(partition, offset.offset()));
-    return offsets;
   }
 }

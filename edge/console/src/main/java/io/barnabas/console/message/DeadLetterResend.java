@@ -4,7 +4,6 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.ConsumerRecord;
@@ -26,7 +25,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -94,25 +92,25 @@ public final class DeadLetterResend {
 
   private List<Rest> rests() {
     Map<TopicPartition, CommittedOffset> done = new GroupOffsets(cluster).fetchAll(progressGroup());
-    Map<TopicPartition, ListedOffset> starts = offsets(OffsetSpec.EARLIEST);
+    Map<TopicPartition, Long> starts = offsets(OffsetSpec.EARLIEST);
     List<Rest> rests = new ArrayList<>();
     offsets(OffsetSpec.LATEST)
         .forEach(
             (partition, end) -> {
-              long start = starts.getOrDefault(partition, end).offset();
+              long start = starts.getOrDefault(partition, end);
               long committed = done.getOrDefault(partition, CommittedOffset.at(0)).offset();
-              long from = Math.min(end.offset(), Math.max(start, committed));
-              rests.add(new Rest(partition, from, end.offset()));
+              long from = Math.min(end, Math.max(start, committed));
+              rests.add(new Rest(partition, from, end));
             });
     return rests;
   }
 
-  private Map<TopicPartition, ListedOffset> offsets(OffsetSpec spec) {
-    Map<TopicPartition, OffsetSpec> wanted = new HashMap<>();
-    topic
-        .partitions()
-        .forEach(it -> wanted.put(new TopicPartition(topic.name(), it.index()), spec));
-    return new TreeMap<>(new OffsetLookup(cluster).find(wanted, false));
+  private Map<TopicPartition, Long> offsets(OffsetSpec spec) {
+    List<TopicPartition> all =
+        topic.partitions().stream()
+            .map(it -> new TopicPartition(topic.name(), it.index()))
+            .toList();
+    return new OffsetLookup(cluster).findAll(all, spec);
   }
 
   /** Sends nothing to a topic that is not named, whatever a letter says. */
@@ -220,9 +218,8 @@ public final class DeadLetterResend {
       recreated.add(target.name());
       return Optional.empty();
     }
-    ListedOffset end =
-        new OffsetLookup(cluster).find(Map.of(source, OffsetSpec.LATEST), false).get(source);
-    return end == null || dead.sourceOffset() >= end.offset()
+    Long end = new OffsetLookup(cluster).findAll(Set.of(source), OffsetSpec.LATEST).get(source);
+    return end == null || dead.sourceOffset() >= end
         ? Optional.empty()
         : read(source, dead.sourceOffset(), dead.sourceOffset() + 1).records.stream()
             .findFirst()

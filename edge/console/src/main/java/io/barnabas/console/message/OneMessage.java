@@ -2,7 +2,6 @@ package io.barnabas.console.message;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.ConsumerRecord;
@@ -13,7 +12,6 @@ import io.barnabas.console.web.Request;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Finds the message at one offset. */
@@ -56,10 +54,10 @@ public final class OneMessage {
             request.name("topic"),
             Math.clamp(request.numberIn("partition"), -1, Integer.MAX_VALUE));
     long offset = request.numberIn("offset");
-    ListedOffset end =
-        new OffsetLookup(cluster).find(Map.of(partition, OffsetSpec.LATEST), false).get(partition);
+    Long end =
+        new OffsetLookup(cluster).findAll(List.of(partition), OffsetSpec.LATEST).get(partition);
     List<Found> found = new ArrayList<>();
-    if (end != null && offset >= 0 && offset < end.offset()) {
+    if (end != null && offset >= 0 && offset < end) {
       new PartitionReader(cluster, Isolation.READ_UNCOMMITTED)
           .read(
               partition,

@@ -19,7 +19,6 @@ import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** Fetches one piece of a partition when asked. Unlike a consumer it reads nothing ahead. */
 final class PartitionFetcher {
@@ -77,7 +76,7 @@ final class PartitionFetcher {
               cluster.ask(topic.leaderOf(partition.partition()), request, FetchResponse.class))
           .orThrow();
     } catch (ClientException e) {
-      if (!e.isRetriable() || isTooLarge(e)) {
+      if (!e.isRetriable() || ResponseTooLargeException.isBehind(e)) {
         throw e;
       }
       topics.remove(partition.topic());
@@ -86,11 +85,6 @@ final class PartitionFetcher {
               _ -> request, FetchResponse.class, it -> Map.of(partition, outcomeOf(it)));
       return cluster.askLeaders(List.of(partition), question).firstEntry().getValue().orThrow();
     }
-  }
-
-  private static boolean isTooLarge(@Nullable Throwable failure) {
-    return failure != null
-        && (failure instanceof ResponseTooLargeException || isTooLarge(failure.getCause()));
   }
 
   private static Outcome<PartitionData> outcomeOf(FetchResponse response) {

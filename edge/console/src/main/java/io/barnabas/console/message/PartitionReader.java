@@ -25,9 +25,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Reads ranges of partitions with one fetch and one decompressed record in memory at a time. */
 final class PartitionReader {
@@ -200,20 +198,11 @@ final class PartitionReader {
               record.offset(),
               record.timestampMs(),
               batch.timestampType(),
-              copy(record.keyBytes(), record::copyKey),
-              copy(record.valueBytes(), record::copyValue),
+              record.keyCopy(),
+              record.valueCopy(),
               headers.get(),
               batch.partitionLeaderEpoch()),
           status);
     }
-  }
-
-  private static @Nullable ByteBuffer copy(int bytes, Consumer<Consumer<ByteBuffer>> source) {
-    if (bytes < 0) {
-      return null;
-    }
-    ByteBuffer copy = ByteBuffer.allocate(bytes);
-    source.accept(copy::put);
-    return copy.flip();
   }
 }

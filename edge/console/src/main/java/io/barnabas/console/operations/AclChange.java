@@ -2,13 +2,10 @@ package io.barnabas.console.operations;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.AclAdmin;
+import io.barnabas.console.access.Rule;
 import io.barnabas.console.web.BadRequestException;
-import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
-import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
-import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -48,42 +45,18 @@ record AclChange(
   }
 
   void create(Cluster cluster) {
-    new AclAdmin(cluster).create(operations.stream().map(this::creation).toList());
+    new AclAdmin(cluster).create(rules().map(it -> it.creation(principal, host)).toList());
   }
 
   void delete(Cluster cluster) {
-    new AclAdmin(cluster).delete(operations.stream().map(this::deletion).toList());
+    new AclAdmin(cluster).delete(rules().map(it -> it.deletion(principal, host)).toList());
   }
 
-  private AclCreation creation(Operation operation) {
-    return new AclCreation()
-        .resourceType(resourceType.id())
-        .resourceName(resourceName)
-        .resourcePatternType(patternId())
-        .principal(principal)
-        .host(host)
-        .operation(operation.id())
-        .permissionType(permissionId());
-  }
-
-  private DeleteAclsFilter deletion(Operation operation) {
-    return new DeleteAclsFilter()
-        .resourceTypeFilter(resourceType.id())
-        .resourceNameFilter(resourceName)
-        .patternTypeFilter(patternId())
-        .principalFilter(principal)
-        .hostFilter(host)
-        .operation(operation.id())
-        .permissionType(permissionId());
-  }
-
-  private byte patternId() {
-    return new ResourcePattern(resourceType, resourceName, patternType == PatternType.PREFIXED)
-        .kindId();
-  }
-
-  private byte permissionId() {
-    return permission == Permission.ALLOW ? Acl.ALLOW_ID : Acl.DENY_ID;
+  private Stream<Rule> rules() {
+    boolean prefixed = patternType == PatternType.PREFIXED;
+    boolean denies = permission == Permission.DENY;
+    return operations.stream()
+        .map(it -> new Rule(it, resourceType, resourceName, prefixed, denies));
   }
 
   /** For the audit log. */

@@ -2,13 +2,12 @@ package io.barnabas.console.operations;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
-import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.ConfigSource;
+import io.barnabas.console.topic.TopicChanges;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Secrets;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -71,18 +70,12 @@ final class BrokerSettings {
   }
 
   static void change(Cluster cluster, int broker, Changes changes) {
-    List<ConfigChange> each = new ArrayList<>();
-    changes
-        .values()
-        .forEach(
-            (name, value) ->
-                each.add(
-                    value == null ? ConfigChange.delete(name) : ConfigChange.set(name, value)));
+
     new ConfigAdmin(cluster)
         .alter(
             changes.isClusterWide()
                 ? new ConfigResource(ConfigResource.Type.BROKER, "")
                 : ConfigResource.broker(broker),
-            each);
+            TopicChanges.changesOf(changes.values()));
   }
 }

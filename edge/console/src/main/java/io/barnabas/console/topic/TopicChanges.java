@@ -9,6 +9,7 @@ import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.RecordDeletion;
 import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.environment.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -67,9 +68,13 @@ public final class TopicChanges {
   public static void configure(
       Cluster cluster, String topic, Map<String, @Nullable String> values) {
     BadRequestException.require(values, "values");
-    List<ConfigChange> changes =
-        values.entrySet().stream().map(entry -> change(entry.getKey(), entry.getValue())).toList();
-    new ConfigAdmin(cluster).alter(ConfigResource.topic(topic), changes);
+    new ConfigAdmin(cluster).alter(ConfigResource.topic(topic), changesOf(values));
+  }
+
+  /** A null value deletes its config. */
+  @Internal
+  public static List<ConfigChange> changesOf(Map<String, @Nullable String> values) {
+    return values.entrySet().stream().map(it -> change(it.getKey(), it.getValue())).toList();
   }
 
   private static ConfigChange change(String name, @Nullable String value) {

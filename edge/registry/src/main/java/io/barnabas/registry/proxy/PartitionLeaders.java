@@ -29,7 +29,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Asks the leaders that a topic has now, once each: callers decide whether to wait for others. */
 record PartitionLeaders(Cluster cluster) {
@@ -123,7 +122,7 @@ record PartitionLeaders(Cluster cluster) {
     try {
       return ClientLoop.await(ask(leader, request, FetchResponse.class));
     } catch (ClientException e) {
-      if (!isTooLarge(e)) {
+      if (!ResponseTooLargeException.isBehind(e)) {
         throw e;
       }
     }
@@ -131,7 +130,7 @@ record PartitionLeaders(Cluster cluster) {
     try (BrokerConnection own = cluster.newConnection(cluster.view().node(leader).address())) {
       return own.ask(request, FetchResponse.class);
     } catch (ClientException e) {
-      throw isTooLarge(e)
+      throw ResponseTooLargeException.isBehind(e)
           ? new HttpError(50002, place + " is in a batch that is too large for this heap")
           : e;
     }
@@ -143,11 +142,6 @@ record PartitionLeaders(Cluster cluster) {
       throw ServerErrorException.of(ErrorCode.THROTTLING_QUOTA_EXCEEDED.code(), null);
     }
     return response.responses().getFirst().partitions().getFirst();
-  }
-
-  private static boolean isTooLarge(@Nullable Throwable failure) {
-    return failure != null
-        && (failure instanceof ResponseTooLargeException || isTooLarge(failure.getCause()));
   }
 
   private <R extends Message> CompletableFuture<R> ask(int leader, Message request, Class<R> type) {

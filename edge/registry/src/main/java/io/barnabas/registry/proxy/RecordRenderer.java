@@ -24,7 +24,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Turns the records of one page into lines of JSON. What can't be shown as asked for says why. */
@@ -76,16 +75,11 @@ final class RecordRenderer {
               "The record exceeds the limit of %d bytes or %d headers"
                   .formatted(maxRecordBytes, MAX_HEADERS)));
     }
-    put(
-        out,
-        "key",
-        copy(record.keyBytes(), record::copyKey),
-        options.keys(),
-        header(headers.get(), Framed.KEY_HEADER));
+    put(out, "key", record.keyCopy(), options.keys(), header(headers.get(), Framed.KEY_HEADER));
     put(
         out,
         "value",
-        copy(record.valueBytes(), record::copyValue),
+        record.valueCopy(),
         options.values(),
         header(headers.get(), Framed.VALUE_HEADER));
     if (!headers.get().isEmpty()) {
@@ -100,13 +94,14 @@ final class RecordRenderer {
   private void put(
       ObjectNode out,
       String part,
-      byte @Nullable [] bytes,
+      @Nullable ByteBuffer copy,
       ReadOptions.Format format,
       @Nullable ByteBuffer header) {
-    if (bytes == null) {
+    if (copy == null) {
       out.putNull(part);
       return;
     }
+    byte[] bytes = copy.array();
     try {
       switch (format) {
         case BINARY -> out.put(part, bytes);
@@ -173,15 +168,6 @@ final class RecordRenderer {
   private static byte @Nullable [] bytesOf(@Nullable ByteBuffer buffer) {
     return buffer == null
         ? null
-        : copy(buffer.remaining(), sink -> sink.accept(buffer.duplicate()));
-  }
-
-  private static byte @Nullable [] copy(int length, Consumer<Consumer<ByteBuffer>> source) {
-    if (length < 0) {
-      return null;
-    }
-    ByteBuffer copy = ByteBuffer.allocate(length);
-    source.accept(copy::put);
-    return copy.array();
+        : ByteBuffer.allocate(buffer.remaining()).put(buffer.duplicate()).array();
   }
 }

@@ -149,9 +149,8 @@ final class SchemasPartition {
   }
 
   long start() {
-    Map<TopicPartition, ListedOffset> starts =
-        new OffsetLookup(cluster).find(Map.of(PARTITION, OffsetSpec.EARLIEST), false);
-    return Objects.requireNonNull(starts.get(PARTITION)).offset();
+    var starts = new OffsetLookup(cluster).findAll(List.of(PARTITION), OffsetSpec.EARLIEST);
+    return Objects.requireNonNull(starts.get(PARTITION));
   }
 
   /**

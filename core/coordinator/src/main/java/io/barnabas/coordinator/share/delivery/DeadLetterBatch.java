@@ -16,7 +16,6 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Builds one batch of dead letters with Kafka's headers (KIP-1191), behind the record's own. */
@@ -94,19 +93,7 @@ final class DeadLetterBatch {
           "The record at offset %d exceeds the %d bytes that this heap allows for a copy"
               .formatted(record.offset(), maxBytes));
     }
-    add(
-        collect(record.keyBytes(), record::copyKey),
-        collect(record.valueBytes(), record::copyValue),
-        headers.get());
-  }
-
-  private static @Nullable ByteBuffer collect(int length, Consumer<Consumer<ByteBuffer>> field) {
-    if (length < 0) {
-      return null;
-    }
-    ByteBuffer bytes = ByteBuffer.allocate(length);
-    field.accept(bytes::put);
-    return bytes.flip();
+    add(record.keyCopy(), record.valueCopy(), headers.get());
   }
 
   private void add(@Nullable ByteBuffer key, @Nullable ByteBuffer value, List<RecordHeader> own) {
