@@ -136,12 +136,7 @@ final class Pages {
       return QueryCsv.of(clients, request, schemas);
     }
     return new Answer.Events(
-        events ->
-            clients.ask(
-                client -> {
-                  QueryRun.run(client, request, schemas, events);
-                  return true;
-                }));
+        events -> clients.run(client -> QueryRun.run(client, request, schemas, events)));
   }
 
   private void addTopics(Routes routes, AuditedRoutes changes) {
@@ -267,11 +262,7 @@ final class Pages {
   }
 
   private Answer change(Consumer<Cluster> change) {
-    clients.ask(
-        client -> {
-          change.accept(client);
-          return true;
-        });
+    clients.run(change::accept);
     cluster.forget();
     groups.forget();
     return Answer.done();

@@ -117,11 +117,8 @@ public final class UserRoutes {
       throw new BadRequestException(
           "brokers may log in as this super user; change it in their settings");
     }
-    return clients.ask(
-        cluster -> {
-          change.accept(cluster, request);
-          return Answer.done();
-        });
+    clients.run(cluster -> change.accept(cluster, request));
+    return Answer.done();
   }
 
   private static String inWords(Request request) {

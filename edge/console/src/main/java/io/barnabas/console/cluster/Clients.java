@@ -1,6 +1,7 @@
 package io.barnabas.console.cluster;
 
 import io.barnabas.client.Cluster;
+import io.barnabas.environment.Internal;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.function.Supplier;
@@ -41,6 +42,22 @@ public final class Clients implements AutoCloseable {
         close();
       }
     }
+  }
+
+  /** Work that has no result. */
+  @Internal
+  public interface Action<E extends Exception> {
+    void with(Cluster cluster) throws E;
+  }
+
+  /** Like {@link #ask}, for work that has no result. */
+  @Internal
+  public <E extends Exception> void run(Action<E> action) throws E {
+    ask(
+        cluster -> {
+          action.with(cluster);
+          return true;
+        });
   }
 
   @Override

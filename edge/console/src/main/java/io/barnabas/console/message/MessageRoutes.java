@@ -84,12 +84,7 @@ public final class MessageRoutes {
 
   private Answer events(Request request, Telling telling) {
     return new Answer.Events(
-        events ->
-            clients.ask(
-                client -> {
-                  telling.tell(decoding(request), client, request, events);
-                  return true;
-                }));
+        events -> clients.run(client -> telling.tell(decoding(request), client, request, events)));
   }
 
   private Answer export(Request request) {
@@ -102,11 +97,7 @@ public final class MessageRoutes {
               isCsv
                   ? MessageCsv.begin(out, decoding(request))
                   : record -> Transfer.writeLine(record, out);
-          clients.ask(
-              client -> {
-                Transfer.export(client, offsets, sink);
-                return true;
-              });
+          clients.run(client -> Transfer.export(client, offsets, sink));
         });
   }
 
@@ -149,11 +140,8 @@ public final class MessageRoutes {
   }
 
   private Answer done(Consumer<Cluster> change) {
-    return clients.ask(
-        client -> {
-          change.accept(client);
-          return Answer.done();
-        });
+    clients.run(change::accept);
+    return Answer.done();
   }
 
   private Answer schema(Request request) throws IOException {

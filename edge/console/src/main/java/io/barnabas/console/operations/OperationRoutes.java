@@ -125,11 +125,10 @@ public final class OperationRoutes {
   }
 
   private Answer change(Consumer<Cluster> change) {
-    clients.ask(
+    clients.run(
         client -> {
           client.refresh();
           change.accept(client);
-          return true;
         });
     cluster.forget();
     return Answer.done();

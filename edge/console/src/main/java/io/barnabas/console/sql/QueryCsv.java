@@ -46,15 +46,14 @@ public final class QueryCsv implements TopicScan.Visitor {
     return Answer.export(
         query.topic() + "-query.csv",
         out ->
-            clients.ask(
-                client -> {
-                  TopicScan.run(
-                      client,
-                      query.topic(),
-                      Bounds.of(query.where()),
-                      new QueryCsv(query, schemas.decoding(query.topic(), request.permit()), out));
-                  return true;
-                }));
+            clients.run(
+                client ->
+                    TopicScan.run(
+                        client,
+                        query.topic(),
+                        Bounds.of(query.where()),
+                        new QueryCsv(
+                            query, schemas.decoding(query.topic(), request.permit()), out))));
   }
 
   @Override

@@ -17,29 +17,6 @@ public final class RegistryApi {
   private static final String VERSIONS = "/subjects/{subject}/versions";
   private static final String VERSION = VERSIONS + "/{version}";
 
-  /** Adds each route twice: as it is, and below a context, for clients that only take a URL. */
-  private record Table(Routes routes) {
-    Table get(String path, Handler handler) {
-      routes.get(path, handler).get(CONTEXT + path, handler);
-      return this;
-    }
-
-    Table post(String path, Handler handler) {
-      routes.post(path, handler).post(CONTEXT + path, handler);
-      return this;
-    }
-
-    Table put(String path, Handler handler) {
-      routes.put(path, handler).put(CONTEXT + path, handler);
-      return this;
-    }
-
-    Table delete(String path, Handler handler) {
-      routes.delete(path, handler).delete(CONTEXT + path, handler);
-      return this;
-    }
-  }
-
   private RegistryApi() {}
 
   public static Routes routes(Registry registry) {
@@ -51,17 +28,18 @@ public final class RegistryApi {
             .get("/v1/metadata/id", handle(_ -> server.id()))
             .get("/v1/metadata/version", _ -> server.version())
             .delete(CONTEXT, handle(contexts::delete));
-    Table table =
-        new Table(routes)
+    Routes table =
+        new Routes()
             .get("/contexts", handle(contexts::list))
             .get("/schemas/types", _ -> Response.json(SchemaType.values()));
     addReads(table, new SubjectReads(registry), new SchemaReads(registry));
     addWrites(table, new SubjectWrites(registry));
     addSettings(table, new ConfigRoutes(registry), new ModeRoutes(registry));
-    return routes;
+    // Adds each route twice: as it is, and below a context, for clients that only take a URL.
+    return routes.addAll("", table).addAll(CONTEXT, table);
   }
 
-  private static void addReads(Table routes, SubjectReads subjects, SchemaReads schemas) {
+  private static void addReads(Routes routes, SubjectReads subjects, SchemaReads schemas) {
     routes
         .get("/subjects", handle(subjects::list))
         .post("/subjects/{subject}", handle(subjects::lookUp))
@@ -81,14 +59,14 @@ public final class RegistryApi {
         .get("/schemas/guids/{guid}/ids", handle(schemas::idsOfGuid));
   }
 
-  private static void addWrites(Table routes, SubjectWrites subjects) {
+  private static void addWrites(Routes routes, SubjectWrites subjects) {
     routes
         .post(VERSIONS, handle(subjects::register))
         .delete("/subjects/{subject}", handle(subjects::deleteSubject))
         .delete(VERSION, handle(subjects::deleteVersion));
   }
 
-  private static void addSettings(Table routes, ConfigRoutes configs, ModeRoutes modes) {
+  private static void addSettings(Routes routes, ConfigRoutes configs, ModeRoutes modes) {
     for (String scope : new String[] {"", "/{subject}"}) {
       routes
           .get("/config" + scope, handle(configs::get))

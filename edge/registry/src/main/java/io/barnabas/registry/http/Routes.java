@@ -62,6 +62,16 @@ public final class Routes {
     return this;
   }
 
+  /** Adds the routes of another table, each under a prefix. */
+  @Internal
+  public Routes addAll(String prefix, Routes others) {
+    others
+        .router
+        .routes()
+        .forEach(it -> router.add(it.method(), prefix + it.pattern(), it.handler()));
+    return this;
+  }
+
   private Routes add(String method, String pattern, Handler handler) {
     router.add(method, trimmed(pattern), new Parsed(handler));
     return this;

@@ -75,18 +75,7 @@ record ProduceRoute(
   /** As in Confluent's proxy, a format without schemas ignores the fields that name them. */
   private Optional<ProxySchemas.Chosen> schemaOf(
       Request request, ProduceBody body, String part, EmbeddedFormat format) {
-    return format.schemaType().isEmpty()
-        ? Optional.empty()
-        : schemas.chosen(
-            new Request(
-                request.caller(),
-                request.names(),
-                request.query(),
-                request.headers(),
-                body.schemas(),
-                0),
-            part,
-            format);
+    return format.schemaType().flatMap(type -> schemas.chosen(request, body.schemas(), part, type));
   }
 
   private static Response responseOf(

@@ -66,19 +66,11 @@ final class ProxySchemas {
    *
    * @param part "key" or "value"
    */
-  Optional<Chosen> chosen(Request request, String part, EmbeddedFormat format) {
-    JsonNode body = request.json();
+  Optional<Chosen> chosen(Request request, JsonNode body, String part, SchemaType type) {
     String field = body.hasNonNull(part + "_schema_id") ? part + "_schema_id" : part + "_schema";
     if (!body.hasNonNull(field)) {
       return Optional.empty();
     }
-    SchemaType type =
-        format
-            .schemaType()
-            .orElseThrow(
-                () ->
-                    new HttpError(
-                        422, field + " needs the Content-Type of avro, protobuf or jsonschema"));
     try {
       return Optional.of(
           field.endsWith("_id")
