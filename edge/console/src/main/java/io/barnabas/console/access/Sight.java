@@ -11,7 +11,6 @@ import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.post.Notice;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
@@ -53,9 +52,7 @@ public record Sight(Permit permit) {
         all.state(),
         all.protocol(),
         all.members(),
-        all.partitions().stream()
-            .filter(it -> permit.allows(DESCRIBE, TOPIC, it.topic()))
-            .toList());
+        all.partitions().stream().filter(it -> seesTopic(it.topic())).toList());
   }
 
   public ShareFigures shares(ShareFigures all) {
@@ -70,28 +67,15 @@ public record Sight(Permit permit) {
 
   /** The address of a webhook is its password. */
   public Watch.State alerts(Watch.State all) {
-    if (permit.isOfAdministrator()) {
-      return new Watch.State(
-          alerts(all.alerts()),
-          all.channels(),
-          all.deliveries(),
-          all.silences(),
-          all.thresholds(),
-          notices(all),
-          all.isCurrent());
-    }
+    boolean seesAll = permit.isOfAdministrator();
     return new Watch.State(
         alerts(all.alerts()),
-        List.of(),
-        List.of(),
-        List.of(),
-        List.of(),
-        notices(all),
+        seesAll ? all.channels() : List.of(),
+        seesAll ? all.deliveries() : List.of(),
+        seesAll ? all.silences() : List.of(),
+        seesAll ? all.thresholds() : List.of(),
+        all.recent().stream().filter(it -> seesAlert(it.kind(), it.about())).toList(),
         all.isCurrent());
-  }
-
-  private List<Notice> notices(Watch.State all) {
-    return all.recent().stream().filter(it -> seesAlert(it.kind(), it.about())).toList();
   }
 
   public List<Alert> alerts(List<Alert> all) {

@@ -13,7 +13,7 @@ import java.util.concurrent.TimeUnit;
  * Picks the samples that are worth a row. While a group's lag stays the same, only the first and
  * the last sample are: a line between them shows all the others.
  */
-final class Plateaus {
+record Plateaus(Map<String, Plateau> byGroup, List<Sample> due) {
   /** A long plateau gets a row now and then, since old rows are deleted. */
   static final long MAX_GAP_MS = TimeUnit.HOURS.toMillis(6);
 
@@ -21,18 +21,10 @@ final class Plateaus {
 
   record Sample(long atMs, GroupLag group) {}
 
-  private record Plateau(long writtenMs, Sample latest) {
+  record Plateau(long writtenMs, Sample latest) {
     boolean isWritten() {
       return writtenMs == latest.atMs();
     }
-  }
-
-  private final Map<String, Plateau> byGroup;
-  private final List<Sample> due;
-
-  private Plateaus(Map<String, Plateau> byGroup, List<Sample> due) {
-    this.byGroup = byGroup;
-    this.due = due;
   }
 
   /** The state after a sample of all groups, once its {@link #due} are written. */
@@ -54,10 +46,6 @@ final class Plateaus {
     }
     ended.values().stream().filter(it -> !it.isWritten()).forEach(it -> next.due.add(it.latest()));
     return next;
-  }
-
-  List<Sample> due() {
-    return due;
   }
 
   /** The end of a group's plateau, which has no row yet. */

@@ -1,14 +1,19 @@
 package io.barnabas.console.login;
 
+import io.barnabas.network.login.Nonces;
 import java.security.GeneralSecurityException;
 import java.security.MessageDigest;
-import java.security.SecureRandom;
 import java.util.Base64;
 import javax.crypto.SecretKeyFactory;
 import javax.crypto.spec.PBEKeySpec;
 
-/** What is kept of a password: enough to recognize it, and too little to find it out (PBKDF2). */
-final class PasswordHash {
+/**
+ * What is kept of a password: enough to recognize it, and too little to find it out (PBKDF2).
+ *
+ * @param iterations how much work a guess is
+ */
+@SuppressWarnings("ArrayRecordComponent") // never compared
+record PasswordHash(int iterations, byte[] salt, byte[] hash) {
   /** What OWASP recommends for SHA-512. */
   private static final int ITERATIONS = 210_000;
 
@@ -16,22 +21,8 @@ final class PasswordHash {
   private static final int SALT_BYTES = 16;
   private static final int HASH_BITS = 256;
 
-  private final int iterations;
-  private final byte[] salt;
-  private final byte[] hash;
-
-  /**
-   * @param iterations how much work a guess is
-   */
-  private PasswordHash(int iterations, byte[] salt, byte[] hash) {
-    this.iterations = iterations;
-    this.salt = salt;
-    this.hash = hash;
-  }
-
   static PasswordHash of(String password) {
-    byte[] salt = new byte[SALT_BYTES];
-    new SecureRandom().nextBytes(salt);
+    byte[] salt = Nonces.nextBytes(SALT_BYTES);
     return new PasswordHash(ITERATIONS, salt, derive(password, salt, ITERATIONS));
   }
 

@@ -1,11 +1,10 @@
 package io.barnabas.console.login;
 
-import java.security.SecureRandom;
+import io.barnabas.network.login.Nonces;
 import java.time.InstantSource;
 import java.util.Base64;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
-import java.util.Map;
+import java.util.SequencedMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -16,10 +15,9 @@ final class Sessions {
   private static final int TOKEN_BYTES = 32;
 
   private final InstantSource clock;
-  private final SecureRandom random = new SecureRandom();
 
   /** By their tokens; those that were silent for longest come first. */
-  private final Map<String, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
+  private final SequencedMap<String, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
   private record Session(User user, long seenMs) {}
 
@@ -29,14 +27,11 @@ final class Sessions {
 
   /** Begins a session; gives the token that shows it. */
   synchronized String open(User user) {
-    byte[] bytes = new byte[TOKEN_BYTES];
-    random.nextBytes(bytes);
+    byte[] bytes = Nonces.nextBytes(TOKEN_BYTES);
     String token = Base64.getUrlEncoder().withoutPadding().encodeToString(bytes);
     sessions.put(token, new Session(user, clock.millis()));
     if (sessions.size() > MAX_SESSIONS) {
-      Iterator<String> oldest = sessions.keySet().iterator();
-      oldest.next();
-      oldest.remove();
+      sessions.pollFirstEntry();
     }
     return token;
   }

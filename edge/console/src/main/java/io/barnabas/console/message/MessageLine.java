@@ -31,8 +31,7 @@ record MessageLine(
       if (payload == null) {
         return null;
       }
-      byte[] bytes = new byte[payload.remaining()];
-      payload.duplicate().get(bytes);
+      byte[] bytes = Payload.bytesOf(payload);
       String text = Payload.textOf(bytes, false);
       return text == null
           ? new Bytes(null, Base64.getEncoder().encodeToString(bytes))

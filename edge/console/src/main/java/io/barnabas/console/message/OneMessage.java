@@ -37,9 +37,7 @@ public final class OneMessage {
   /** The bytes of its value, however many. */
   public static ByteBuffer value(Cluster cluster, Request request) {
     ByteBuffer value = find(cluster, request).value();
-    return value == null
-        ? ByteBuffer.allocate(0)
-        : ByteBuffer.allocate(value.remaining()).put(value.duplicate()).flip();
+    return ByteBuffer.wrap(value == null ? new byte[0] : Payload.bytesOf(value));
   }
 
   static ConsumerRecord<ByteBuffer, ByteBuffer> find(Cluster cluster, Request request) {

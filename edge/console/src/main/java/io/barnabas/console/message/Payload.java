@@ -112,9 +112,7 @@ public record Payload(
       byte[] json = decoded(payload, decoder);
       return json == null ? null : Json.boundedDocument(json);
     }
-    byte[] bytes = new byte[payload.remaining()];
-    payload.duplicate().get(bytes);
-    return Json.boundedDocument(bytes);
+    return Json.boundedDocument(bytesOf(payload));
   }
 
   /**
@@ -134,15 +132,16 @@ public record Payload(
 
   /** All of it as a text, null if it is binary. */
   public static @Nullable String textOf(ByteBuffer payload) {
-    byte[] bytes = new byte[payload.remaining()];
-    payload.duplicate().get(bytes);
-    return textOf(bytes, false);
+    return textOf(bytesOf(payload), false);
+  }
+
+  static byte[] bytesOf(ByteBuffer payload) {
+    return ByteBuffer.allocate(payload.remaining()).put(payload.duplicate()).array();
   }
 
   /** All of it, binary as hexadecimal digits. */
   public static String textOrHex(ByteBuffer payload) {
-    byte[] bytes = new byte[payload.remaining()];
-    payload.duplicate().get(bytes);
+    byte[] bytes = bytesOf(payload);
     String text = textOf(bytes, false);
     return text == null ? HexFormat.of().formatHex(bytes) : text;
   }

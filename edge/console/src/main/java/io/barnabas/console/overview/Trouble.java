@@ -6,6 +6,7 @@ import io.barnabas.console.cluster.TopicState;
 import io.barnabas.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.ToIntFunction;
 
 /**
  * Something that is wrong right now. The pages have a sentence for each kind.
@@ -34,16 +35,15 @@ public record Trouble(Kind kind, String about, int count) {
     return troubles;
   }
 
-  private interface Count {
-    int of(TopicState topic);
-  }
-
   private static void add(
-      List<Trouble> troubles, Kind kind, ClusterState cluster, Count partitions) {
+      List<Trouble> troubles,
+      Kind kind,
+      ClusterState cluster,
+      ToIntFunction<TopicState> partitions) {
     int sum = 0;
     String example = "";
     for (TopicState topic : cluster.topics().values()) {
-      int count = partitions.of(topic);
+      int count = partitions.applyAsInt(topic);
       sum += count;
       example = example.isEmpty() && count > 0 ? topic.name() : example;
     }

@@ -10,22 +10,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Understands conditions and values; what binds less comes first. */
-final class ExpressionParser {
-  private final Cursor cursor;
-  private final ZoneId zone;
-  private final List<Query.Item> aliases;
-
+record ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
   /**
    * @param zone of times that name none
    */
   ExpressionParser(Cursor cursor, ZoneId zone) {
     this(cursor, zone, List.of());
-  }
-
-  private ExpressionParser(Cursor cursor, ZoneId zone, List<Query.Item> aliases) {
-    this.cursor = cursor;
-    this.zone = zone;
-    this.aliases = aliases;
   }
 
   /** One that knows the result's columns by their names too. */

@@ -147,11 +147,7 @@ public final class KafkaBeans implements AutoCloseable {
         name.append(PLAIN.matcher(value).matches() ? value : ObjectName.quote(value));
       }
       String key = name.toString();
-      MetricBean bean = beans.get(key);
-      if (bean == null) {
-        bean = new MetricBean();
-        beans.put(key, bean);
-      }
+      MetricBean bean = beans.computeIfAbsent(key, _ -> new MetricBean());
       told.put(key, bean);
       return bean;
     }

@@ -16,21 +16,13 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** Tells a broker's figures under the names of Kafka's MBeans. */
-final class KafkaMetrics {
+record KafkaMetrics(BrokerFigures figures, MetricSink sink) {
   private static final String SERVER = "kafka.server";
   private static final String CONTROLLER = "kafka.controller";
   private static final MetricType COORDINATOR = new MetricType(SERVER, "group-coordinator-metrics");
 
   /** What KafkaServer.BrokerState says of a broker that serves. */
   private static final int RUNNING = 3;
-
-  private final BrokerFigures figures;
-  private final MetricSink sink;
-
-  private KafkaMetrics(BrokerFigures figures, MetricSink sink) {
-    this.figures = figures;
-    this.sink = sink;
-  }
 
   static void tell(BrokerFigures figures, MetricSink sink) {
     KafkaMetrics metrics = new KafkaMetrics(figures, sink);
