@@ -91,6 +91,7 @@ final class RecordRenderer {
     return HttpJson.bytes(out);
   }
 
+  @SuppressWarnings("ByteBufferBackingArray") // a copy fills its own array
   private void put(
       ObjectNode out,
       String part,
