@@ -127,14 +127,15 @@ public final class Task {
 
   private void ran(Long pauseMs, @Nullable Throwable failure) {
     isRunning = false;
-    long nextMs = failure == null ? Math.min(pauseMs, wantedMs) : failed(Stages.causeOf(failure));
+    long nextMs = failure == null ? Math.min(pauseMs, wantedMs) : failed(failure);
     if (failure == null) {
       streak = null;
     }
     runIn(isCancelled ? IDLE : nextMs);
   }
 
-  private long failed(Throwable cause) {
+  private long failed(Throwable failure) {
+    Throwable cause = Stages.causeOf(failure);
     Streak before = streak;
     int failures = before == null ? 1 : before.failures() + 1;
     long nowNs = nowNs();
@@ -147,6 +148,7 @@ public final class Task {
       LoggerFactory.getLogger(Task.class)
           .warn("Task '{}' has failed {} times in a row: {}", name, failures, cause.toString());
     }
+    Defects.check(failure); // for what a callback has added to it
     return backoff.pauseMs(failures, owner.shard().randomness());
   }
 

@@ -159,8 +159,10 @@ public final class Backup {
                   () -> {
                     if (purge.isDone()) {
                       purge = noted("Removing deleted topics", deleted::purge);
+                      Stages.watch(purge);
                     }
                   });
+      Stages.watch(round);
     }
     metadataLag =
         new Lag(

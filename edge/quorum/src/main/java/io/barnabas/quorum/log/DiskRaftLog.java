@@ -1,6 +1,7 @@
 package io.barnabas.quorum.log;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.metadata.store.LogEnd;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.quorum.log.BatchIndex.Entry;
@@ -136,6 +137,9 @@ public final class DiskRaftLog implements RaftLog {
     } catch (IOException e) {
       readFailure = new UncheckedIOException(e);
       throw readFailure;
+    } catch (RuntimeException e) {
+      Defects.check(e); // while it serves a fetch, the library would only log it
+      throw e;
     }
   }
 
@@ -224,6 +228,10 @@ public final class DiskRaftLog implements RaftLog {
 
   @Override
   public OffsetAndEpoch endOffsetForEpoch(int epoch) {
+    return reading(() -> endOf(epoch));
+  }
+
+  private OffsetAndEpoch endOf(int epoch) {
     List<Entry> later = index.afterEpoch(epoch);
     if (later.isEmpty()) {
       return new OffsetAndEpoch(end(), lastFetchedEpoch());

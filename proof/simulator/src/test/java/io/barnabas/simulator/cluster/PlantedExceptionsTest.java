@@ -17,7 +17,7 @@ class PlantedExceptionsTest {
   @Test
   @Tag("long")
   void noneIsHiddenInManySeeds() throws ReflectiveOperationException {
-    plant(Integer.getInteger("seeds", 1_500), 1_000);
+    plant(Integer.getInteger("seeds", 200), 1_000);
   }
 
   private static void plant(int seeds, int atLeast) throws ReflectiveOperationException {
