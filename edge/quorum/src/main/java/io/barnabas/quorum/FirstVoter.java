@@ -19,25 +19,13 @@ import org.apache.kafka.server.common.KRaftVersion;
  * cluster by itself. The node becomes the only voter, by the records with which a leader changes
  * the voters (KIP-853). Others join it, and so get what it has.
  */
-final class FirstVoter {
+record FirstVoter(QuorumMember member, ReplicaKey key, Endpoints endpoints, DiskRaftLog log) {
   /** What this release can speak with other voters. */
   static final SupportedVersionRange VERSIONS =
       new SupportedVersionRange(
           KRaftVersion.KRAFT_VERSION_0.featureLevel(), KRaftVersion.KRAFT_VERSION_1.featureLevel());
 
   private static final int MAX_RECORD_BYTES = 2_048;
-
-  private final QuorumMember member;
-  private final ReplicaKey key;
-  private final Endpoints endpoints;
-  private final DiskRaftLog log;
-
-  FirstVoter(QuorumMember member, ReplicaKey key, Endpoints endpoints, DiskRaftLog log) {
-    this.member = member;
-    this.key = key;
-    this.endpoints = endpoints;
-    this.log = log;
-  }
 
   /**
    * Does so where it is due. To be called before this node has taken part in any election.

@@ -29,13 +29,10 @@ import org.slf4j.LoggerFactory;
  * Decides what old tools ask for below {@code /admin}. They get no answer but the end of their
  * znode, so a request that can't be carried out is logged and dropped.
  */
-final class AdminRequests {
+record AdminRequests(BrokerConfig config, Mirror mirror) {
   private static final Logger log = LoggerFactory.getLogger(AdminRequests.class);
   private static final String MOVES = "/admin/reassign_partitions";
   private static final String ELECTIONS = "/admin/preferred_replica_election";
-
-  private final BrokerConfig config;
-  private final Mirror mirror;
 
   private record Wish(TopicImage topic, int number, List<Integer> replicas, Json entry) {
     PartitionImage partition() {
@@ -49,11 +46,6 @@ final class AdminRequests {
     boolean isGranted() {
       return plan().goal().equals(replicas);
     }
-  }
-
-  AdminRequests(BrokerConfig config, Mirror mirror) {
-    this.config = config;
-    this.mirror = mirror;
   }
 
   List<Message> deletions(ClusterImage image) {

@@ -4,17 +4,7 @@ package io.barnabas.metadata.acl;
  * Looks for a pattern of names that allows somebody an operation and is not outweighed by one that
  * denies it. As in Kafka, an ACL counts here only for the operation that it names.
  */
-final class SomeResource {
-  private final ResourceAcls acls;
-  private final Requester requester;
-  private final Operation operation;
-
-  SomeResource(ResourceAcls acls, Requester requester, Operation operation) {
-    this.acls = acls;
-    this.requester = requester;
-    this.operation = operation;
-  }
-
+record SomeResource(ResourceAcls acls, Requester requester, Operation operation) {
   boolean isAllowed() {
     Grants all = acls.literals().get(ResourcePattern.ANY_NAME);
     if (all != null && has(all, false)) {

@@ -23,13 +23,7 @@ import java.util.List;
 import java.util.UUID;
 
 /** Makes ACLs. One that is there already is no error, and not made again. */
-final class AclCreation {
-  private final Randomness randomness;
-
-  AclCreation(Randomness randomness) {
-    this.randomness = randomness;
-  }
-
+record AclCreation(Randomness randomness) {
   ControllerResult<CreateAclsResponse> decide(
       ClusterImage image, CreateAclsRequest request, MetadataLimit limit) {
     Acls acls = image.acls();

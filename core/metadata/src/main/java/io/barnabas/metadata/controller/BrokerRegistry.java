@@ -27,19 +27,9 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides BrokerRegistration, BrokerHeartbeat and UnregisterBroker (KIP-631). */
-final class BrokerRegistry {
+record BrokerRegistry(Elections elections, ClusterImage image, int loneNodeId) {
   private static final byte SET = 1;
   private static final byte CLEARED = -1;
-
-  private final Elections elections;
-  private final ClusterImage image;
-  private final int loneNodeId;
-
-  BrokerRegistry(Elections elections, ClusterImage image, int loneNodeId) {
-    this.elections = elections;
-    this.image = image;
-    this.loneNodeId = loneNodeId;
-  }
 
   /**
    * The epoch given is the offset the record will have, which no other registration has. A process

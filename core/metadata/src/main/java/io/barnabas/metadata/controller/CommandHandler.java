@@ -57,37 +57,12 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /** Decides every command; has no state of its own and changes none. */
-final class CommandHandler {
-  private final BrokerConfig broker;
-  private final Randomness randomness;
-  private final Clock clock;
-  private final ResourceBudget budget;
-  private final StateMemory memory;
-  private final TopicCreation topicCreation;
-  private final TopicDeletion topicDeletion;
-  private final PartitionGrowth partitionGrowth;
-  private final AclCreation aclCreation;
-  private final ConfigReplacement configReplacement;
-  private final ConfigIncrement configIncrement;
-
-  CommandHandler(
-      BrokerConfig broker,
-      Randomness randomness,
-      Clock clock,
-      ResourceBudget budget,
-      StateMemory memory) {
-    this.budget = budget;
-    this.memory = memory;
-    this.randomness = randomness;
-    this.clock = clock;
-    this.broker = broker;
-    this.topicCreation = new TopicCreation(broker, randomness, clock);
-    this.topicDeletion = new TopicDeletion(broker.deleteTopicEnable());
-    this.partitionGrowth = new PartitionGrowth(randomness);
-    this.aclCreation = new AclCreation(randomness);
-    this.configReplacement = new ConfigReplacement(new ConfigAlteration(broker));
-    this.configIncrement = new ConfigIncrement(broker);
-  }
+record CommandHandler(
+    BrokerConfig broker,
+    Randomness randomness,
+    Clock clock,
+    ResourceBudget budget,
+    StateMemory memory) {
 
   /** The result has the type of the command's response, which the compiler can't see. */
   @SuppressWarnings("unchecked")
@@ -99,21 +74,26 @@ final class CommandHandler {
       ClusterImage image, Command<?> command, PolicyReview review) {
     return switch (command) {
       case CreateTopics c ->
-          topicCreation.decide(image, c.request(), limit(image), configLimit(image), review);
-      case DeleteTopics c -> topicDeletion.decide(image, c.request());
-      case CreatePartitions c -> partitionGrowth.decide(image, c.request(), limit(image));
+          new TopicCreation(broker, randomness, clock)
+              .decide(image, c.request(), limit(image), configLimit(image), review);
+      case DeleteTopics c ->
+          new TopicDeletion(broker.deleteTopicEnable()).decide(image, c.request());
+      case CreatePartitions c -> growth().decide(image, c.request(), limit(image));
       case AlterConfigs c ->
-          configReplacement.decide(image, c.request(), configLimit(image), review);
+          new ConfigReplacement(new ConfigAlteration(broker))
+              .decide(image, c.request(), configLimit(image), review);
       case IncrementalAlterConfigs c ->
-          configIncrement.decide(
-              image,
-              c.request(),
-              configLimit(image),
-              review,
-              (seen, resource) ->
-                  mirror(seen, resource.resourceName(), MirrorWire.command(resource), review));
+          increment()
+              .decide(
+                  image,
+                  c.request(),
+                  configLimit(image),
+                  review,
+                  (seen, resource) ->
+                      mirror(seen, resource.resourceName(), MirrorWire.command(resource), review));
       case CreateAcls c ->
-          aclCreation.decide(image, c.request(), metadataLimit(image, "ACLs", image.acls().byId()));
+          new AclCreation(randomness)
+              .decide(image, c.request(), metadataLimit(image, "ACLs", image.acls().byId()));
       case DeleteAcls c -> AclDeletion.decide(image, c.request());
       case AlterClientQuotas c ->
           QuotaAlteration.decide(
@@ -169,14 +149,15 @@ final class CommandHandler {
         TopicImage topic = topics.following(c.topic());
         yield c.partitions() <= topic.partitions().size()
             ? List.of()
-            : partitionGrowth.grow(
-                image,
-                new CreatePartitionsTopic().name(topic.name()).count(c.partitions()),
-                limit(image));
+            : growth()
+                .grow(
+                    image,
+                    new CreatePartitionsTopic().name(topic.name()).count(c.partitions()),
+                    limit(image));
       }
       case MirrorCommand.Configure c ->
-          configIncrement.configure(
-              image, topics.following(c.topic()).name(), c, configLimit(image), review);
+          increment()
+              .configure(image, topics.following(c.topic()).name(), c, configLimit(image), review);
       case MirrorCommand.Failback _, MirrorCommand.Recover _, MirrorCommand.Rewind _ ->
           throw new RefusedException(
               ErrorCode.INVALID_REQUEST,
@@ -229,6 +210,14 @@ final class CommandHandler {
 
   private TokenOffice tokens(ClusterImage image) {
     return new TokenOffice(broker.tokens(), image.tokens().values(), clock.wallMs());
+  }
+
+  private PartitionGrowth growth() {
+    return new PartitionGrowth(new ReplicaPlacer(randomness));
+  }
+
+  private ConfigIncrement increment() {
+    return new ConfigIncrement(new ConfigAlteration(broker));
   }
 
   private Elections elections(ClusterImage image) {

@@ -34,19 +34,12 @@ import org.jspecify.annotations.Nullable;
 /**
  * Does the part that AlterConfigs and IncrementalAlterConfigs have in common: checks, and what
  * differs.
+ *
+ * @param broker what topics inherit, but for what is set at run time
  */
-final class ConfigAlteration {
+record ConfigAlteration(BrokerConfig broker) {
   private static final Set<String> ABOUT_ELECTIONS =
       Set.of("min.insync.replicas", "unclean.leader.election.enable");
-
-  private final BrokerConfig broker;
-
-  /**
-   * @param broker what topics inherit, but for what is set at run time
-   */
-  ConfigAlteration(BrokerConfig broker) {
-    this.broker = broker;
-  }
 
   private static String key(AlterConfigsResource resource) {
     return resource.resourceType() + " " + resource.resourceName();

@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigKey;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.ConfigType;
@@ -28,17 +27,11 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /** Decides IncrementalAlterConfigs (KIP-339). */
-final class ConfigIncrement {
+record ConfigIncrement(ConfigAlteration alteration) {
   private static final byte SET = 0;
   private static final byte DELETE = 1;
   private static final byte APPEND = 2;
   private static final byte SUBTRACT = 3;
-
-  private final ConfigAlteration alteration;
-
-  ConfigIncrement(BrokerConfig broker) {
-    this.alteration = new ConfigAlteration(broker);
-  }
 
   ControllerResult<IncrementalAlterConfigsResponse> decide(
       ClusterImage image,

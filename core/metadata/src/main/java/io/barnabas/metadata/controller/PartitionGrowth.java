@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Randomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
@@ -18,12 +17,7 @@ import java.util.List;
 import java.util.Set;
 
 /** Decides CreatePartitions. */
-final class PartitionGrowth {
-  private final ReplicaPlacer placer;
-
-  PartitionGrowth(Randomness randomness) {
-    this.placer = new ReplicaPlacer(randomness);
-  }
+record PartitionGrowth(ReplicaPlacer placer) {
 
   ControllerResult<CreatePartitionsResponse> decide(
       ClusterImage image, CreatePartitionsRequest request, PartitionLimit limit) {

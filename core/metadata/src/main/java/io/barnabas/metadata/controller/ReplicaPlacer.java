@@ -16,13 +16,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Decides which brokers get the replicas of new partitions. */
-final class ReplicaPlacer {
-  private final Randomness randomness;
-
-  ReplicaPlacer(Randomness randomness) {
-    this.randomness = randomness;
-  }
-
+record ReplicaPlacer(Randomness randomness) {
   /**
    * Spreads partitions over the brokers in service, and over their racks. Where those are too few,
    * brokers that are down get the remaining replicas, as in Kafka.

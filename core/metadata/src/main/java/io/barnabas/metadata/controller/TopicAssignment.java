@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.environment.Randomness;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
@@ -12,16 +11,8 @@ import java.util.Comparator;
 import java.util.List;
 
 /** The replicas of a new topic: those the user chose, or as many as the user asked for. */
-final class TopicAssignment {
+record TopicAssignment(BrokerConfig broker, ReplicaPlacer placer) {
   private static final int DEFAULT = -1;
-
-  private final BrokerConfig broker;
-  private final ReplicaPlacer placer;
-
-  TopicAssignment(BrokerConfig broker, Randomness randomness) {
-    this.broker = broker;
-    this.placer = new ReplicaPlacer(randomness);
-  }
 
   /**
    * The brokers of each partition, the preferred leader first.

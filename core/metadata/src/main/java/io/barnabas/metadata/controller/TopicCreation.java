@@ -36,23 +36,11 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Decides CreateTopics. */
-final class TopicCreation {
+record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
   private static final int DEFAULT = -1;
 
   /** Kafka's limit on what one request may ask for. */
   static final int MAX_PARTITIONS_PER_REQUEST = 10_000;
-
-  private final BrokerConfig broker;
-  private final Randomness randomness;
-  private final Clock clock;
-  private final TopicAssignment assignment;
-
-  TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
-    this.clock = clock;
-    this.broker = broker;
-    this.randomness = randomness;
-    this.assignment = new TopicAssignment(broker, randomness);
-  }
 
   ControllerResult<CreateTopicsResponse> decide(
       ClusterImage image,
@@ -119,7 +107,8 @@ final class TopicCreation {
     TopicNameRules.check(topic.name(), image.topics());
     BrokerConfig effective = EffectiveConfig.of(broker, image);
     Map<String, String> configs = configs(image, topic, effective);
-    List<List<Integer>> replicas = assignment.of(image, topic);
+    List<List<Integer>> replicas =
+        new TopicAssignment(broker, new ReplicaPlacer(randomness)).of(image, topic);
     Optional<RestoredTopic> restored = RestoredTopic.in(topic, image);
     Uuid id = restored.map(RestoredTopic::id).orElseGet(() -> Uuid.random(randomness::nextUuid));
     // As in Kafka, the policy for configs sees a new topic's too, and first.

@@ -17,16 +17,12 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Decides DeleteTopics. */
-final class TopicDeletion {
-  private final boolean isEnabled;
-
-  /**
-   * @param isEnabled {@code delete.topic.enable}
-   */
-  TopicDeletion(boolean isEnabled) {
-    this.isEnabled = isEnabled;
-  }
+/**
+ * Decides DeleteTopics.
+ *
+ * @param isEnabled {@code delete.topic.enable}
+ */
+record TopicDeletion(boolean isEnabled) {
 
   ControllerResult<DeleteTopicsResponse> decide(ClusterImage image, DeleteTopicsRequest request) {
     List<DeleteTopicState> asked = new ArrayList<>(request.topics());

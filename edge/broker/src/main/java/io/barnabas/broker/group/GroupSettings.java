@@ -19,17 +19,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Holds the settings of a broker's group coordinators. Immutable; any shard. */
-final class GroupSettings {
-  private final GroupConfig config;
-  private final Supplier<ClusterImage> image;
-  private final GroupMetrics metrics;
-
-  private GroupSettings(GroupConfig config, Supplier<ClusterImage> image, GroupMetrics metrics) {
-    this.config = config;
-    this.image = image;
-    this.metrics = metrics;
-  }
-
+record GroupSettings(GroupConfig config, Supplier<ClusterImage> image, GroupMetrics metrics) {
   /**
    * Reads the broker's configs.
    *

@@ -28,18 +28,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Has this broker coordinate the partitions of {@code __share_group_state} that it leads. */
-final class ShareCoordinators {
+record ShareCoordinators(BrokerConfig config, Supplier<ClusterImage> image, StateBudget budget) {
   private static final Logger log = LoggerFactory.getLogger(ShareCoordinators.class);
-
-  private final BrokerConfig config;
-  private final Supplier<ClusterImage> image;
-  private final StateBudget budget;
-
-  private ShareCoordinators(BrokerConfig config, Supplier<ClusterImage> image, StateBudget budget) {
-    this.config = config;
-    this.image = image;
-    this.budget = budget;
-  }
 
   static HostedCoordinators<ShareCoordinator> start(
       BrokerConfig config, Supplier<ClusterImage> image, Partitions partitions) {

@@ -24,16 +24,8 @@ import org.slf4j.LoggerFactory;
  * reaches furthest is the one that was written to last; the others are put aside as strays and
  * kept. To be used at the start, on the shard that opened the directories.
  */
-final class DuplicateLogs {
+record DuplicateLogs(Shard shard, LogDirs logDirs) {
   private static final Logger log = LoggerFactory.getLogger(DuplicateLogs.class);
-
-  private final Shard shard;
-  private final LogDirs logDirs;
-
-  DuplicateLogs(Shard shard, LogDirs logDirs) {
-    this.shard = shard;
-    this.logDirs = logDirs;
-  }
 
   /** Completes when every partition has one log, or is known to have none that can be told. */
   CompletionStage<Void> resolve() {

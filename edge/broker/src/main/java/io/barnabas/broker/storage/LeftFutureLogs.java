@@ -24,18 +24,8 @@ import org.slf4j.LoggerFactory;
  * begun anew. To be used on the shard that opened the directories, when it is known which logs
  * there are.
  */
-final class LeftFutureLogs {
+record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
   private static final Logger log = LoggerFactory.getLogger(LeftFutureLogs.class);
-
-  private final Shard shard;
-  private final LogDirs logDirs;
-  private final GivenPartitions given;
-
-  LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
-    this.shard = shard;
-    this.logDirs = logDirs;
-    this.given = given;
-  }
 
   CompletionStage<Void> settle() {
     List<CompletionStage<Void>> settled = new ArrayList<>();

@@ -25,19 +25,13 @@ import java.util.stream.Collectors;
 /**
  * Reads and writes the ACLs as Kafka's {@code AclAuthorizer} keeps them: a znode for each resource.
  */
-final class AclZnodes {
+record AclZnodes(Mirror mirror) {
   static final String LITERAL = "/kafka-acl";
   static final String EXTENDED = "/kafka-acl-extended";
 
   private enum Permission {
     ALLOW,
     DENY
-  }
-
-  private final Mirror mirror;
-
-  AclZnodes(Mirror mirror) {
-    this.mirror = mirror;
   }
 
   private static String folder(ResourceType type, boolean isPrefix) {

@@ -22,19 +22,11 @@ import org.slf4j.LoggerFactory;
  * which shows in the epoch that {@link #ROOT} holds: it is behind then.
  */
 @Internal
-public final class StateZnodes {
+public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
   public static final String ROOT = "/barnabas/state";
 
   private static final Logger log = LoggerFactory.getLogger(StateZnodes.class);
   private static final String CLUSTER = ROOT + "/cluster";
-
-  private final Mirror mirror;
-  private final ConfigZnodes configs;
-
-  StateZnodes(Mirror mirror, ConfigZnodes configs) {
-    this.mirror = mirror;
-    this.configs = configs;
-  }
 
   /** By its id, so that a later topic of the same name inherits nothing. */
   private static String path(TopicImage topic) {
