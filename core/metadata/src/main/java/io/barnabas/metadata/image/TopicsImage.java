@@ -1,5 +1,6 @@
 package io.barnabas.metadata.image;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Collection;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +40,13 @@ public final class TopicsImage {
   /** A topic by its id, null where there is none. */
   public @Nullable TopicImage find(Uuid id) {
     return byId.get(id);
+  }
+
+  /** A partition by its topic's name, null where there is none. */
+  @Internal
+  public @Nullable PartitionImage findPartition(String name, int number) {
+    TopicImage topic = find(name);
+    return topic == null ? null : topic.partition(number);
   }
 
   /** All of them, in no order that means anything. */

@@ -9,7 +9,6 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
-import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -62,8 +61,8 @@ public final class OtherBrokers {
 
   /** The broker that leads a partition; empty where it is this one, or none. */
   public OptionalInt leaderOf(TopicPartition partition) {
-    TopicImage topic = image.get().topics().find(partition.topic());
-    PartitionImage found = topic == null ? null : topic.partition(partition.partition());
+    PartitionImage found =
+        image.get().topics().findPartition(partition.topic(), partition.partition());
     return found == null
             || found.leader() == PartitionImage.NO_LEADER
             || found.leader() == brokers.self()

@@ -6,7 +6,6 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
@@ -33,8 +32,7 @@ public final class TopicLeaders {
    * no such partition.
    */
   <R> CompletionStage<R> ask(Shard asker, TopicPartition partition, PartitionQuestion<R> question) {
-    TopicImage topic = image.get().topics().find(partition.topic());
-    return topic == null || topic.partition(partition.partition()) == null
+    return image.get().topics().findPartition(partition.topic(), partition.partition()) == null
         ? CompletableFuture.failedStage(
             new RefusedException(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + partition))

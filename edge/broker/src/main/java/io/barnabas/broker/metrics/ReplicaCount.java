@@ -8,7 +8,6 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
-import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.replication.remote.TieredLog;
 import java.util.Set;
 
@@ -27,9 +26,10 @@ record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBefor
 
   private void add(Totals totals, ReplicaStatus replica) {
     PartitionLog log = replica.log();
-    TopicImage topic = image.topics().find(log.topicPartition().topic());
     PartitionImage partition =
-        topic == null ? null : topic.partition(log.topicPartition().partition());
+        image
+            .topics()
+            .findPartition(log.topicPartition().topic(), log.topicPartition().partition());
     if (partition == null) {
       return;
     }

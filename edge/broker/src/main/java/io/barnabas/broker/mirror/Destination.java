@@ -22,7 +22,6 @@ import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
-import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -186,8 +185,8 @@ final class Destination {
   }
 
   private boolean isCurrent(MirrorProgress progress) {
-    TopicImage topic = image().topics().find(progress.topic());
-    PartitionImage partition = topic == null ? null : topic.partition(progress.partition());
+    PartitionImage partition =
+        image().topics().findPartition(progress.topic(), progress.partition());
     return partition != null && partition.leaderEpoch() == progress.leaderEpoch();
   }
 

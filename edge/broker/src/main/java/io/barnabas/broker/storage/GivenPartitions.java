@@ -7,7 +7,6 @@ import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Says which partitions the cluster gives to a node.
@@ -18,12 +17,14 @@ public record GivenPartitions(ClusterImage image, int nodeId) {
   /** The id of the topic that a partition is of; empty where the cluster has no such partition. */
   Optional<Uuid> topicId(TopicPartition partition) {
     TopicImage topic = image.topics().find(partition.topic());
-    return topic == null || find(partition) == null ? Optional.empty() : Optional.of(topic.id());
+    return topic == null || topic.partition(partition.partition()) == null
+        ? Optional.empty()
+        : Optional.of(topic.id());
   }
 
   /** Whether the node has a replica. */
   boolean contains(TopicPartition partition) {
-    PartitionImage found = find(partition);
+    PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
     return found != null && found.replicas().contains(nodeId);
   }
 
@@ -31,10 +32,5 @@ public record GivenPartitions(ClusterImage image, int nodeId) {
   public boolean has(LogIdentity log) {
     return contains(log.topicPartition())
         && topicId(log.topicPartition()).equals(Optional.of(log.topicId()));
-  }
-
-  private @Nullable PartitionImage find(TopicPartition partition) {
-    TopicImage topic = image.topics().find(partition.topic());
-    return topic == null ? null : topic.partition(partition.partition());
   }
 }

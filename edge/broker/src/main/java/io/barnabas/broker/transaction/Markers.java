@@ -8,7 +8,6 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.record.TransactionMarker;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -24,8 +23,7 @@ public record Markers(
     HostedCoordinators<GroupCoordinator> groups) {
   /** Whether the cluster has such a partition. */
   public boolean isKnown(TopicPartition partition) {
-    TopicImage topic = image.get().topics().find(partition.topic());
-    return topic != null && topic.partition(partition.partition()) != null;
+    return image.get().topics().findPartition(partition.topic(), partition.partition()) != null;
   }
 
   /** Writes a marker; completes when it is committed. Fails with what {@link Failure} reads. */

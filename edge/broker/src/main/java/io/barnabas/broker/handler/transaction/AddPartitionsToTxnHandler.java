@@ -17,7 +17,6 @@ import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
@@ -133,16 +132,11 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
     for (Participant one : asked) {
       if (InternalTopics.contains(one.topic()) || !rights.allow(WRITE, TOPIC, one.topic())) {
         obstacles.put(one, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
-      } else if (!exists(current, one)) {
+      } else if (current.topics().findPartition(one.topic(), one.partition()) == null) {
         obstacles.put(one, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
       }
     }
     return obstacles;
-  }
-
-  private static boolean exists(ClusterImage image, Participant participant) {
-    TopicImage topic = image.topics().find(participant.topic());
-    return topic != null && topic.partition(participant.partition()) != null;
   }
 
   private static Set<Participant> participants(List<AddPartitionsToTxnTopic> topics) {
