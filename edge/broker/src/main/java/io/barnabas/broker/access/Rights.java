@@ -106,6 +106,12 @@ public final class Rights {
     return noted(has(operation, type, name, Audit.ALL), operation, type, name);
   }
 
+  /** As {@link #allow}, on the cluster. */
+  @Internal
+  public boolean allowOnCluster(Operation operation) {
+    return allow(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+  }
+
   /** The same for a topic, where a right to do it to all the cluster will do, too. */
   public boolean allowOnTopicOrCluster(Operation operation, String topic) {
     boolean isAllowed =
@@ -180,6 +186,12 @@ public final class Rights {
     if (!allow(operation, type, name)) {
       throw refusal(type);
     }
+  }
+
+  /** As {@link #require}, on the cluster. */
+  @Internal
+  public void requireOnCluster(Operation operation) {
+    require(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
 
   /** Starts something if the client may do it; else the stage fails as {@link #require} does. */

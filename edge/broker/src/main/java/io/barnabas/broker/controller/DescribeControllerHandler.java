@@ -1,8 +1,6 @@
 package io.barnabas.broker.controller;
 
 import static io.barnabas.metadata.acl.Operation.ALTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -42,7 +40,7 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
 
   @Override
   public void handle(Call<DescribeClusterRequest> call) {
-    if (!call.rights().allow(ALTER, CLUSTER, CLUSTER_NAME)) {
+    if (!call.rights().allowOnCluster(ALTER)) {
       call.answer(
           new DescribeClusterResponse().errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
       return;

@@ -1,12 +1,9 @@
 package io.barnabas.broker.controller;
 
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
@@ -25,7 +22,7 @@ public record LoneQuorumHandler(
 
   @Override
   public void handle(Call<DescribeQuorumRequest> call) {
-    if (call.rights().allow(Operation.DESCRIBE, ResourceType.CLUSTER, CLUSTER_NAME)) {
+    if (call.rights().allowOnCluster(Operation.DESCRIBE)) {
       call.answer(controller.epoch(call.shard()).thenApply(epoch -> describe(call, epoch)));
     } else {
       call.answer(

@@ -1,8 +1,6 @@
 package io.barnabas.broker.controller;
 
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.partition.ShardQuestion;
@@ -24,7 +22,7 @@ public record QuorumClientHandler<Q extends Message, R extends Message>(
     implements ApiHandler<Q> {
   @Override
   public void handle(Call<Q> call) {
-    if (!call.rights().allow(operation, CLUSTER, CLUSTER_NAME)) {
+    if (!call.rights().allowOnCluster(operation)) {
       call.answer(refusal.apply(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
       return;
     }

@@ -2,8 +2,6 @@ package io.barnabas.broker.controller;
 
 import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.ApiHandler;
@@ -53,7 +51,7 @@ public record QuorumHandler<Q extends Message>(
 
   @Override
   public void handle(Call<Q> call) {
-    if (!call.rights().allow(operation, CLUSTER, CLUSTER_NAME)) {
+    if (!call.rights().allowOnCluster(operation)) {
       call.answer(refusal.apply(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
       return;
     }

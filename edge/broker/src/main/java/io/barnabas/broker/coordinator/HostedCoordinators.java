@@ -78,6 +78,18 @@ public final class HostedCoordinators<S extends StateMachine> {
     return onPartition(asker, partitionOf(groupId), runtime -> runtime.askAsMember(question));
   }
 
+  /** As {@link #askAsMember}, if the client may read the group. */
+  @Internal
+  public <T> CompletionStage<T> askForMember(
+      Call<?> call, String groupId, Function<S, Decision<T>> question) {
+    return call.rights()
+        .ifAllowed(
+            Operation.READ,
+            ResourceType.GROUP,
+            groupId,
+            () -> askAsMember(call.shard(), groupId, question));
+  }
+
   /** Asks for a client, if it may do that to the group or transactional id. */
   public <T> CompletionStage<T> askFor(
       Call<?> call,

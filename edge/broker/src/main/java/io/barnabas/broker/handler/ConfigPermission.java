@@ -6,7 +6,6 @@ import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.MirrorWire;
-import java.util.function.Predicate;
 
 /** Says whose permission the configs of a resource need. */
 final class ConfigPermission {
@@ -20,8 +19,7 @@ final class ConfigPermission {
     return switch (ConfigResource.Type.forId(type)) {
       case TOPIC -> rights.allow(operation, ResourceType.TOPIC, name);
       case GROUP -> rights.allow(operation, ResourceType.GROUP, name);
-      case BROKER, BROKER_LOGGER, CLIENT_METRICS ->
-          rights.allow(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+      case BROKER, BROKER_LOGGER, CLIENT_METRICS -> rights.allowOnCluster(operation);
       case null -> type != MirrorWire.RESOURCE_TYPE || allowsMirroring(rights, operation);
     };
   }
@@ -31,11 +29,9 @@ final class ConfigPermission {
    * each other.
    */
   private static boolean allowsMirroring(Rights rights, Operation operation) {
-    Predicate<Operation> may =
-        it -> rights.allow(it, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
     return operation == Operation.ALTER_CONFIGS
-        ? may.test(Operation.ALTER) && may.test(operation)
-        : rights.coverCluster(Operation.CLUSTER_ACTION) || may.test(operation);
+        ? rights.allowOnCluster(Operation.ALTER) && rights.allowOnCluster(operation)
+        : rights.coverCluster(Operation.CLUSTER_ACTION) || rights.allowOnCluster(operation);
   }
 
   /** The failure to tell where they are not allowed. */

@@ -1,8 +1,6 @@
 package io.barnabas.broker.handler;
 
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -31,7 +29,7 @@ public final class DescribeUserScramCredentialsHandler
 
   @Override
   public void handle(Call<DescribeUserScramCredentialsRequest> call) {
-    if (!call.rights().allow(DESCRIBE, CLUSTER, CLUSTER_NAME)) {
+    if (!call.rights().allowOnCluster(DESCRIBE)) {
       call.answer(
           new DescribeUserScramCredentialsResponse()
               .errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code())

@@ -81,8 +81,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
   /** Only brokers have business with share coordinators. */
   private static boolean mayFind(Call<FindCoordinatorRequest> call, String key) {
     return CoordinatorType.of(call.request().keyType()) == CoordinatorType.SHARE
-        ? call.rights()
-            .allow(Operation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)
+        ? call.rights().allowOnCluster(Operation.CLUSTER_ACTION)
         : call.rights().allow(DESCRIBE, resourceType(call.request()), key);
   }
 

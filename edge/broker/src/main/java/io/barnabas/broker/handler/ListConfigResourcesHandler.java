@@ -1,8 +1,6 @@
 package io.barnabas.broker.handler;
 
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -36,7 +34,7 @@ public final class ListConfigResourcesHandler implements ApiHandler<ListConfigRe
 
   @Override
   public void handle(Call<ListConfigResourcesRequest> call) {
-    if (!call.rights().allow(DESCRIBE_CONFIGS, CLUSTER, CLUSTER_NAME)) {
+    if (!call.rights().allowOnCluster(DESCRIBE_CONFIGS)) {
       call.answer(
           new ListConfigResourcesResponse()
               .errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));

@@ -1,8 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
-
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -43,7 +40,7 @@ public record TaskStatusHandler(
     OptionalInt asked = TaskStatus.nodeAskedIn(call.request());
     if (asked.isEmpty()) {
       others.handle(call);
-    } else if (!call.rights().allow(needed, CLUSTER, CLUSTER_NAME)) {
+    } else if (!call.rights().allowOnCluster(needed)) {
       call.answer(
           refusal(
               ErrorCode.CLUSTER_AUTHORIZATION_FAILED, "it needs " + needed + " on the cluster"));

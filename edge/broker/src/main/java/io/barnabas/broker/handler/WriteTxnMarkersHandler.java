@@ -2,8 +2,6 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Failure;
@@ -95,7 +93,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
   }
 
   private static boolean mayWrite(Rights rights) {
-    return rights.coverCluster(ALTER) || rights.allow(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
+    return rights.coverCluster(ALTER) || rights.allowOnCluster(CLUSTER_ACTION);
   }
 
   /** Who writes markers does not know the errors of the coordinators that take some of them. */

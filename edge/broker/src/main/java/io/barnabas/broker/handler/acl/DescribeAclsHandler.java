@@ -1,8 +1,6 @@
 package io.barnabas.broker.handler.acl;
 
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.request.ApiHandler;
@@ -41,7 +39,7 @@ public final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest
   @Override
   public void handle(Call<DescribeAclsRequest> call) {
     try {
-      call.rights().require(DESCRIBE, CLUSTER, CLUSTER_NAME);
+      call.rights().requireOnCluster(DESCRIBE);
       access.requireAuthorizer();
       AclFilter filter = filter(call.request());
       filter.check();

@@ -1,8 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -24,14 +21,8 @@ public final class HeartbeatHandler implements ApiHandler<HeartbeatRequest> {
   public void handle(Call<HeartbeatRequest> call) {
     HeartbeatRequest request = call.request();
     call.answer(
-        call.rights()
-            .ifAllowed(
-                READ,
-                GROUP,
-                request.groupId(),
-                () ->
-                    coordinators.askAsMember(
-                        call.shard(), request.groupId(), it -> it.heartbeat(request)))
+        coordinators
+            .askForMember(call, request.groupId(), it -> it.heartbeat(request))
             .exceptionally(Failure.told(why -> refusal(why.error()))));
   }
 

@@ -1,8 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -33,14 +30,8 @@ public final class JoinGroupHandler implements ApiHandler<JoinGroupRequest> {
     }
     Requester requester = Requesters.of(call);
     call.answer(
-        call.rights()
-            .ifAllowed(
-                READ,
-                GROUP,
-                request.groupId(),
-                () ->
-                    coordinators.askAsMember(
-                        call.shard(), request.groupId(), it -> it.joinGroup(requester, request)))
+        coordinators
+            .askForMember(call, request.groupId(), it -> it.joinGroup(requester, request))
             .exceptionally(Failure.coded(code -> refusal(request, code)))
             .thenApply(response -> told(response, call.version())));
   }

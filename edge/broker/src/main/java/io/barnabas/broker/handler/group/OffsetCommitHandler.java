@@ -11,7 +11,6 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.metadata.acl.Operation;
-import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -53,9 +52,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     return call.rights()
         .decide(
             () -> {
-              call.rights()
-                  .require(
-                      Operation.CLUSTER_ACTION, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+              call.rights().requireOnCluster(Operation.CLUSTER_ACTION);
               return request.groupId();
             })
         .thenCompose(

@@ -1,8 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -31,14 +28,8 @@ public final class SyncGroupHandler implements ApiHandler<SyncGroupRequest> {
       return;
     }
     call.answer(
-        call.rights()
-            .ifAllowed(
-                READ,
-                GROUP,
-                request.groupId(),
-                () ->
-                    coordinators.askAsMember(
-                        call.shard(), request.groupId(), it -> it.syncGroup(request)))
+        coordinators
+            .askForMember(call, request.groupId(), it -> it.syncGroup(request))
             .exceptionally(Failure.told(why -> refusal(why.error()))));
   }
 

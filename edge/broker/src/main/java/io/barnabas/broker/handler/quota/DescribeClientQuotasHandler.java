@@ -1,8 +1,6 @@
 package io.barnabas.broker.handler.quota;
 
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -31,7 +29,7 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
   @Override
   public void handle(Call<DescribeClientQuotasRequest> call) {
     try {
-      call.rights().require(DESCRIBE_CONFIGS, CLUSTER, CLUSTER_NAME);
+      call.rights().requireOnCluster(DESCRIBE_CONFIGS);
       QuotaFilter filter = QuotaFilter.of(call.request());
       call.answer(
           new DescribeClientQuotasResponse().entries(entries(image.get().quotas(), filter)));

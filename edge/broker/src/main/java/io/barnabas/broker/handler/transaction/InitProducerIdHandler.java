@@ -3,7 +3,6 @@ package io.barnabas.broker.handler.transaction;
 import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
 import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -92,7 +91,7 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
   private static boolean mayWriteIdempotently(Rights rights) {
     return rights.coverCluster(IDEMPOTENT_WRITE)
         || rights.coverSome(WRITE, TOPIC)
-        || rights.allow(IDEMPOTENT_WRITE, CLUSTER, CLUSTER_NAME);
+        || rights.allowOnCluster(IDEMPOTENT_WRITE);
   }
 
   private static InitProducerIdResponse refusal(ErrorCode error) {
