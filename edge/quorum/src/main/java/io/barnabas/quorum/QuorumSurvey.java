@@ -22,7 +22,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -71,7 +70,7 @@ final class QuorumSurvey {
   /** Fails with {@link MetadataStoreException} if a broker can't know which quorum to follow. */
   CompletionStage<Void> requireOneQuorum() {
     if (member.settings().isController() || member.others().size() < 2) {
-      return CompletableFuture.completedStage(null);
+      return Stages.done();
     }
     return askAll()
         .thenAccept(

@@ -24,7 +24,6 @@ import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.FindCoordinatorResponse.Coordinator;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -73,7 +72,7 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         coordinators == null
                 || keys.allowed().stream().allMatch(key -> isMalformed(call, key))
                 || image.get().topics().find(coordinators.topic().name()) != null
-            ? CompletableFuture.completedStage(null)
+            ? Stages.done()
             : createTopic(call, coordinators.topic());
     call.answer(ready.thenApply(_ -> answer(call, keys.refused())));
   }

@@ -18,7 +18,6 @@ import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerPar
 import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
 import io.barnabas.record.TransactionMarker;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -65,11 +64,9 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
 
   private CompletionStage<WritableTxnMarkerTopicResult> write(
       Call<WriteTxnMarkersRequest> call, WritableTxnMarkerTopic topic, TransactionMarker marker) {
-    List<CompletionStage<WritableTxnMarkerPartitionResult>> partitions =
-        topic.partitionIndexes().stream()
-            .map(index -> write(call, new TopicPartition(topic.name(), index), marker))
-            .toList();
-    return TopicLeaders.all(partitions)
+    return TopicLeaders.each(
+            topic.partitionIndexes(),
+            index -> write(call, new TopicPartition(topic.name(), index), marker))
         .thenApply(
             results -> new WritableTxnMarkerTopicResult().name(topic.name()).partitions(results));
   }

@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -36,7 +35,7 @@ record DuplicateLogs(Shard shard, LogDirs logDirs) {
 
   private CompletionStage<Void> resolve(TopicPartition partition) {
     List<Found> found = new ArrayList<>();
-    CompletionStage<Void> looked = CompletableFuture.completedStage(null);
+    CompletionStage<Void> looked = Stages.done();
     for (LogDirectory directory : logDirs.placement().directoriesOf(partition)) {
       Path folder = folder(directory, partition);
       looked =

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,7 +49,7 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
       return directory.delete(folder);
     }
     return logDirs.whyOffline(partition).isPresent()
-        ? CompletableFuture.completedStage(null)
+        ? Stages.done()
         : promote(directory, folder, topicId.get());
   }
 

@@ -6,6 +6,7 @@ import io.barnabas.broker.cluster.RemoteMetrics;
 import io.barnabas.broker.handler.LogDirReport;
 import io.barnabas.broker.handler.LogDirReport.LogDir;
 import io.barnabas.broker.handler.LogDirReport.LogSize;
+import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Internal;
@@ -15,7 +16,6 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.FutureReplica;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -99,22 +99,14 @@ public final class LogDirSizes implements LogDirReport {
   }
 
   private CompletionStage<List<LogDir>> measureAll(Shard asker, List<Placed> logs) {
-    CompletionStage<List<LogDir>> measured = CompletableFuture.completedStage(new ArrayList<>());
+
     Map<Path, List<LogSize>> inside =
         logs.stream()
             .collect(
                 Collectors.groupingBy(
                     Placed::directory, Collectors.mapping(Placed::log, Collectors.toList())));
-    for (DirectoryState directory : directories.get()) {
-      measured =
-          measured.thenCombine(
-              measure(asker, directory, inside.getOrDefault(directory.path(), List.of())),
-              (dirs, dir) -> {
-                dirs.add(dir);
-                return dirs;
-              });
-    }
-    return measured;
+    return TopicLeaders.each(
+        directories.get(), it -> measure(asker, it, inside.getOrDefault(it.path(), List.of())));
   }
 
   private static CompletionStage<LogDir> measure(

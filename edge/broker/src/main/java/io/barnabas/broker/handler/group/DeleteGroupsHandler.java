@@ -28,11 +28,9 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
   @Override
   public void handle(Call<DeleteGroupsRequest> call) {
     call.answer(
-        TopicLeaders.all(
-                call.request().groupsNames().stream()
-                    .distinct()
-                    .map(groupId -> delete(call, groupId))
-                    .toList())
+        TopicLeaders.each(
+                call.request().groupsNames().stream().distinct().toList(),
+                groupId -> delete(call, groupId))
             .thenApply(results -> new DeleteGroupsResponse().results(results)));
   }
 

@@ -25,11 +25,8 @@ public record ShareGroupDescribeHandler(
   @Override
   public void handle(Call<ShareGroupDescribeRequest> call) {
     call.answer(
-        TopicLeaders.all(
-                call.request().groupIds().stream()
-                    .distinct()
-                    .map(id -> describe(call, id))
-                    .toList())
+        TopicLeaders.each(
+                call.request().groupIds().stream().distinct().toList(), id -> describe(call, id))
             .thenApply(groups -> new ShareGroupDescribeResponse().groups(groups)));
   }
 

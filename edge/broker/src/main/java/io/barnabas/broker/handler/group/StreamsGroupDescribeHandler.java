@@ -32,11 +32,8 @@ public record StreamsGroupDescribeHandler(
   @Override
   public void handle(Call<StreamsGroupDescribeRequest> call) {
     call.answer(
-        TopicLeaders.all(
-                call.request().groupIds().stream()
-                    .distinct()
-                    .map(id -> describe(call, id))
-                    .toList())
+        TopicLeaders.each(
+                call.request().groupIds().stream().distinct().toList(), id -> describe(call, id))
             .thenApply(groups -> new StreamsGroupDescribeResponse().groups(groups)));
   }
 

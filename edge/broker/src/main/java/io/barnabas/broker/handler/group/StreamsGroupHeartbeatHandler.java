@@ -32,7 +32,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
@@ -112,7 +111,7 @@ public record StreamsGroupHeartbeatHandler(
   private CompletionStage<Void> create(
       Call<StreamsGroupHeartbeatRequest> call, List<CreatableTopic> missing) {
     if (missing.isEmpty()) {
-      return CompletableFuture.completedStage(null);
+      return Stages.done();
     }
     return call.rights()
         .decide(
@@ -141,7 +140,7 @@ public record StreamsGroupHeartbeatHandler(
   private CompletionStage<Void> submit(
       Shard shard, List<CreatableTopic> topics, Map<String, String> failures) {
     if (topics.isEmpty()) {
-      return CompletableFuture.completedStage(null);
+      return Stages.done();
     }
     return controller
         .submit(shard, new Command.CreateTopics(new CreateTopicsRequest().topics(topics)))
