@@ -20,7 +20,6 @@ import io.barnabas.protocol.message.CreateAclsResponse.AclCreationResult;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 
 /** Makes ACLs. One that is there already is no error, and not made again. */
 record AclCreation(Randomness randomness) {
@@ -53,8 +52,7 @@ record AclCreation(Randomness randomness) {
   }
 
   private Uuid newId(Acls acls) {
-    UUID random = randomness.nextUuid();
-    Uuid id = new Uuid(random.getMostSignificantBits(), random.getLeastSignificantBits());
+    Uuid id = Uuid.of(randomness.nextUuid());
     return acls.byId().containsKey(id) ? newId(acls) : id;
   }
 

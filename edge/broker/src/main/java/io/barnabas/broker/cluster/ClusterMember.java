@@ -35,7 +35,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
@@ -265,10 +264,9 @@ public final class ClusterMember {
    */
   public CompletionStage<Void> announce(
       List<Listener> advertised, Supplier<CompletionStage<Void>> onRegistered) {
-    UUID incarnation = home.randomness().nextUuid();
+    Uuid run = Uuid.of(home.randomness().nextUuid());
     BrokerIdentity identity = new BrokerIdentity(config, logDirs, controller);
-    Uuid run =
-        new Uuid(incarnation.getMostSignificantBits(), incarnation.getLeastSignificantBits());
+
     return identity
         .register(home, advertised, run)
         .thenCompose(epoch -> onRegistered.get().thenApply(_ -> epoch))

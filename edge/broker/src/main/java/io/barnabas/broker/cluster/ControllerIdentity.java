@@ -14,7 +14,6 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ControllerRegistrationRequest;
 import io.barnabas.protocol.message.ControllerRegistrationRequest.Feature;
 import io.barnabas.protocol.primitive.Uuid;
-import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -49,14 +48,13 @@ public final class ControllerIdentity {
    */
   public static ControllerIdentity start(
       ActiveController quorum, BrokerConfig config, String host) {
-    UUID run = quorum.home().randomness().nextUuid();
+    Uuid run = Uuid.of(quorum.home().randomness().nextUuid());
     ControllerIdentity identity =
         new ControllerIdentity(
             quorum,
             new ControllerRegistrationRequest()
                 .controllerId(config.nodeId())
-                .incarnationId(
-                    new Uuid(run.getMostSignificantBits(), run.getLeastSignificantBits()))
+                .incarnationId(run)
                 .listeners(
                     config.listeners().advertisedControllers().stream()
                         .map(it -> endpoint(it, host))

@@ -189,9 +189,7 @@ public final class ClusterZnodes {
     }
     ByteBuffer record = Base64.getEncoder().encode(MetadataRecordCodec.encode(broker.toRecord()));
     String text = Json.ofVersion(1).put("record", UTF_8.decode(record).toString()).toString();
-    if (!text.equals(mirror.text(path))) {
-      edits.put(path, text);
-    }
+    mirror.putIfOther(path, text, edits);
   }
 
   private static Message decode(String text) {

@@ -58,6 +58,12 @@ public final class Mirror {
     return Json.parse(path, text(path));
   }
 
+  void putIfOther(String path, String text, Edits edits) {
+    if (!text.equals(text(path))) {
+      edits.put(path, text);
+    }
+  }
+
   /** The paths of all znodes below one, without its own part. */
   List<String> descendants(String path) {
     return below(path).keySet().stream().map(it -> it.substring(path.length() + 1)).toList();

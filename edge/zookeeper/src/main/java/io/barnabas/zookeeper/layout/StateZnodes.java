@@ -93,8 +93,6 @@ public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
     left.remove(CLUSTER);
     image.topics().all().forEach(it -> left.remove(path(it)));
     left.forEach(edits::delete);
-    if (!mirror.text(ROOT).equals(epoch(image))) {
-      edits.put(ROOT, epoch(image));
-    }
+    mirror.putIfOther(ROOT, epoch(image), edits);
   }
 }

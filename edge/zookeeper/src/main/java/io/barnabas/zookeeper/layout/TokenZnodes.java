@@ -44,11 +44,7 @@ final class TokenZnodes {
         .filter(id -> !tokens.containsKey(id))
         .forEach(id -> edits.delete(TOKENS + "/" + id));
     tokens.forEach(
-        (id, token) -> {
-          if (!text(token.toRecord()).equals(mirror.text(TOKENS + "/" + id))) {
-            edits.put(TOKENS + "/" + id, text(token.toRecord()));
-          }
-        });
+        (id, token) -> mirror.putIfOther(TOKENS + "/" + id, text(token.toRecord()), edits));
   }
 
   /** Kafka before 3.3 reads only version 1, which has no tokens made for others (KIP-373). */

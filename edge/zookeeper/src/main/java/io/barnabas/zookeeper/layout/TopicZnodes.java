@@ -169,10 +169,10 @@ public final class TopicZnodes {
       // A replica leaves the set in sync before it leaves the topic. A new state needs its topic.
       writeStates(topic, versions, true, after, edits);
       if (hasMoved(before.topics().find(topic.id()), topic, versions.keySet())) {
-        putIfOther(path(topic.name()), assignment(topic), edits);
-        putIfOther(
+        mirror.putIfOther(path(topic.name()), assignment(topic).toString(), edits);
+        mirror.putIfOther(
             path(topic.name()) + PARTITIONS,
-            Json.ofVersion(1).put(ID, topic.id().toString()),
+            Json.ofVersion(1).put(ID, topic.id().toString()).toString(),
             edits);
       }
       writeStates(topic, versions, false, after, edits);
@@ -206,13 +206,6 @@ public final class TopicZnodes {
                 it ->
                     !ReplicaPlan.of(before.partitions().get(it))
                         .equals(ReplicaPlan.of(after.partitions().get(it))));
-  }
-
-  private void putIfOther(String path, ObjectNode json, Edits edits) {
-    String text = json.toString();
-    if (!text.equals(mirror.text(path))) {
-      edits.put(path, text);
-    }
   }
 
   private static ObjectNode assignment(TopicImage topic) {
