@@ -20,16 +20,9 @@ import io.barnabas.protocol.message.CreateAclsResponse.AclCreationResult;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.UUID;
 
 /** Makes ACLs. One that is there already is no error, and not made again. */
-final class AclCreation {
-  private final Randomness randomness;
-
-  AclCreation(Randomness randomness) {
-    this.randomness = randomness;
-  }
-
+record AclCreation(Randomness randomness) {
   ControllerResult<CreateAclsResponse> decide(
       ClusterImage image, CreateAclsRequest request, MetadataLimit limit) {
     Acls acls = image.acls();
@@ -59,8 +52,7 @@ final class AclCreation {
   }
 
   private Uuid newId(Acls acls) {
-    UUID random = randomness.nextUuid();
-    Uuid id = new Uuid(random.getMostSignificantBits(), random.getLeastSignificantBits());
+    Uuid id = Uuid.of(randomness.nextUuid());
     return acls.byId().containsKey(id) ? newId(acls) : id;
   }
 

@@ -2,8 +2,6 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Failure;
@@ -20,7 +18,6 @@ import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerPar
 import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
 import io.barnabas.record.TransactionMarker;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -67,11 +64,9 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
 
   private CompletionStage<WritableTxnMarkerTopicResult> write(
       Call<WriteTxnMarkersRequest> call, WritableTxnMarkerTopic topic, TransactionMarker marker) {
-    List<CompletionStage<WritableTxnMarkerPartitionResult>> partitions =
-        topic.partitionIndexes().stream()
-            .map(index -> write(call, new TopicPartition(topic.name(), index), marker))
-            .toList();
-    return TopicLeaders.all(partitions)
+    return TopicLeaders.each(
+            topic.partitionIndexes(),
+            index -> write(call, new TopicPartition(topic.name(), index), marker))
         .thenApply(
             results -> new WritableTxnMarkerTopicResult().name(topic.name()).partitions(results));
   }
@@ -95,7 +90,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
   }
 
   private static boolean mayWrite(Rights rights) {
-    return rights.coverCluster(ALTER) || rights.allow(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
+    return rights.coverCluster(ALTER) || rights.allowOnCluster(CLUSTER_ACTION);
   }
 
   /** Who writes markers does not know the errors of the coordinators that take some of them. */

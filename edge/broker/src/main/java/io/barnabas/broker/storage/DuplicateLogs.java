@@ -12,7 +12,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -24,16 +23,8 @@ import org.slf4j.LoggerFactory;
  * reaches furthest is the one that was written to last; the others are put aside as strays and
  * kept. To be used at the start, on the shard that opened the directories.
  */
-final class DuplicateLogs {
+record DuplicateLogs(Shard shard, LogDirs logDirs) {
   private static final Logger log = LoggerFactory.getLogger(DuplicateLogs.class);
-
-  private final Shard shard;
-  private final LogDirs logDirs;
-
-  DuplicateLogs(Shard shard, LogDirs logDirs) {
-    this.shard = shard;
-    this.logDirs = logDirs;
-  }
 
   /** Completes when every partition has one log, or is known to have none that can be told. */
   CompletionStage<Void> resolve() {
@@ -44,7 +35,7 @@ final class DuplicateLogs {
 
   private CompletionStage<Void> resolve(TopicPartition partition) {
     List<Found> found = new ArrayList<>();
-    CompletionStage<Void> looked = CompletableFuture.completedStage(null);
+    CompletionStage<Void> looked = Stages.done();
     for (LogDirectory directory : logDirs.placement().directoriesOf(partition)) {
       Path folder = folder(directory, partition);
       looked =

@@ -13,7 +13,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,18 +23,8 @@ import org.slf4j.LoggerFactory;
  * begun anew. To be used on the shard that opened the directories, when it is known which logs
  * there are.
  */
-final class LeftFutureLogs {
+record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
   private static final Logger log = LoggerFactory.getLogger(LeftFutureLogs.class);
-
-  private final Shard shard;
-  private final LogDirs logDirs;
-  private final GivenPartitions given;
-
-  LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
-    this.shard = shard;
-    this.logDirs = logDirs;
-    this.given = given;
-  }
 
   CompletionStage<Void> settle() {
     List<CompletionStage<Void>> settled = new ArrayList<>();
@@ -60,7 +49,7 @@ final class LeftFutureLogs {
       return directory.delete(folder);
     }
     return logDirs.whyOffline(partition).isPresent()
-        ? CompletableFuture.completedStage(null)
+        ? Stages.done()
         : promote(directory, folder, topicId.get());
   }
 
