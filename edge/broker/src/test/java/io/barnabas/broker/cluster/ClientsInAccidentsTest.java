@@ -225,6 +225,7 @@ class ClientsInAccidentsTest {
     topic.stop(3, 2, 1);
     topic.damage(1, FIRST_SEGMENT, "delete");
     topic.start(1);
+    topic.cluster.await(() -> topic.partition().leader() == 1);
   }
 
   /** Returns the topic's id. */

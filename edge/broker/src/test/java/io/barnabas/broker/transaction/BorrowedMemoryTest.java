@@ -209,7 +209,7 @@ class BorrowedMemoryTest {
         };
 
     assertThat(fill(paced, ErrorCode.POLICY_VIOLATION)).isGreaterThan(4_500);
-    pass(5);
+    pass(6); // logs are measured each second, and the gauge every five
 
     assertThat(broker.observed().limitUsage().get("producer_ids")).isBetween(100L, 102L);
     assertThat(commit(0)).isEqualTo(ErrorCode.NONE);
