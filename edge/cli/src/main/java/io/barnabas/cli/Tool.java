@@ -56,6 +56,7 @@ public final class Tool {
 
   private static void addStandardOptions(CommandLine line) {
     line.addMixin("standard", new StandardOptions());
+    line.getCommandSpec().versionProvider(new ToolVersion());
     line.getSubcommands().values().forEach(Tool::addStandardOptions);
   }
 

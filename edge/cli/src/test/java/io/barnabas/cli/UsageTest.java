@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class UsageTest {
   private static final String SERVER = "--bootstrap-server localhost:9092 ";
@@ -93,6 +94,13 @@ class UsageTest {
     assertThat(run.exitCode()).isEqualTo(1);
     assertThat(run.out()).isEmpty();
     assertThat(run.err()).startsWith(name + ": ").contains("Try '" + name + " --help'.");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"demo", "ship", "secure", "cluster drain"})
+  void subcommands_tell_the_version_too(String command) {
+    ToolRun run = ToolRun.of(BarnabasCommand::create, (command + " --version").split(" ", -1));
+    assertThat(run.out()).startsWith("Barnabas ");
   }
 
   static Stream<Arguments> misuses() {

@@ -12,7 +12,6 @@ import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.metadata.acl.Operation;
@@ -31,7 +30,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-acls.sh. */
 @Command(
     name = "kafka-acls.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-acls.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
     description = "Says who may do what: adds, removes and lists ACLs.",

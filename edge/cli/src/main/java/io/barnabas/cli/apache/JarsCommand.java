@@ -2,7 +2,6 @@ package io.barnabas.cli.apache;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -20,7 +19,6 @@ import picocli.CommandLine.Parameters;
 /** Prints the class path of Apache Kafka's own programs, after fetching what it lacks. */
 @Command(
     name = "apache-kafka-jars",
-    versionProvider = ToolVersion.class,
     description = "Prints the class path of Apache Kafka's own programs.")
 public final class JarsCommand implements Callable<Integer> {
   private static final URI MAVEN_CENTRAL = URI.create("https://repo1.maven.org/maven2/");

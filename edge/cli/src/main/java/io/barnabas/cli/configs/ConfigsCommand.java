@@ -6,7 +6,6 @@ import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-configs.sh. */
 @Command(
     name = "kafka-configs.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis =
         "kafka-configs.sh --bootstrap-server HOST:PORT (--describe | --alter) ENTITY [OPTION]...",

@@ -4,7 +4,6 @@ import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.OrderlyEnd;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.topics.TopicFilter;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
@@ -33,7 +32,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-console-consumer.sh. */
 @Command(
     name = "kafka-console-consumer.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis =
         "kafka-console-consumer.sh --bootstrap-server HOST:PORT --topic TOPIC [OPTION]...",

@@ -2,7 +2,6 @@ package io.barnabas.cli.doctor;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -13,7 +12,6 @@ import picocli.CommandLine.Mixin;
 /** {@code barnabas doctor}. */
 @Command(
     name = "doctor",
-    versionProvider = ToolVersion.class,
     description = {
       "Finds a lost quorum, brokers that are down, and offline or under-replicated partitions.",
       "Says why clients can't connect: goes to each broker's advertised address as a client does.",

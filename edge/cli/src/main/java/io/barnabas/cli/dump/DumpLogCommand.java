@@ -2,7 +2,6 @@ package io.barnabas.cli.dump;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientException;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
@@ -14,7 +13,6 @@ import picocli.CommandLine.Mixin;
 /** The command behind kafka-dump-log.sh. */
 @Command(
     name = "kafka-dump-log.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-dump-log.sh --files FILE,... [OPTION]...",
     description = "Shows what is in the files of a log, and where they are corrupt.",

@@ -9,7 +9,6 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.ExceptionName;
 import io.barnabas.cli.JsonFile;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
@@ -36,7 +35,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-leader-election.sh. */
 @Command(
     name = "kafka-leader-election.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis =
         "kafka-leader-election.sh --bootstrap-server HOST:PORT --election-type TYPE [OPTION]...",

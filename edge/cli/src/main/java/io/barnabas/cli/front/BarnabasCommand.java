@@ -2,7 +2,6 @@ package io.barnabas.cli.front;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.cluster.ClusterCommand;
 import io.barnabas.cli.demo.DemoCommand;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Command;
 /** The command behind bin/barnabas. */
 @Command(
     name = "barnabas",
-    versionProvider = ToolVersion.class,
     description =
         "What Barnabas can do besides what Kafka's tools do. Each subcommand has a --help of its"
             + " own.",

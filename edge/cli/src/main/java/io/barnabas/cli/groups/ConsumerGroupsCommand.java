@@ -7,7 +7,6 @@ import com.google.re2j.PatternSyntaxException;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.groups.GroupActions.Action;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-consumer-groups.sh. */
 @Command(
     name = "kafka-consumer-groups.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-consumer-groups.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
     description = "Lists, describes and deletes consumer groups, and resets their offsets.",

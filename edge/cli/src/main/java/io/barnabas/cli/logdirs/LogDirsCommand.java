@@ -3,7 +3,6 @@ package io.barnabas.cli.logdirs;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -24,7 +23,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-log-dirs.sh. */
 @Command(
     name = "kafka-log-dirs.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-log-dirs.sh --bootstrap-server HOST:PORT --describe [OPTION]...",
     description =

@@ -1,7 +1,6 @@
 package io.barnabas.cli.metadata;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
 import io.barnabas.metadata.image.MetadataReplayException;
@@ -15,7 +14,6 @@ import picocli.CommandLine.Option;
 /** {@code barnabas metadata export}. */
 @Command(
     name = "export",
-    versionProvider = ToolVersion.class,
     description = {
       "Print the metadata that a node has on its disk, as JSON. The node may be a broker or a controller, Kafka's or ours, running or not.",
       "The output has the hashed passwords of users, and secrets that were set as configs."

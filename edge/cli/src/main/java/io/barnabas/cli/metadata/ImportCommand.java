@@ -1,7 +1,6 @@
 package io.barnabas.cli.metadata;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas metadata import}. */
 @Command(
     name = "import",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     description = {
       "Begin a new quorum from exported metadata. Stop all nodes, correct their settings, and run this on each of them with the same file. Then start them.",

@@ -1,7 +1,6 @@
 package io.barnabas.cli.metadata;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -9,7 +8,6 @@ import picocli.CommandLine.Command;
 /** {@code barnabas metadata}. */
 @Command(
     name = "metadata",
-    versionProvider = ToolVersion.class,
     description =
         "Save a cluster's metadata, move them from or to ZooKeeper, or rescue a cluster whose controllers are lost or have moved.",
     footer = {

@@ -1,7 +1,6 @@
 package io.barnabas.cli.metadata;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.storage.ServerConfigFile;
 import io.barnabas.client.ClientException;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Option;
 /** Moves the metadata of a stopped cluster from ZooKeeper to Kafka's Raft, or back. */
 @Command(
     name = "move",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     description = {
       "Move a cluster's metadata from ZooKeeper to controllers of its own (KRaft), or back. The partitions' logs are not touched.",

@@ -6,7 +6,6 @@ import io.barnabas.broker.backup.ClusterRestore;
 import io.barnabas.broker.backup.TopicRestore;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.ServerConfigFile;
@@ -59,7 +58,6 @@ import picocli.CommandLine.Spec;
 @Internal
 @Command(
     name = "restore",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     description = {
       "Make a new cluster from the backup in a bucket, or bring back a deleted topic.",

@@ -5,7 +5,6 @@ import static io.barnabas.cli.OptionChecks.refuse;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.mirror.MirrorAdmin;
@@ -26,7 +25,6 @@ import picocli.CommandLine.Spec;
 /** The command behind kafka-cluster-mirrors.sh. It has KIP-1279's names, but not its protocol. */
 @Command(
     name = "kafka-cluster-mirrors.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis =
         "kafka-cluster-mirrors.sh --bootstrap-server HOST:PORT --mirror NAME ACTION [OPTION]...",

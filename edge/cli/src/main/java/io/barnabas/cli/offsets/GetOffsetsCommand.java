@@ -3,7 +3,6 @@ package io.barnabas.cli.offsets;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-get-offsets.sh. */
 @Command(
     name = "kafka-get-offsets.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-get-offsets.sh --bootstrap-server HOST:PORT [OPTION]...",
     description = "Shows an offset of partitions, a line each: topic:partition:offset.",

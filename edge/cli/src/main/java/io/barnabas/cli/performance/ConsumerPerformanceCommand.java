@@ -3,7 +3,6 @@ package io.barnabas.cli.performance;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
@@ -34,7 +33,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-consumer-perf-test.sh. */
 @Command(
     name = "kafka-consumer-perf-test.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     description = "Reads records, and says how many a second.",
     footer = {

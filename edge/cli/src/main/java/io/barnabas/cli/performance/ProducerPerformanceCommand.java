@@ -7,7 +7,6 @@ import static io.barnabas.cli.OptionChecks.require;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
@@ -29,7 +28,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-producer-perf-test.sh. */
 @Command(
     name = "kafka-producer-perf-test.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     description = "Sends records, and says how many a second and how long each took.",
     footer = {

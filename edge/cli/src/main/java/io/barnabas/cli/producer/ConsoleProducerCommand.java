@@ -3,7 +3,6 @@ package io.barnabas.cli.producer;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
@@ -26,7 +25,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-console-producer.sh. */
 @Command(
     name = "kafka-console-producer.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis =
         "kafka-console-producer.sh --bootstrap-server HOST:PORT --topic TOPIC [OPTION]...",

@@ -1,7 +1,6 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.ServerConfigFile;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Option;
 /** Gives a controller that follows the quorum a vote in it. */
 @Command(
     name = "add-controller",
-    versionProvider = ToolVersion.class,
     description = "Give a vote to the controller whose configuration is named.")
 final class AddControllerAction implements Runnable {
   private static final int TIMEOUT_MS = 30_000;

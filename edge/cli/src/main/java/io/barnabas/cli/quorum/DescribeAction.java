@@ -2,7 +2,6 @@ package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.TabTable;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.protocol.ErrorCode;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Option;
 /** Shows who leads, who votes and who follows, in Kafka's words. */
 @Command(
     name = "describe",
-    versionProvider = ToolVersion.class,
     description = "Show the state of the quorum, or how far each node has come.")
 public final class DescribeAction implements Runnable {
   private static final byte BROKERS = 1;

@@ -1,6 +1,5 @@
 package io.barnabas.cli.quorum;
 
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.metadata.controller.node.FeatureUpdate;
@@ -86,9 +85,7 @@ abstract sealed class FeatureChange implements Runnable {
   }
 
   /** {@code upgrade} and {@code downgrade}. */
-  @Command(
-      versionProvider = ToolVersion.class,
-      description = "Give features other levels, if all nodes can run at them.")
+  @Command(description = "Give features other levels, if all nodes can run at them.")
   static final class Move extends FeatureChange {
     @Mixin private final LevelOptions levels = new LevelOptions();
 
@@ -122,10 +119,7 @@ abstract sealed class FeatureChange implements Runnable {
   }
 
   /** {@code disable}. */
-  @Command(
-      name = "disable",
-      versionProvider = ToolVersion.class,
-      description = "Switch features off.")
+  @Command(name = "disable", description = "Switch features off.")
   static final class Disable extends FeatureChange {
     @Option(names = "--feature", paramLabel = "NAME", description = "A feature; may be repeated.")
     private List<String> features = List.of();

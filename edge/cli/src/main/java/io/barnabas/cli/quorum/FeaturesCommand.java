@@ -2,7 +2,6 @@ package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
@@ -25,7 +24,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-features.sh. */
 @Command(
     name = "kafka-features.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-features.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
     description = "Shows and changes the levels of a cluster's features.",
@@ -118,10 +116,7 @@ public final class FeaturesCommand implements Callable<Integer> {
         : Short.toString(level);
   }
 
-  @Command(
-      name = "describe",
-      versionProvider = ToolVersion.class,
-      description = "Show each feature and its level.")
+  @Command(name = "describe", description = "Show each feature and its level.")
   private record Describe(FeaturesCommand features) implements Runnable {
     @Override
     public void run() {

@@ -2,7 +2,6 @@ package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.protocol.ErrorCode;
@@ -21,7 +20,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-cluster.sh. */
 @Command(
     name = "kafka-cluster.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-cluster.sh ACTION --bootstrap-server HOST:PORT [OPTION]...",
     description = "Tells a cluster's id, and forgets brokers that are gone for good.",
@@ -60,10 +58,7 @@ public final class KafkaClusterCommand implements Callable<Integer> {
     @Nullable Path config;
   }
 
-  @Command(
-      name = "cluster-id",
-      versionProvider = ToolVersion.class,
-      description = "Tell the cluster's id.")
+  @Command(name = "cluster-id", description = "Tell the cluster's id.")
   private static final class ClusterId extends Action {
     private final Console console;
 
@@ -85,10 +80,7 @@ public final class KafkaClusterCommand implements Callable<Integer> {
     }
   }
 
-  @Command(
-      name = "unregister",
-      versionProvider = ToolVersion.class,
-      description = "Forget a broker that will not come back.")
+  @Command(name = "unregister", description = "Forget a broker that will not come back.")
   private static final class Unregister extends Action {
     private final Console console;
 

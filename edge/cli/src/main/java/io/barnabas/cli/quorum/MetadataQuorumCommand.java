@@ -2,7 +2,6 @@ package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
@@ -15,7 +14,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-metadata-quorum.sh. */
 @Command(
     name = "kafka-metadata-quorum.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-metadata-quorum.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
     description = "Shows the controllers, and adds and removes them.",

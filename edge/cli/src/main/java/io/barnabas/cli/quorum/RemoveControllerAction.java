@@ -1,7 +1,6 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.protocol.ErrorCode;
@@ -12,10 +11,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Takes a controller's vote away, for instance because its machine is gone. */
-@Command(
-    name = "remove-controller",
-    versionProvider = ToolVersion.class,
-    description = "Take a controller's vote away.")
+@Command(name = "remove-controller", description = "Take a controller's vote away.")
 final class RemoveControllerAction implements Runnable {
   private final Console console;
   private final MetadataQuorumCommand quorum;

@@ -8,7 +8,6 @@ import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ControllerOption;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
 import java.nio.file.Path;
@@ -22,7 +21,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-reassign-partitions.sh. */
 @Command(
     name = "kafka-reassign-partitions.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-reassign-partitions.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
     description = "Moves partitions to other brokers, and changes how many replicas they have.",

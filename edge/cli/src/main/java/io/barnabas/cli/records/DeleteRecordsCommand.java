@@ -3,7 +3,6 @@ package io.barnabas.cli.records;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.RecordDeletion;
@@ -18,7 +17,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-delete-records.sh. */
 @Command(
     name = "kafka-delete-records.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis =
         "kafka-delete-records.sh --bootstrap-server HOST:PORT --offset-json-file FILE [OPTION]...",

@@ -2,7 +2,6 @@ package io.barnabas.cli.storage;
 
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
@@ -11,7 +10,6 @@ import picocli.CommandLine.Command;
 /** The command behind kafka-storage.sh. */
 @Command(
     name = "kafka-storage.sh",
-    versionProvider = ToolVersion.class,
     description = "Prepares and describes log directories.",
     footer = {
       "",

@@ -3,7 +3,6 @@ package io.barnabas.cli.topics;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.topics.TopicActions.Action;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -23,7 +22,6 @@ import picocli.CommandLine.Mixin;
 /** The command behind kafka-topics.sh. */
 @Command(
     name = "kafka-topics.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-topics.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
     description = "Creates, lists, describes, grows and deletes topics.",

@@ -1,6 +1,5 @@
 package io.barnabas.cli.transactions;
 
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -15,10 +14,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Ends a transaction in one partition. */
-@Command(
-    name = "abort",
-    versionProvider = ToolVersion.class,
-    description = "Abort a transaction that hangs in a partition.")
+@Command(name = "abort", description = "Abort a transaction that hangs in a partition.")
 final class AbortAction extends TransactionAction {
   @Mixin private final OnePartition partition = new OnePartition();
 

@@ -3,7 +3,6 @@ package io.barnabas.cli.transactions;
 import static java.util.stream.Collectors.joining;
 
 import io.barnabas.cli.TabTable;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
@@ -14,10 +13,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** Describes a transactional id. */
-@Command(
-    name = "describe",
-    versionProvider = ToolVersion.class,
-    description = "Describe the newest transaction of a transactional id.")
+@Command(name = "describe", description = "Describe the newest transaction of a transactional id.")
 final class DescribeAction extends TransactionAction {
   @Option(
       names = "--transactional-id",

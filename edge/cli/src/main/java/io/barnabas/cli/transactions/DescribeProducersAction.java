@@ -1,7 +1,6 @@
 package io.barnabas.cli.transactions;
 
 import io.barnabas.cli.TabTable;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ActiveProducer;
@@ -16,10 +15,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Shows the producers of a partition. */
-@Command(
-    name = "describe-producers",
-    versionProvider = ToolVersion.class,
-    description = "Show the producers that write to a partition.")
+@Command(name = "describe-producers", description = "Show the producers that write to a partition.")
 final class DescribeProducersAction extends TransactionAction {
   @Mixin private final OnePartition partition = new OnePartition();
 

@@ -3,7 +3,6 @@ package io.barnabas.cli.transactions;
 import static io.barnabas.cli.OptionChecks.refuse;
 
 import io.barnabas.cli.TabTable;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.PartitionView;
@@ -19,7 +18,6 @@ import picocli.CommandLine.Option;
 /** Looks for transactions that hang. */
 @Command(
     name = "find-hanging",
-    versionProvider = ToolVersion.class,
     description = "Find transactions that partitions wait for and no coordinator will end.")
 final class FindHangingAction extends TransactionAction {
   @Option(

@@ -1,6 +1,5 @@
 package io.barnabas.cli.transactions;
 
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.TransactionAdmin;
 import java.io.PrintStream;
@@ -10,7 +9,6 @@ import picocli.CommandLine.Option;
 /** Ends the transaction of a transactional id. */
 @Command(
     name = "forceTerminateTransaction",
-    versionProvider = ToolVersion.class,
     description = "Abort the transaction of a transactional id, and shut its producer out.")
 final class ForceTerminateAction extends TransactionAction {
   @Option(

@@ -1,7 +1,6 @@
 package io.barnabas.cli.transactions;
 
 import io.barnabas.cli.TabTable;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.protocol.message.ListTransactionsRequest;
@@ -13,7 +12,6 @@ import picocli.CommandLine.Option;
 /** Lists transactional ids. */
 @Command(
     name = "list",
-    versionProvider = ToolVersion.class,
     description = "List transactional ids and what their transactions are up to.")
 final class ListAction extends TransactionAction {
   @Option(

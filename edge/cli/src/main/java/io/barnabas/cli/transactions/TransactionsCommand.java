@@ -3,7 +3,6 @@ package io.barnabas.cli.transactions;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import java.io.PrintStream;
 import java.util.concurrent.Callable;
@@ -14,7 +13,6 @@ import picocli.CommandLine.Mixin;
 /** The command behind kafka-transactions.sh. */
 @Command(
     name = "kafka-transactions.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     customSynopsis = "kafka-transactions.sh --bootstrap-server HOST:PORT ACTION [OPTION]...",
     description = "Shows the transactions of producers, and ends those that hang.",

@@ -4,7 +4,6 @@ import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.OrderlyEnd;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
@@ -33,7 +32,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-verifiable-consumer.sh. */
 @Command(
     name = "kafka-verifiable-consumer.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     description = "Reads a topic in a group, and prints as JSON what it gets, reads and commits.",
     footer = {

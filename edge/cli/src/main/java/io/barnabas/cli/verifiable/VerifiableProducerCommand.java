@@ -4,7 +4,6 @@ import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.OrderlyEnd;
 import io.barnabas.cli.Tool;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.performance.Pace;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
@@ -27,7 +26,6 @@ import picocli.CommandLine.Option;
 /** The command behind kafka-verifiable-producer.sh. */
 @Command(
     name = "kafka-verifiable-producer.sh",
-    versionProvider = ToolVersion.class,
     sortOptions = false,
     description = "Sends numbers that count up, and prints as JSON what became of each.",
     footer = {

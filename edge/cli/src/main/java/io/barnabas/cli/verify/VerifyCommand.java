@@ -4,7 +4,6 @@ import static io.barnabas.cli.OptionChecks.refuse;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
-import io.barnabas.cli.ToolVersion;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
 import io.barnabas.environment.ObjectStore;
@@ -34,7 +33,6 @@ import picocli.CommandLine.Parameters;
 /** {@code barnabas verify}. */
 @Command(
     name = "verify",
-    versionProvider = ToolVersion.class,
     description = {
       "Checks records for corruption: all replicas of a topic in a running cluster, the data folder of a stopped broker, or a bucket.",
       "Exits with 1 if a problem is left."
