@@ -56,7 +56,7 @@ public final class BrokerProcess {
         NettyShards.start(
             budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);
     ProcessTasks.forgetDefects();
-    shards.all().forEach(ProcessTasks::add);
+    shards.all().forEach(it -> ProcessTasks.add(it.supervisor()));
     applyZooKeeperNameCheck(config);
     SecuredNetwork network = null;
     try {
@@ -84,7 +84,7 @@ public final class BrokerProcess {
         network.close();
         network.plugins().close();
       }
-      shards.all().forEach(ProcessTasks::remove);
+      shards.all().forEach(it -> ProcessTasks.remove(it.supervisor()));
       diskThreads.close();
       shards.close();
       throw e;
@@ -112,7 +112,7 @@ public final class BrokerProcess {
 
   /** Stops it in order: a clean shutdown. */
   public void stop() {
-    shards.all().forEach(ProcessTasks::remove);
+    shards.all().forEach(it -> ProcessTasks.remove(it.supervisor()));
     network.close();
     broker.stop().toCompletableFuture().join();
     network.plugins().close();

@@ -4,6 +4,7 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Timers;
+import io.barnabas.environment.task.Supervisor;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import java.util.concurrent.CompletionStage;
@@ -19,7 +20,7 @@ public interface CoordinatorContext {
   /** For the machine's loops and retries. The runtime ends them when it unloads the machine. */
   @Internal
   default Tasks tasks() {
-    return new Tasks(new ContextShard(clock(), timers(), randomness()));
+    return new Tasks(clock(), timers(), randomness(), new Supervisor(clock()));
   }
 
   Randomness randomness();

@@ -1,11 +1,7 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.Clock;
-import io.barnabas.environment.Disk;
 import io.barnabas.environment.Internal;
-import io.barnabas.environment.Randomness;
-import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Supervisor;
@@ -20,16 +16,20 @@ import java.util.concurrent.locks.LockSupport;
  */
 @Internal
 public final class BlockingTask implements AutoCloseable {
-  private final OwnShard shard = new OwnShard();
+  private final Clock clock = new SystemClock();
+  private final TimerQueue timers = new TimerQueue(clock);
+  private final Supervisor supervisor = new Supervisor(clock);
   private final Thread thread;
   private volatile boolean isClosed;
 
   /** Starts it. The period counts from the end of a run. */
   public BlockingTask(
       Thread.Builder threads, String name, long firstMs, long periodMs, Runnable work) {
-    new Tasks(shard).loop(name, Backoff.fixed(periodMs), () -> run(work, periodMs)).runIn(firstMs);
+    new Tasks(clock, timers, new SystemRandomness(), supervisor)
+        .loop(name, Backoff.fixed(periodMs), () -> run(work, periodMs))
+        .runIn(firstMs);
     thread = threads.unstarted(this::loop);
-    ProcessTasks.add(shard);
+    ProcessTasks.add(supervisor);
     thread.start();
   }
 
@@ -47,10 +47,10 @@ public final class BlockingTask implements AutoCloseable {
 
   private void loop() {
     while (!isClosed) {
-      shard.timers.runDue(Defects::guard);
+      timers.runDue(Defects::guard);
       // Work may leave the flag set, and then nothing would wait.
       Thread.interrupted();
-      LockSupport.parkNanos(isClosed ? 0 : shard.timers.nextInNs());
+      LockSupport.parkNanos(isClosed ? 0 : timers.nextInNs());
     }
   }
 
@@ -58,54 +58,7 @@ public final class BlockingTask implements AutoCloseable {
   @Override
   public void close() {
     isClosed = true;
-    ProcessTasks.remove(shard);
+    ProcessTasks.remove(supervisor);
     thread.interrupt();
-  }
-
-  /** As much of a shard as one task needs. */
-  private final class OwnShard implements Shard {
-    private final Clock clock = new SystemClock();
-    private final TimerQueue timers = new TimerQueue(clock);
-    private final Supervisor supervisor = new Supervisor(clock);
-
-    @Override
-    public int index() {
-      return 0;
-    }
-
-    @Override
-    public boolean isCurrent() {
-      return Thread.currentThread() == thread;
-    }
-
-    @Override
-    public void execute(Runnable task) {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Clock clock() {
-      return clock;
-    }
-
-    @Override
-    public Timers timers() {
-      return timers;
-    }
-
-    @Override
-    public Randomness randomness() {
-      return new SystemRandomness();
-    }
-
-    @Override
-    public Disk disk() {
-      throw new UnsupportedOperationException();
-    }
-
-    @Override
-    public Supervisor supervisor() {
-      return supervisor;
-    }
   }
 }

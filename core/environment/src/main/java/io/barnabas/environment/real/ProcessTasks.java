@@ -1,8 +1,8 @@
 package io.barnabas.environment.real;
 
 import io.barnabas.environment.Internal;
-import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Supervisor;
 import io.barnabas.environment.task.Supervisor.Trouble;
 import java.util.List;
 import java.util.Map;
@@ -20,7 +20,7 @@ public final class ProcessTasks {
   /** So long after its last occurrence, a defect is still an alert and a fault. */
   public static final long RECENT_SECONDS = 600;
 
-  private static final Set<Shard> SHARDS = ConcurrentHashMap.newKeySet();
+  private static final Set<Supervisor> SUPERVISORS = ConcurrentHashMap.newKeySet();
   private static final Map<String, Seen> DEFECTS = new TreeMap<>();
   private static Map<String, Long> before = Map.of();
 
@@ -63,19 +63,19 @@ public final class ProcessTasks {
   /** One for each name, which the tasks of many partitions may share: a stopped one, if any. */
   public static List<Trouble> troubles() {
     Map<String, Trouble> byName = new TreeMap<>();
-    for (Shard shard : SHARDS) {
-      for (Trouble it : shard.supervisor().troubles()) {
+    for (Supervisor supervisor : SUPERVISORS) {
+      for (Trouble it : supervisor.troubles()) {
         byName.merge(it.task(), it, (one, other) -> one.hasStopped() ? one : other);
       }
     }
     return List.copyOf(byName.values());
   }
 
-  public static void add(Shard shard) {
-    SHARDS.add(shard);
+  public static void add(Supervisor supervisor) {
+    SUPERVISORS.add(supervisor);
   }
 
-  public static void remove(Shard shard) {
-    SHARDS.remove(shard);
+  public static void remove(Supervisor supervisor) {
+    SUPERVISORS.remove(supervisor);
   }
 }

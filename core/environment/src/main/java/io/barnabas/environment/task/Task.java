@@ -76,7 +76,7 @@ public final class Task {
       owner.remove(this);
     } else {
       dueNs = nowNs() + nanos(delayMs);
-      timer = owner.shard().timers().schedule(delayMs, this::run);
+      timer = owner.timers.schedule(delayMs, this::run);
       owner.add(this);
     }
     return this;
@@ -149,7 +149,7 @@ public final class Task {
           .warn("Task '{}' has failed {} times in a row: {}", name, failures, cause.toString());
     }
     Defects.check(failure); // for what a callback has added to it
-    return backoff.pauseMs(failures, owner.shard().randomness());
+    return backoff.pauseMs(failures, owner.randomness);
   }
 
   Optional<Trouble> trouble(long nowNs) {
@@ -167,7 +167,7 @@ public final class Task {
   }
 
   private long nowNs() {
-    return owner.shard().clock().monotonicNs();
+    return owner.clock.monotonicNs();
   }
 
   /** Settings say "never" with huge numbers, which must not overflow into "now". */

@@ -1,6 +1,9 @@
 package io.barnabas.environment.task;
 
+import io.barnabas.environment.Clock;
+import io.barnabas.environment.Randomness;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,13 +22,24 @@ public final class Tasks {
   private static final Backoff AFTER_DEFECT = new Backoff(100, 30_000);
   private static final CompletionStage<Long> IDLE = CompletableFuture.completedStage(Task.IDLE);
 
-  private final Shard shard;
+  final Clock clock;
+  final Timers timers;
+  final Randomness randomness;
+  private final Supervisor supervisor;
   private final Set<Task> active = new LinkedHashSet<>();
   private final Set<Runnable> retryCancellers = new LinkedHashSet<>();
   private boolean isClosed;
 
   public Tasks(Shard shard) {
-    this.shard = shard;
+    this(shard.clock(), shard.timers(), shard.randomness(), shard.supervisor());
+  }
+
+  /** For an owner that has only these parts of a shard. */
+  public Tasks(Clock clock, Timers timers, Randomness randomness, Supervisor supervisor) {
+    this.clock = clock;
+    this.timers = timers;
+    this.randomness = randomness;
+    this.supervisor = supervisor;
   }
 
   /** Starts work that runs after each period, also when the last run has failed. */
@@ -87,10 +101,10 @@ public final class Tasks {
       return result;
     }
     retryCancellers.add(canceller);
-    long endNs = shard.clock().monotonicNs() + Task.nanos(timeoutMs);
+    long endNs = clock.monotonicNs() + Task.nanos(timeoutMs);
     Stages.Outcome<T, CompletionStage<Long>> attempted =
         (value, cause) -> {
-          if (cause != null && shard.clock().monotonicNs() - endNs < 0 && isRetriable.test(cause)) {
+          if (cause != null && clock.monotonicNs() - endNs < 0 && isRetriable.test(cause)) {
             return CompletableFuture.failedStage(cause);
           }
           retryCancellers.remove(canceller);
@@ -118,19 +132,15 @@ public final class Tasks {
     retryCancellers.clear();
   }
 
-  Shard shard() {
-    return shard;
-  }
-
   void add(Task task) {
     if (active.add(task)) {
-      shard.supervisor().add(task);
+      supervisor.add(task);
     }
   }
 
   void remove(Task task) {
     if (active.remove(task)) {
-      shard.supervisor().remove(task);
+      supervisor.remove(task);
     }
   }
 }
