@@ -14,6 +14,7 @@ import io.barnabas.metadata.image.StateFormat;
 import io.barnabas.metadata.image.StateKey;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
@@ -223,6 +224,75 @@ class ClusterStateTest extends MirrorFixture {
                 "barnabas.mirror.old/@acls/63", "-1"));
     deleteOrders();
     assertThat(image().state(ALL_BROKERS)).containsEntry("barnabas.mirror.old/@deleted/orders", "");
+  }
+
+  /** A cut, a failover and a promotion at fixed times; gives the topic's entries after each. */
+  private static List<Map<String, String>> cutAndFailOver(ClusterImage first) {
+    List<Map<String, String>> entries = new ArrayList<>();
+    var ends = List.of(new MirrorPartition.End(5, 6, 2), new MirrorPartition.End(9, 8, 0));
+    ClusterImage image = first;
+    for (int step = 0; step < 4; step++) {
+      var at = new TopicTransitions(image, "old", 1000 + step);
+      var seen = MirrorTopic.of(image, "orders").orElseThrow().seen();
+      List<Message> records =
+          switch (step) {
+            case 0 ->
+                at.cut(List.of(new MirrorCommand.TopicCut(seen, Uuid.ZERO, 6, Map.of(1, 7L))));
+            case 1 -> at.change(new MirrorCommand.Change(MirrorCommand.Action.FAILOVER, List.of()));
+            case 2 -> at.seal(List.of(new MirrorCommand.Ends(seen, ends, List.of(0, 1))));
+            default -> at.promote(List.of(seen));
+          };
+      ImageDelta delta = new ImageDelta(image);
+      records.forEach(delta::replay);
+      image = delta.apply();
+      entries.add(image.state(ORDERS));
+    }
+    return entries;
+  }
+
+  @Test
+  void cutsAndPromotionsAreWrittenAsRelease030WroteThem() {
+    String partitions = "barnabas.mirror.partitions.0";
+    String cut = "0;0 -1 -1 0 7 1;";
+    String ended = "0 5 6 2;0 9 8 0 7 1;";
+
+    assertThat(cutAndFailOver(image()))
+        .containsExactly(
+            Map.of(
+                STATE,
+                "old MIRRORING 7 AAAAAAAAAAAAAAAAAAAAAA 1000 false their+id",
+                partitions,
+                cut),
+            Map.of(
+                STATE, "old STOPPING 8 AAAAAAAAAAAAAAAAAAAAAA 1000 true their+id", partitions, cut),
+            Map.of(
+                STATE,
+                "old SEALING 9 AAAAAAAAAAAAAAAAAAAAAA 1000 true their+id",
+                partitions,
+                ended),
+            Map.of(
+                STATE,
+                "old PROMOTED 10 AAAAAAAAAAAAAAAAAAAAAA 1000 true their+id",
+                partitions,
+                ended,
+                "barnabas.mirror.promoted.ms",
+                "1003"));
+  }
+
+  @Test
+  void aLinkOfAClusterThatHasGivenProducerIdsIsStoredAsInRelease030() {
+    // The first link has moved the next producer id.
+    send(
+        "next",
+        new MirrorCommand.Create(Map.of("bootstrap.servers", "localhost:2", "acks", "all")));
+    MirrorLink next = MirrorLink.of(image(), "next").orElseThrow();
+
+    assertThat(image().state(ALL_BROKERS))
+        .containsEntry("barnabas.mirror.next/@shares.producer.ids", "true")
+        .containsEntry("barnabas.mirror.next/@ignored/acks", "")
+        .containsEntry("barnabas.mirror.next/@revision", Long.toString(next.revision()));
+    assertThat(next.sharesProducerIds()).isTrue();
+    assertThat(old().sharesProducerIds()).isFalse();
   }
 
   @Test
