@@ -8,6 +8,7 @@ import static io.barnabas.protocol.mirror.MirrorState.SEALING;
 import static io.barnabas.protocol.mirror.MirrorState.STOPPING;
 
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.StateKey;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -236,10 +238,8 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
                         MirrorPartition.End.NONE,
                         new MirrorPartition.Cut(
                             offset, topic.partitions().get(number).leaderEpoch() + 1))));
-    ConfigResource resource = ConfigResource.ofTopic(topic.name());
     List<Message> records =
-        resource.changes(
-            image.state(resource), mirroring(topic.name(), cut.sourceTopicId(), revision, all));
+        replace(topic.name(), mirroring(topic.name(), cut.sourceTopicId(), revision, all));
     records.addAll(epochsUpTo(topic, all));
     return records;
   }
@@ -300,7 +300,15 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
     if (state == PROMOTED) {
       MirrorSchema.PROMOTED_MS.write(stored, nowMs);
     }
-    return ConfigResource.ofTopic(old.name()).changes(old.stored(), stored);
+    return replace(old.name(), stored);
+  }
+
+  /** The topic's other state stays, also what a later release has added. */
+  private List<Message> replace(String topic, Map<String, String> stored) {
+    ConfigResource resource = ConfigResource.ofTopic(topic);
+    Map<String, String> own = new TreeMap<>(image.state(resource));
+    own.keySet().removeIf(it -> it.startsWith(ClusterState.PREFIX));
+    return resource.changes(own, stored);
   }
 
   private RefusedException changed(Seen seen) {

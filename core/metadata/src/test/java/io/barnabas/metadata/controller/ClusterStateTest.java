@@ -280,6 +280,12 @@ class ClusterStateTest extends MirrorFixture {
   }
 
   @Test
+  void aMirrorTopicsChangesKeepEntriesThatALaterReleaseHasAdded() {
+    assertThat(cutAndFailOver(with(ORDERS, Map.of(ClusterState.PREFIX + "later", "x"))))
+        .allSatisfy(it -> assertThat(it).containsEntry("barnabas.state.later", "x"));
+  }
+
+  @Test
   void aLinkOfAClusterThatHasGivenProducerIdsIsStoredAsInRelease030() {
     // The first link has moved the next producer id.
     send(
