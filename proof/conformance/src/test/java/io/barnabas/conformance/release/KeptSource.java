@@ -5,11 +5,14 @@ import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.release.KeptCluster.Mode;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
+import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assumptions;
 
 /**
  * The single node that the kept links copy from. A link stores its source's name and port, so those
@@ -21,13 +24,14 @@ final class KeptSource implements AutoCloseable {
   private static final int PORT = 9393;
   static final String SERVERS = HOST + ":" + PORT;
 
+  private final String address;
   private final Path hosts;
   private final Path credentials;
   private final KeptCluster cluster;
 
   KeptSource(Path folder) throws IOException {
     int unique = Ports.free();
-    String address = "127.93.%d.%d".formatted(unique / 256, unique % 256);
+    address = "127.93.%d.%d".formatted(unique / 256, unique % 256);
     hosts =
         Files.write(
             folder.resolve("hosts"),
@@ -71,6 +75,11 @@ final class KeptSource implements AutoCloseable {
   }
 
   void start(Make make) throws IOException {
+    try {
+      new ServerSocket(0, 1, InetAddress.getByName(address)).close();
+    } catch (BindException e) {
+      Assumptions.abort("the links' source needs the loopback address " + address + ": " + e);
+    }
     cluster.start(make);
   }
 
