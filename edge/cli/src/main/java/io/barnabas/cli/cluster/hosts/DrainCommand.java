@@ -14,6 +14,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.image.ClusterState;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -104,12 +105,16 @@ public final class DrainCommand implements Callable<Integer> {
   }
 
   private static Set<Integer> draining(Cluster cluster) {
-    return new ConfigAdmin(cluster)
-        .describe(ALL_BROKERS).stream()
-            .filter(it -> it.name().equals(BalancerConfig.DRAIN))
-            .findFirst()
-            .map(it -> ClusterState.DRAINING.read(Map.of(it.name(), String.valueOf(it.value()))))
-            .orElse(Set.of());
+    Map<String, String> shown = new HashMap<>();
+    for (var it : new ConfigAdmin(cluster).describe(ALL_BROKERS)) {
+      if (it.value() != null) {
+        shown.put(it.name(), it.value());
+      } else if (it.name().startsWith("balancer.")) {
+        throw new ClientException(
+            "Apache Kafka hides the drains: name a Barnabas broker in --bootstrap-server");
+      }
+    }
+    return ClusterState.DRAINING.read(shown);
   }
 
   /** Only a broker that is still draining stays empty. The one that is asked may lag. */
