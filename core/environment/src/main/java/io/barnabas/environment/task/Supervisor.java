@@ -33,6 +33,10 @@ public final class Supervisor {
         .toList();
   }
 
+  boolean keepsFailing(String name) {
+    return active.stream().anyMatch(task -> task.keepsFailingAs(name));
+  }
+
   void add(Task task) {
     active.add(task);
   }

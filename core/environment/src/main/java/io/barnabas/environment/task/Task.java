@@ -141,15 +141,22 @@ public final class Task {
     long nowNs = nowNs();
     Streak now =
         new Streak(failures, before == null ? nowNs : before.sinceNs(), nowNs, cause.toString());
+    // Each partition may have a task of this name, and one warning speaks for all.
+    boolean isNews = now.isLong() && !owner.supervisor.keepsFailing(name);
     streak = now;
     if (Defects.isDefect(cause)) {
       Defects.report(name, cause);
-    } else if (now.isLong() && before != null && !before.isLong() && !owner.isClosed()) {
+    } else if (isNews && !owner.isClosed()) {
       LoggerFactory.getLogger(Task.class)
           .warn("Task '{}' has failed {} times in a row: {}", name, failures, cause.toString());
     }
     Defects.check(failure); // for what a callback has added to it
     return backoff.pauseMs(failures, owner.randomness);
+  }
+
+  boolean keepsFailingAs(String task) {
+    Streak now = streak;
+    return now != null && now.isLong() && name.equals(task);
   }
 
   Optional<Trouble> trouble(long nowNs) {

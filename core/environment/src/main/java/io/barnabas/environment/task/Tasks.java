@@ -25,7 +25,7 @@ public final class Tasks {
   final Clock clock;
   final Timers timers;
   final Randomness randomness;
-  private final Supervisor supervisor;
+  final Supervisor supervisor;
   private final Set<Task> active = new LinkedHashSet<>();
   private final Set<Runnable> retryCancellers = new LinkedHashSet<>();
   private boolean isClosed;
