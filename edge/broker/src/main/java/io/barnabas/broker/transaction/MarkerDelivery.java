@@ -9,6 +9,8 @@ import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
 import io.barnabas.record.TransactionMarker;
 import java.util.HashMap;
@@ -83,7 +85,8 @@ final class MarkerDelivery implements MarkerWriter {
    */
   static CompletionStage<Void> onRefused(
       TopicPartition partition, TransactionMarker marker, Throwable failure) {
-    return switch (Failure.of(failure).error()) {
+    ErrorCode error = Failure.of(failure).error();
+    return switch (error) {
       case INVALID_PRODUCER_EPOCH, UNSUPPORTED_FOR_MESSAGE_FORMAT, UNSUPPORTED_VERSION -> {
         log.warn("{} is not written to {}: {}", marker, partition, failure.toString());
         yield CompletableFuture.completedStage(null);
@@ -93,7 +96,10 @@ final class MarkerDelivery implements MarkerWriter {
             "{} can't be written to {}, whose transaction stays open", marker, partition, failure);
         yield new CompletableFuture<>();
       }
-      default -> CompletableFuture.failedStage(failure);
+      default ->
+          CompletableFuture.failedStage(
+              new RefusedException(
+                  error, "%s is not written to %s: %s".formatted(marker, partition, error)));
     };
   }
 }

@@ -40,6 +40,12 @@ class MarkerDeliveryTest {
   }
 
   @Test
+  void aMarkerThatIsRetriedNamesItsPartitionProducerAndError() {
+    assertThat(refusedWith(ErrorCode.NOT_ENOUGH_REPLICAS).exceptionNow())
+        .hasMessageContainingAll("orders-0", "100", "NOT_ENOUGH_REPLICAS");
+  }
+
+  @Test
   void aFencedCoordinatorDoesNotCompleteTheTransaction() {
     assertThat(refusedWith(ErrorCode.TRANSACTION_COORDINATOR_FENCED)).isCompletedExceptionally();
   }
