@@ -253,7 +253,8 @@ public final class Broker {
 
   /** A start that fails late leaves the directories as a stop does. */
   private static CompletionStage<Broker> giveUp(ClusterMember member, Throwable failure) {
-    return Stages.settled(member.stop()).thenCompose(_ -> CompletableFuture.failedStage(failure));
+    return Stages.settled(Stages.done().thenComposeAsync(_ -> member.stop(), member.home()))
+        .thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
   private static <T> CompletionStage<T> closeAfter(Throwable failure, OpenListeners listeners) {
@@ -334,7 +335,8 @@ public final class Broker {
         // Members that wait for their group are answered before connections close.
         .thenCompose(_ -> coordination.stop(member.home()))
         .thenCompose(_ -> listeners.close())
-        .thenRun(coordination::disconnect)
+        // The listeners finish on whichever shard closed the last connection.
+        .thenRunAsync(coordination::disconnect, member.home())
         .thenCompose(_ -> member.stop())
         // A controller that resigns listens until it has heard of its successor.
         .thenCompose(_ -> controller.close());
