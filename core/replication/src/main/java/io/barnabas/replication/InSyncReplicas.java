@@ -1,6 +1,8 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
@@ -25,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  * high watermark is safe whatever the answer is (KIP-497).
  */
 final class InSyncReplicas {
-  private static final long RETRY_MS = 500;
+  private static final Backoff RETRY = Backoff.fixed(500);
 
   private static final Comparator<Map.Entry<Integer, FollowerProgress>> MOST_COMPLETE =
       Comparator.<Map.Entry<Integer, FollowerProgress>>comparingLong(
@@ -42,6 +44,9 @@ final class InSyncReplicas {
   private Assignment known;
   private int minInsyncReplicas;
   private @Nullable Proposal proposed;
+
+  /** Made when needed: most sets never change. */
+  private @Nullable Tasks tasks;
 
   /**
    * @param onChange told when the controller has decided on another set
@@ -252,7 +257,16 @@ final class InSyncReplicas {
 
   private void propose(List<Integer> wanted) {
     Invariants.checkProposal(wanted, known);
-    submit(proposal(wanted));
+    Proposal proposal = proposal(wanted);
+    proposed = proposal;
+    tasks = tasks == null ? new Tasks(world.shard()) : tasks;
+    Stages.watch(
+        tasks.retry(
+            "ISR change",
+            RETRY,
+            Long.MAX_VALUE,
+            cause -> onRefused(proposal, cause),
+            () -> submit(proposal)));
   }
 
   private Proposal proposal(List<Integer> isr) {
@@ -266,28 +280,19 @@ final class InSyncReplicas {
         brokerId, follower == null ? world.brokers().epochOf(brokerId) : follower.brokerEpoch());
   }
 
-  private void submit(Proposal proposal) {
-    proposed = proposal;
-    Stages.whenDone(
-        world.inSyncChanges().propose(world.shard(), proposal),
-        (decision, failure) -> onDecided(proposal, decision, failure));
+  /** The metadata may say something newer at any time, which ends the proposal. */
+  private CompletionStage<Void> submit(Proposal proposal) {
+    return proposal.equals(proposed)
+        ? world
+            .inSyncChanges()
+            .propose(world.shard(), proposal)
+            .thenAccept(it -> onDecision(proposal, it))
+        : Stages.done();
   }
 
-  private void onDecided(
-      Proposal proposal, @Nullable Decision decision, @Nullable Throwable failure) {
-    if (!proposal.equals(proposed)) {
-      // The metadata has said something newer meanwhile.
-      return;
-    }
-    if (decision != null) {
-      onDecision(decision);
-    } else {
-      onRefused(proposal, failure);
-    }
-  }
-
-  private void onDecision(Decision decision) {
-    if (decision.leaderEpoch() == leaderEpoch
+  private void onDecision(Proposal proposal, Decision decision) {
+    if (proposal.equals(proposed)
+        && decision.leaderEpoch() == leaderEpoch
         && decision.partitionEpoch() >= known.partitionEpoch()) {
       proposed = null;
       known =
@@ -305,8 +310,13 @@ final class InSyncReplicas {
   /**
    * Where the controller knows something newer, the metadata will tell it here; until then both
    * sets count. Only two errors say for sure that nothing has changed.
+   *
+   * @return whether to try again
    */
-  private void onRefused(Proposal proposal, @Nullable Throwable failure) {
+  private boolean onRefused(Proposal proposal, Throwable failure) {
+    if (!proposal.equals(proposed)) {
+      return false;
+    }
     ErrorCode error =
         failure instanceof RefusedException refused
             ? refused.error()
@@ -319,18 +329,18 @@ final class InSyncReplicas {
           INVALID_UPDATE_VERSION,
           INVALID_REQUEST,
           NEW_LEADER_ELECTED -> {}
-      default -> world.shard().timers().schedule(RETRY_MS, () -> submitAgain(proposal));
+      default -> {
+        return true;
+      }
     }
-  }
-
-  private void submitAgain(Proposal proposal) {
-    if (proposal.equals(proposed)) {
-      submit(proposal);
-    }
+    return false;
   }
 
   /** The leader leads no more: what is still to be answered is of no interest. */
   void end() {
     proposed = null;
+    if (tasks != null) {
+      tasks.close();
+    }
   }
 }

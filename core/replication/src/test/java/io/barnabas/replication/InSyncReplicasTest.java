@@ -8,6 +8,9 @@ import static io.barnabas.replication.ScriptedCluster.terms;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Supervisor;
+import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.protocol.ErrorCode;
@@ -165,6 +168,51 @@ class InSyncReplicasTest {
     assertThat(cluster.proposals).hasSize(2);
     fetch(3, 1);
     assertThat(cluster.lastProposed()).containsExactly(1, 3);
+  }
+
+  @Test
+  void aChangeOutlivesAnExceptionInItsRetry() {
+    replica.apply(terms(assignment(2, 1), 1));
+    fetch(2, 0);
+    RuntimeException planted = new IllegalStateException("planted");
+    cluster.onProposal =
+        () -> {
+          cluster.onProposal = () -> {};
+          throw planted;
+        };
+    failLastProposal();
+    cluster.passMs(2_000);
+    assertThat(Defects.drain()).containsExactly(planted);
+    assertThat(cluster.proposals).hasSize(2);
+    cluster.grant();
+    CompletableFuture<AppendResult> append = append();
+    cluster.passMs(100);
+    fetch(2, 1);
+    assertThat(append).isCompleted();
+  }
+
+  @Test
+  void aChangeThatKeepsFailingIsNamedUntilTheMetadataOvertakeIt() {
+    Supervisor supervisor = cluster.replicaWorld().shard().supervisor();
+    replica.apply(terms(assignment(2, 1), 1));
+    fetch(2, 0);
+    for (int i = 0; i < 40; i++) {
+      failLastProposal();
+      cluster.passMs(1_000);
+    }
+    assertThat(supervisor.troubles()).extracting(Trouble::task).containsExactly("ISR change");
+    failLastProposal();
+    replica.apply(terms(assignment(3, 1, 2), 1));
+    cluster.passMs(1_000);
+    assertThat(cluster.proposals).hasSize(41);
+    assertThat(supervisor.troubles()).isEmpty();
+  }
+
+  private void failLastProposal() {
+    cluster
+        .decisions
+        .getLast()
+        .completeExceptionally(new RefusedException(ErrorCode.NOT_CONTROLLER, ""));
   }
 
   @Test

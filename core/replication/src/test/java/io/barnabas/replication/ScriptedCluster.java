@@ -54,6 +54,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   final List<PartitionFollower> followers = new ArrayList<>();
   int cuts;
   Mirrors mirrors = Mirrors.NONE;
+  Runnable onProposal = () -> {};
 
   /** The replica, of which the log is open. */
   Replica open(ReplicaTerms terms) {
@@ -115,6 +116,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
 
   @Override
   public CompletionStage<Decision> propose(Shard asker, Proposal proposal) {
+    onProposal.run();
     proposals.add(proposal);
     decisions.add(new CompletableFuture<>());
     return decisions.getLast();
