@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.runtime;
 
+import io.barnabas.environment.task.Defects;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -45,15 +46,15 @@ public record Decision<T>(
       };
     }
 
-    /** Tells this one, then the other. */
+    /** Tells this one, then the other, also if this one throws. */
     default Outcome and(Outcome other) {
       return of(
           () -> {
-            committed();
+            Defects.guard(this::committed);
             other.committed();
           },
           error -> {
-            failed(error);
+            Defects.guard(() -> failed(error));
             other.failed(error);
           });
     }

@@ -13,6 +13,7 @@ import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.group.script.ProtocolStage;
 import io.barnabas.coordinator.runtime.InMemoryRuntime;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
@@ -130,6 +131,18 @@ final class ShareGroupsTest {
     int epoch = heartbeat("a", joined.resultNow().memberEpoch()).resultNow().memberEpoch();
     assertThat(partitions(heartbeat("a", epoch))).containsExactly(0, 1);
     assertThat(states.starts()).containsExactly(-1L, -1L);
+  }
+
+  @Test
+  void anExceptionInAnAttemptDoesNotEndTheRetries() {
+    RuntimeException planted = new IllegalStateException("planted");
+    states.gate = CompletableFuture.failedFuture(planted);
+    var joined = join("a");
+    world.stage.pass(2_000);
+    assertThat(Defects.drain()).containsExactly(planted);
+    states.gate = CompletableFuture.completedFuture(null);
+    int epoch = heartbeat("a", joined.resultNow().memberEpoch()).resultNow().memberEpoch();
+    assertThat(partitions(heartbeat("a", epoch))).containsExactly(0, 1);
   }
 
   @Test
