@@ -24,6 +24,7 @@ class ReplicaRepairTest {
 
   private final ScriptedCluster cluster = new ScriptedCluster();
   private final List<Quarantine> replaced = new ArrayList<>();
+  private boolean isOpen = true;
 
   private ReplicaRepair repairOf(Assignment assignment) {
     PartitionLog log = cluster.open(ScriptedCluster.terms(assignment, 1).withoutLeader()).log();
@@ -38,7 +39,7 @@ class ReplicaRepairTest {
 
           @Override
           public Optional<PartitionLog> log() {
-            return Optional.of(log);
+            return Optional.of(log).filter(_ -> isOpen);
           }
 
           @Override
@@ -48,7 +49,7 @@ class ReplicaRepairTest {
 
           @Override
           public LogEnd knownEnd() {
-            return new LogEnd(-1, 0);
+            return new LogEnd(0, 5);
           }
 
           @Override
@@ -92,6 +93,16 @@ class ReplicaRepairTest {
     assertThat(repair.fault()).map(ReplicaFault::cause).contains("bad checksum");
     repair.onRestored();
     assertThat(repair.fault()).isEmpty();
+  }
+
+  @Test
+  void aKeptLogThatDoesNotOpenIsReplacedOnceAnotherLeads() {
+    ReplicaRepair repair = repairOf(Assignment.alone(1, 0));
+    isOpen = false;
+    repair.onCorruption(CORRUPT, "bad checksum", false);
+    repair.apply(ScriptedCluster.HANDED_OVER);
+    repair.review();
+    assertThat(replaced).extracting(Quarantine::reason).containsExactly(CORRUPT);
   }
 
   @Test

@@ -160,7 +160,7 @@ final class Evidence {
   }
 
   /** Damage can pass, or change its meaning, with the metadata and the log's start. */
-  void revise(PartitionLog log) {
+  void revise(@Nullable PartitionLog log) {
     if (damage == null || damage.finding() == Finding.REPAIRED) {
       return;
     }
@@ -169,6 +169,7 @@ final class Evidence {
       damage = damage.as(Finding.KEPT); // it has all recent records, so it waits for nobody
     } else if (damage.finding() == Finding.KEPT) {
       if (damage.corruption() instanceof Corruption.InSegment(long base, String _)
+          && log != null
           && base < log.segments().first().baseOffset()) {
         damage = null; // retention has deleted it
       } else if (!damage.isLocal() && peers != Peers.NONE && peers != Peers.BEHIND) {

@@ -59,7 +59,7 @@ public final class ReplicaRepair {
 
   public void apply(Assignment next) {
     evidence.apply(next);
-    host.log().ifPresent(evidence::revise);
+    evidence.revise(host.log().orElse(null));
   }
 
   public void suspect(DataLoss found) {
