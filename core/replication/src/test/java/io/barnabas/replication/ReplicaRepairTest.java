@@ -106,6 +106,20 @@ class ReplicaRepairTest {
   }
 
   @Test
+  void aRepairEndsWhenNoOtherReplicaIsLeftToCatchUpWith() {
+    ReplicaRepair repair = repairOf(ScriptedCluster.HANDED_OVER);
+    isOpen = false;
+    repair.onCorruption(CORRUPT, "bad checksum", false);
+    repair.review();
+    isOpen = true;
+    repair.review();
+    assertThat(repair.fault()).isPresent();
+    repair.apply(Assignment.alone(1, 2));
+    repair.review();
+    assertThat(repair.fault()).isEmpty();
+  }
+
+  @Test
   void theLastReplicaInSyncGoesOnWhenNoOtherHasMore() {
     ReplicaRepair repair = repairOf(new Assignment(1, 0, 0, BOTH, List.of(1)));
     repair.suspect(DataLoss.likely("torn"));

@@ -219,6 +219,7 @@ final class Evidence {
     if (done == null
         || done.finding() != Finding.REPAIRED
         || !(isCaughtUp
+            || isOnlyReplica()
             || Peers.of(assignment, self) == Peers.BEHIND
             || endOffset >= done.oldEndOffset())) {
       return null;
