@@ -18,6 +18,7 @@ import io.barnabas.replication.mirror.SourceCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -49,6 +50,7 @@ final class LinkCoordinator {
   private final TopicSync topics;
   private final OffsetSync offsets;
   private final AclSync acls;
+  private final Backoff retry;
   private final Tasks tasks;
   private final Task syncs;
   private final Task promotions;
@@ -71,10 +73,11 @@ final class LinkCoordinator {
     topics = new TopicSync(link, local);
     offsets = new OffsetSync(link, local);
     acls = new AclSync(link, local);
+    retry = new Backoff(2 * RETRY_MS, link.syncIntervalMs());
     tasks = new Tasks(local.home());
     syncs =
         tasks
-            .loop("mirror link sync", AFTER_DEFECT, this::sync)
+            .loop("mirror link sync", retry, this::sync)
             .mayTake(TIMEOUTS_PER_ROUND * Math.max(30_000L, link.requestTimeoutMs()));
     promotions = tasks.loop("mirror promotion", AFTER_DEFECT, this::promote);
   }
@@ -133,6 +136,11 @@ final class LinkCoordinator {
                   if (failure != null) {
                     draining = List.of(Responses.messageOf(failure));
                     conclude(draining.getFirst());
+                    // After a failover the source may be gone for good.
+                    if (!isDraining()
+                        && !local.mirrors(link.name(), MirrorState.MIRRORING).isEmpty()) {
+                      throw new CompletionException(failure);
+                    }
                   }
                   return syncPauseMs();
                 }));
@@ -144,8 +152,7 @@ final class LinkCoordinator {
         ? RETRY_MS
         : troubledSyncs == 0
             ? link.syncIntervalMs()
-            : new Backoff(2 * RETRY_MS, link.syncIntervalMs())
-                .pauseMs(troubledSyncs, local.home().randomness());
+            : retry.pauseMs(troubledSyncs, local.home().randomness());
   }
 
   private CompletionStage<Void> pin(Source source) {

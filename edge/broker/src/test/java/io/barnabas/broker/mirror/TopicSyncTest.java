@@ -27,6 +27,20 @@ import org.junit.jupiter.api.Test;
 
 class TopicSyncTest {
   @Test
+  void aLinkWhoseSourceIsDownKeepsFailingUntilItIsFailedOver() {
+    var both = new LinkedClusters();
+    both.create("t", 1);
+    both.link("t");
+    both.killSource();
+    both.passMs(70_000);
+    assertThat(both.cluster.troubledTasks(1)).containsExactly("mirror link sync");
+    both.change(MirrorCommand.Action.FAILOVER);
+    both.awaitPromoted("t");
+    both.passMs(40_000);
+    assertThat(both.cluster.troubledTasks(1)).isEmpty();
+  }
+
+  @Test
   void newTopicsPartitionsAndEffectiveSettingsAreFollowed() {
     var both =
         new LinkedClusters(Map.of("log.retention.ms", "-1"), Map.of("message.max.bytes", "5000"));

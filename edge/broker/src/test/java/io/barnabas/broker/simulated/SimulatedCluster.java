@@ -13,6 +13,7 @@ import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -128,6 +129,14 @@ public final class SimulatedCluster {
   /** Where a running node's disk can be looked at. */
   public Lane lane(int node) {
     return machines.get(node).process.shards().getFirst().disk().lane(0);
+  }
+
+  /** The names of the tasks that keep failing or have stopped. */
+  public List<String> troubledTasks(int node) {
+    return machines.get(node).process.shards().stream()
+        .flatMap(it -> it.supervisor().troubles().stream())
+        .map(it -> it.task())
+        .toList();
   }
 
   public WireClient connect(int node) {
