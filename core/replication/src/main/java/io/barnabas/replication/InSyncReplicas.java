@@ -45,9 +45,6 @@ final class InSyncReplicas {
   private int minInsyncReplicas;
   private @Nullable Proposal proposed;
 
-  /** Made when needed: most sets never change. */
-  private @Nullable Tasks tasks;
-
   /**
    * @param onChange told when the controller has decided on another set
    */
@@ -259,7 +256,7 @@ final class InSyncReplicas {
     Invariants.checkProposal(wanted, known);
     Proposal proposal = proposal(wanted);
     proposed = proposal;
-    tasks = tasks == null ? new Tasks(world.shard()) : tasks;
+    Tasks tasks = new Tasks(world.shard()); // of this proposal, with which it ends
     Stages.watch(
         tasks.retry(
             "ISR change",
@@ -339,8 +336,5 @@ final class InSyncReplicas {
   /** The leader leads no more: what is still to be answered is of no interest. */
   void end() {
     proposed = null;
-    if (tasks != null) {
-      tasks.close();
-    }
   }
 }
