@@ -27,13 +27,14 @@ public record SeedRange(long first, long count) {
 
   /**
    * Runs a simulation for every seed. Stops at the first failure unless the system property {@code
-   * keepGoing} is true. Appends what ran to the file that {@code seedReport} names.
+   * keepGoing} is true. Appends what ran to the file that {@code seedReport} names, and the story
+   * of each seed that holds to the one that {@code seedLog} names.
    *
    * @param test the test class that does so, for the command that does it again
    * @throws FailedSeedException for the first seed that fails
    */
   public void run(String test, Simulation simulation) {
-    run(test, simulation, Boolean.getBoolean("keepGoing"), SeedRange::report);
+    run(test, simulation, Boolean.getBoolean("keepGoing"), line -> append("seedReport", line));
   }
 
   void run(String test, Simulation simulation, boolean keepGoing, Consumer<String> report) {
@@ -46,7 +47,7 @@ public record SeedRange(long first, long count) {
     long seed = first;
     for (; seed < end && (keepGoing || failed == 0); seed++) {
       try {
-        simulation.runChecked(seed);
+        append("seedLog", seed + ": " + simulation.runChecked(seed));
       } catch (RuntimeException | Error e) {
         report.accept("%s: seed %d fails: %s".formatted(test, seed, e));
         if (failed++ == 0) {
@@ -62,8 +63,8 @@ public record SeedRange(long first, long count) {
     }
   }
 
-  private static void report(String line) {
-    String file = System.getProperty("seedReport");
+  private static void append(String fileProperty, String line) {
+    String file = System.getProperty(fileProperty);
     if (file != null) {
       try {
         Files.writeString(
