@@ -70,6 +70,10 @@ public record Extent(
         });
   }
 
+  public static List<Extent> decodePage(String name, ByteBuffer bytes) {
+    return read(Frame.read(name, bytes));
+  }
+
   static List<Extent> read(ByteBuffer in) {
     return Frame.getList(
         in,

@@ -172,7 +172,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
   public CompletionStage<List<Extent>> segments(Extent extent) {
     return !extent.isPage()
         ? CompletableFuture.completedStage(List.of(extent))
-        : index(extent).thenApply(bytes -> Extent.read(Frame.read(key(extent), bytes)));
+        : index(extent).thenApply(bytes -> Extent.decodePage(key(extent), bytes));
   }
 
   public CompletionStage<Manifest> manifest(Extent segment) {

@@ -134,7 +134,8 @@ final class BucketWitness {
         "starts at " + next.startOffset() + " without a reason");
     boolean expires = next.expiredNumber() > catalog.expiredNumber();
     catalog = next;
-    garbage.addAll(needed);
+    // A page that was unfolded is younger than its segments, and expires after them.
+    needed.stream().filter(it -> !it.endsWith(".page")).forEach(garbage::add);
     garbage.retainAll(data);
     needed = new HashSet<>(Set.of(key));
     batches.clear();
@@ -150,9 +151,17 @@ final class BucketWitness {
     return batches.isEmpty() ? catalog.startOffset() : batches.lastEntry().getValue().nextOffset();
   }
 
-  /** No run is long enough for a page. */
-  private void read(Extent segment) {
-    needed.add(objects.key(segment));
+  private void read(Extent extent) {
+    String key = objects.key(extent);
+    needed.add(key);
+    if (extent.isPage()) {
+      Extent.decodePage(key, content(key)).forEach(this::read);
+    } else {
+      readSegment(extent);
+    }
+  }
+
+  private void readSegment(Extent segment) {
     for (Manifest.Block block :
         Manifest.decode(objects.key(segment), content(objects.key(segment))).blocks()) {
       needed.add(objects.key(segment, block));
