@@ -134,8 +134,10 @@ final class BucketWitness {
         "starts at " + next.startOffset() + " without a reason");
     boolean expires = next.expiredNumber() > catalog.expiredNumber();
     catalog = next;
-    // A page that was unfolded is younger than its segments, and expires after them.
-    needed.stream().filter(it -> !it.endsWith(".page")).forEach(garbage::add);
+    // What is cut off is kept until it expires, and so is a page that was unfolded.
+    if (!isCut(next)) {
+      needed.stream().filter(it -> !it.endsWith(".page")).forEach(garbage::add);
+    }
     garbage.retainAll(data);
     needed = new HashSet<>(Set.of(key));
     batches.clear();
@@ -145,6 +147,11 @@ final class BucketWitness {
     data.stream().filter(it -> expires && it.compareTo(end) < 0).forEach(garbage::add);
     garbage.removeAll(needed);
     require(!isTiered() || end() == next.endOffset(), "has a gap at " + end());
+  }
+
+  private boolean isCut(Catalog next) {
+    String prefix = objects.dataPrefix() + "%020d".formatted(next.number());
+    return data.stream().anyMatch(it -> it.startsWith(prefix) && it.endsWith(".diverged"));
   }
 
   private long end() {
