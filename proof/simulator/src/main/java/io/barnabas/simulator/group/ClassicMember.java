@@ -36,6 +36,9 @@ final class ClassicMember implements Member {
 
   private boolean settled;
 
+  /** When it last sent a request that surely began its session anew. */
+  private long renewedNs;
+
   ClassicMember(GroupWorld world, String group, GroupKind kind, @Nullable String instanceId) {
     this.world = world;
     this.kind = kind;
@@ -123,17 +126,19 @@ final class ClassicMember implements Member {
     boolean leads = joined.leader().equals(memberId);
     // A leader that need not assign does not know what its predecessor knew.
     assigned = leads ? (joined.skipAssignment() ? Collections.emptySortedSet() : places) : null;
+    long sentNs = world.nowNs();
     client.ask(
         requests.release().sync(),
         requests.sync(joined, places),
         SyncGroupResponse.class,
-        this::onSynced,
+        answer -> onSynced(sentNs, answer),
         this::start);
   }
 
-  private void onSynced(SyncGroupResponse answer) {
+  private void onSynced(long sentNs, SyncGroupResponse answer) {
     switch (world.reply(answer.errorCode(), answer)) {
       case DONE -> {
+        renewedNs = sentNs;
         boolean gaveUp = take(EmbeddedProtocol.places(answer.assignment()));
         if (kind.isClassic()) {
           world.generations().assigned(group(), generation, owner(), owned);
@@ -217,11 +222,19 @@ final class ClassicMember implements Member {
           Replies reply = world.reply(answer.errorCode(), answer);
           if (reply == Replies.DONE) {
             world.countDone();
-            world.owners().heard(group(), owner(), sentNs);
+            onHeard(sentNs);
           }
           onReply(reply);
         },
         this::goOn);
+  }
+
+  /** As in Kafka, a coordinator that is loading accepts every heartbeat, of expired members too. */
+  private void onHeard(long sentNs) {
+    if (!world.isCluster() || world.nowNs() - renewedNs < GroupWorld.SESSION_MS * 1_000_000L) {
+      renewedNs = sentNs;
+      world.owners().heard(group(), owner(), sentNs);
+    }
   }
 
   private void commit() {

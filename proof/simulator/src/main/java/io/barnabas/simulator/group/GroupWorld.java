@@ -60,6 +60,10 @@ final class GroupWorld implements Population {
     freshness = new OffsetFreshness(world, watch, routes, () -> running);
   }
 
+  boolean isCluster() {
+    return routes != null;
+  }
+
   long nowNs() {
     return world.nowNs();
   }
