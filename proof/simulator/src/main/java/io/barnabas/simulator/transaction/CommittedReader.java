@@ -44,6 +44,7 @@ final class CommittedReader {
   private final List<Entry> entries = new ArrayList<>();
   private long offset;
   private boolean isAtEnd;
+  private boolean mayLag;
 
   /** Reads from the leader, and tells the history. */
   CommittedReader(TransactionWorld world, int partition) {
@@ -65,6 +66,11 @@ final class CommittedReader {
 
   void seek(long newOffset) {
     offset = newOffset;
+  }
+
+  /** It reads any replica, and a new one has yet to fetch the offset. */
+  void allowLag() {
+    mayLag = true;
   }
 
   void start() {
@@ -115,7 +121,8 @@ final class CommittedReader {
     ErrorCode error = WireClient.errorOf(data.errorCode());
     if (error == ErrorCode.NONE) {
       read(data);
-    } else if (Answers.of(data.errorCode(), answer) != Answers.TRY_AGAIN) {
+    } else if (!(mayLag && error == ErrorCode.OFFSET_OUT_OF_RANGE)
+        && Answers.of(data.errorCode(), answer) != Answers.TRY_AGAIN) {
       throw new Violation("Partition " + partition + " can't be read: " + error);
     }
     start();

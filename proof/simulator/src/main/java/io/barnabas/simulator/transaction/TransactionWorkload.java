@@ -175,6 +175,7 @@ public final class TransactionWorkload implements ClusterWorkload {
     CommittedReader again =
         new CommittedReader(world, partition, _ -> portOf(partition, replica), _ -> {});
     again.seek(firstOffsets.get(partition));
+    again.allowLag();
     again.start();
     String name = "%s-%d at port %d".formatted(TOPIC, partition, portOf(partition, replica));
     return () -> {
