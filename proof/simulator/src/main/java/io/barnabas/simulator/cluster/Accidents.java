@@ -125,23 +125,26 @@ final class Accidents {
                     "broker-incarnation"));
     scene.cluster().brokers().forEach(node -> node.end(false));
     if (ending.equals("offset-checkpoint")) {
-      // As in Kafka, nothing else knows a log start within a segment, unless the bucket does.
-      for (SimulatedPartition partition : scene.plainPartitions()) {
-        PartitionHistory history = partition.history();
-        long stored =
-            scene
-                .bucket()
-                .map(it -> it.witnessOf(partition))
-                .filter(BucketWitness::isTiered)
-                .map(it -> it.catalog().startOffset())
-                .orElse(0L);
-        history.setConfirmedStart(Math.min(history.confirmedStart(), stored));
-      }
+      onLogStartsLost(scene.plainPartitions(), scene.bucket());
     }
     for (ClusterNode node : scene.cluster().brokers()) {
       DiskCopy rest = DiskCopy.of(node.volume(), ClusterNode.ROOT);
       rest.files().keySet().removeIf(file -> file.toString().endsWith(ending) && !isMetadata(file));
       rest.restoreTo(node.volume());
+    }
+  }
+
+  /** As in Kafka, only a checkpoint knows a log start within a segment, unless the bucket does. */
+  static void onLogStartsLost(List<SimulatedPartition> partitions, Optional<Bucket> bucket) {
+    for (SimulatedPartition partition : partitions) {
+      PartitionHistory history = partition.history();
+      long stored =
+          bucket
+              .map(it -> it.witnessOf(partition))
+              .filter(BucketWitness::isTiered)
+              .map(it -> it.catalog().startOffset())
+              .orElse(0L);
+      history.setConfirmedStart(Math.min(history.confirmedStart(), stored));
     }
   }
 

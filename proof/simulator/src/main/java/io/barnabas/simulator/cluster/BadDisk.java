@@ -52,13 +52,20 @@ final class BadDisk {
   private final SeededRandomness chance;
   private final ClusterNode node;
   private final Path directory;
+  private final Runnable onLogStartsLost;
   private String details = "";
   private final boolean hasOtherDirectory;
   private int startsBefore;
   private boolean wasRunning;
   private boolean isInPartition;
 
-  BadDisk(SimulatedWorld world, SimulatedCluster cluster, Kind kind, List<Path> directories) {
+  BadDisk(
+      SimulatedWorld world,
+      SimulatedCluster cluster,
+      Kind kind,
+      List<Path> directories,
+      Runnable onLogStartsLost) {
+    this.onLogStartsLost = onLogStartsLost;
     this.world = world;
     this.cluster = cluster;
     this.kind = kind;
@@ -172,6 +179,9 @@ final class BadDisk {
     }
     SimulatedVolume volume = node.volume();
     Path file = anyFile();
+    if (file.endsWith("log-start-offset-checkpoint")) {
+      onLogStartsLost.run();
+    }
     isInPartition = String.valueOf(file.getParent()).matches(".*(?<!metadata)-\\d+");
     try {
       int position = anyPosition(volume.content(file));

@@ -79,7 +79,12 @@ public final class Hardships {
 
   private BadDisk spoilDisk() {
     BadDisk disk =
-        new BadDisk(world, cluster, mix.diskFaults().get(badDisks.size()), mix.dataDirectories());
+        new BadDisk(
+            world,
+            cluster,
+            mix.diskFaults().get(badDisks.size()),
+            mix.dataDirectories(),
+            () -> Accidents.onLogStartsLost(plainPartitions(), site.bucket()));
     badDisks.add(disk);
     unsettled = disk;
     disk.start();
