@@ -91,8 +91,12 @@ public final class Hardships {
     return disk;
   }
 
-  /** Those that no storm has brought. */
-  public void sufferDiskFaults() {
+  /**
+   * Those that no storm has brought.
+   *
+   * @param hasWriters without them, a leader does not learn that its disk takes no writes
+   */
+  public void sufferDiskFaults(boolean hasWriters) {
     while (hasDiskFaultLeft()) {
       settle(true);
       pass(200, 1_000);
@@ -102,7 +106,7 @@ public final class Hardships {
       BadDisk disk = spoilDisk();
       pass(500, 1_500);
       administrator.end();
-      if (mix.troubles().isEmpty()) {
+      if (hasWriters && mix.troubles().isEmpty()) {
         requireHandOver(disk);
       }
       disk.end();

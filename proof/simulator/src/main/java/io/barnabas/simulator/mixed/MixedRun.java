@@ -41,7 +41,7 @@ final class MixedRun {
       for (SiteClient cluster : clusters) {
         giveCommands(cluster);
         storms.awaitCalm();
-        cluster.site().hardships().sufferDiskFaults();
+        cluster.site().hardships().sufferDiskFaults(cluster == applications.home());
         sufferAccidents(cluster.site());
       }
       finish(applications);
