@@ -326,7 +326,8 @@ public final class PartitionLeader implements Role {
   /** What is below it is gone for good. Above it, another replica may bring a lost segment back. */
   @Internal
   public long deletedBelow() {
-    return awaitsLostStart() ? 0 : whole().startOffset();
+    return Math.min(
+        whole().startOffset(), awaitsLostStart() ? whole().tieredEndOffset() : Long.MAX_VALUE);
   }
 
   /** Reads, or has the reader retry where the offset is in a lost segment that may come back. */

@@ -46,7 +46,7 @@ class ClientsInAccidentsTest {
   private static final long EARLIEST = -2;
   private static final long LATEST = -1;
 
-  private final ReplicatedTopic topic =
+  private ReplicatedTopic topic =
       new ReplicatedTopic(
           Map.of("segment.ms", "1000"),
           Map.of(
@@ -85,6 +85,28 @@ class ClientsInAccidentsTest {
     topic.assertHealed();
 
     assertThat(shareFetch(id).acquiredRecords().getFirst().firstOffset()).isZero();
+  }
+
+  @Test
+  void aShareGroupSkipsDeletedRemoteRecordsWhileTheFirstSegmentIsAwaited() throws IOException {
+    TieredTopic tiered =
+        new TieredTopic(
+            "offsets.topic.num.partitions=1",
+            "share.coordinator.state.topic.num.partitions=1",
+            "share.coordinator.state.topic.replication.factor=1",
+            "share.coordinator.state.topic.min.isr=1");
+    topic = tiered.topic;
+    tiered.fill(31).deleteRecords(9);
+    topic.stop(3, 2, 1);
+    Path first = ReplicatedTopic.FOLDER.resolve("%020d.log".formatted(tiered.localStart(1)));
+    topic.damage(1, first, "delete");
+    topic.start(1);
+    topic.cluster.await(() -> topic.partition().leader() == 1);
+
+    ShareFetchResponse.PartitionData fetched = shareFetch(share("earliest"));
+
+    assertThat(fetched.errorCode()).isZero();
+    assertThat(fetched.acquiredRecords().getFirst().firstOffset()).isEqualTo(9);
   }
 
   @ParameterizedTest
@@ -228,9 +250,13 @@ class ClientsInAccidentsTest {
     topic.cluster.await(() -> topic.partition().leader() == 1);
   }
 
-  /** Returns the topic's id. */
   private Uuid shareWithoutFirstSegment(String reset) throws IOException {
     loseFirstSegment();
+    return share(reset);
+  }
+
+  /** Returns the topic's id. */
+  private Uuid share(String reset) {
     var setting = new AlterableConfig().name("share.auto.offset.reset").value(reset);
     var group = new AlterConfigsResource().resourceType(GROUP_RESOURCE).resourceName(GROUP);
     topic
