@@ -1012,7 +1012,7 @@ public final class ReplicaLifecycle {
         search.reportEmpty();
       }
     } else if (sought.finding() == Finding.KEPT) {
-      if (evidence.hasInSyncPeer() && (!sought.isAtStart() || isSpare())) {
+      if (evidence.hasInSyncPeer() && (!sought.isAtStart() || isSpare() || blocksFollower())) {
         evidence.setDamage(sought.as(Finding.DAMAGED));
         evidence.searchIn(0);
       }
@@ -1027,6 +1027,14 @@ public final class ReplicaLifecycle {
   private boolean isSpare() {
     return assignment().isr().size() > terms.minInsyncReplicas()
         || assignment().isr().size() == assignment().replicas().size();
+  }
+
+  /** A follower that needs the lost start can't join the ISR, and so never makes this one spare. */
+  private boolean blocksFollower() {
+    return isElected()
+        && assignment().replicas().stream()
+            .filter(id -> world.brokers().isInService(id) && !assignment().isr().contains(id))
+            .anyMatch(id -> !assignment().eligibility().isOffline(id));
   }
 
   private boolean isWorking() {

@@ -79,6 +79,23 @@ class SharedDamageTest {
     topic.assertHealed();
   }
 
+  @Test
+  void aLeaderWithoutItStepsBackForAReplicaThatNeedsIt() throws IOException {
+    topic.stop(3);
+    for (int segment = 0; segment < 3; segment++) {
+      topic.produce(10);
+      topic.pass(2);
+    }
+    topic.stop(2, 1);
+    topic.damage(1, FIRST_SEGMENT, "delete");
+    topic.start(1);
+    topic.cluster.await(() -> topic.partition().leader() == 1);
+    topic.start(2, 3);
+    topic.pass(15);
+    assertThat(topic.partition().isr()).hasSize(3);
+    topic.assertHealed();
+  }
+
   @ParameterizedTest
   @ValueSource(strings = {"flip 400", "truncate 162", "delete"})
   void theSameSegmentIsDamagedEverywhere(String how) throws IOException {
