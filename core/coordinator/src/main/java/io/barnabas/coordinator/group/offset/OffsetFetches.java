@@ -78,28 +78,33 @@ record OffsetFetches(
     return new OffsetFetchResponseTopics().topicId(asked.topicId()).partitions(answers);
   }
 
-  private static OffsetFetchResponseTopics byName(
+  private OffsetFetchResponseTopics byName(
       @Nullable GroupOffsets found, OffsetFetchRequestTopics asked, String name) {
     PartitionOffsets partitions = found == null ? null : found.find(name);
+    Uuid id = idOf(name);
     List<OffsetFetchResponsePartitions> answers = new ArrayList<>(asked.partitionIndexes().size());
     for (int partition : asked.partitionIndexes()) {
       CommittedOffset offset = partitions == null ? null : partitions.find(partition);
       answers.add(
-          offset == null || !offset.mayBeOf(asked.topicId())
-              ? none(partition)
-              : answer(partition, offset));
+          offset == null || !offset.mayBeOf(id) ? none(partition) : answer(partition, offset));
     }
     return new OffsetFetchResponseTopics().name(name).topicId(asked.topicId()).partitions(answers);
+  }
+
+  /** A coordinator that was loading when a topic was deleted still has that one's offsets. */
+  private Uuid idOf(String name) {
+    Topic topic = topics.get().find(name);
+    return topic == null ? Uuid.ZERO : topic.id();
   }
 
   private List<OffsetFetchResponseTopics> all(@Nullable GroupOffsets found, boolean byTopicId) {
     List<OffsetFetchResponseTopics> answers = new ArrayList<>();
     if (found != null) {
       for (GroupOffsets.OfTopic topic : found.topics()) {
-        Topic known = byTopicId ? topics.get().find(topic.topic()) : null;
+        Uuid id = idOf(topic.topic());
         // A topic that is gone has no id to be told by.
-        if (!byTopicId || known != null) {
-          answers.add(all(topic, known == null ? Uuid.ZERO : known.id()));
+        if (!byTopicId || !id.equals(Uuid.ZERO)) {
+          answers.add(all(topic, id).topicId(byTopicId ? id : Uuid.ZERO));
         }
       }
     }
@@ -115,7 +120,7 @@ record OffsetFetches(
         answers.add(answer(partitions.partitionAt(place), offset));
       }
     }
-    return new OffsetFetchResponseTopics().name(topic.topic()).topicId(id).partitions(answers);
+    return new OffsetFetchResponseTopics().name(topic.topic()).partitions(answers);
   }
 
   /** Left out, a partition whose first offset waits for its marker would seem to have none. */
