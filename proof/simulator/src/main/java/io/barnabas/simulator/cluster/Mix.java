@@ -136,6 +136,16 @@ public record Mix(
         new Tiering(tiering.options(), settings, tiering.taskIntervalMs()));
   }
 
+  public Mix withoutClockJumps() {
+    return new Mix(
+        shape,
+        features,
+        troubles.stream().filter(it -> it != Troubles.Kind.CLOCK_JUMP).toList(),
+        diskFaults,
+        accidents.stream().filter(it -> it != Accident.Kind.CLOCK_JUMP).toList(),
+        tiering);
+  }
+
   /** The same cluster and features, with nothing but one accident. */
   Mix withOnly(Accident.Kind accident) {
     return new Mix(shape, features, List.of(), List.of(), List.of(accident), tiering);

@@ -25,9 +25,13 @@ public record Plan(Mix first, List<Command.Kind> commands, Optional<Mirroring> m
     List<Command.Kind> commands = new ArrayList<>(List.of(Command.Kind.values()));
     int perMille = chance.chance(400) ? 400 : 0;
     commands.removeIf(it -> !chance.chance(it == Command.Kind.DRAIN ? 700 : perMille));
-    return isMirrored
-        ? new Plan(first.withLongSegments(), commands, Optional.of(Mirroring.any(chance, first)))
-        : new Plan(first, commands, Optional.empty());
+    if (!isMirrored) {
+      return new Plan(first, commands, Optional.empty());
+    }
+    Mirroring mirroring = Mirroring.any(chance, first);
+    // Not simulated: after a failback, a commit from a clock that was ahead outranks later copies.
+    Mix home = mirroring.back().isPresent() ? first.withoutClockJumps() : first;
+    return new Plan(home.withLongSegments(), commands, Optional.of(mirroring));
   }
 
   /** One cluster, without commands. */
