@@ -35,7 +35,19 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements Q
 
   @Override
   public Optional<ElectionState> readElectionState() {
-    return file.readElectionState().map(state -> repair.isUnderWay() ? forEmptyLog(state) : state);
+    return file.readElectionState()
+        .map(state -> repair.isUnderWay() ? forEmptyLog(state) : asFollower(state));
+  }
+
+  /**
+   * The library would take a candidate that has lost for one that still stands, and fail when the
+   * others refuse its request. A node that knows the leader grants no vote, so it needs none.
+   */
+  private ElectionState asFollower(ElectionState state) {
+    return state.hasLeader() && !state.isLeader(nodeId) && hasVotedForSelf(state)
+        ? ElectionState.withElectedLeader(
+            state.epoch(), state.leaderId(), Optional.empty(), Set.of())
+        : state;
   }
 
   /**
@@ -65,9 +77,11 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements Q
   }
 
   private boolean isForbidden(ElectionState state) {
-    return repair.isUnderWay()
-        && (state.isLeader(nodeId)
-            || state.optionalVotedKey().filter(key -> key.id() == nodeId).isPresent());
+    return repair.isUnderWay() && (state.isLeader(nodeId) || hasVotedForSelf(state));
+  }
+
+  private boolean hasVotedForSelf(ElectionState state) {
+    return state.optionalVotedKey().filter(key -> key.id() == nodeId).isPresent();
   }
 
   @Override
