@@ -123,7 +123,7 @@ public record Mix(
     return new Mix(shape.at(1), all, troubles, diskFaults, accidents, tiering);
   }
 
-  /** For a long run, whose catalogs would else need pages. */
+  /** For a long run, which would else have very many segments. */
   public Mix withLongSegments() {
     Map<String, String> settings = new TreeMap<>(tiering.topicSettings());
     settings.replace("segment.ms", "800");
