@@ -134,7 +134,10 @@ final class BucketWitness {
         "starts at " + next.startOffset() + " without a reason");
     boolean expires = next.expiredNumber() > catalog.expiredNumber();
     catalog = next;
-    garbage.addAll(needed);
+    // What is cut off is kept until it expires, and so is a page that was unfolded.
+    if (!isCut(next)) {
+      needed.stream().filter(it -> !it.endsWith(".page")).forEach(garbage::add);
+    }
     garbage.retainAll(data);
     needed = new HashSet<>(Set.of(key));
     batches.clear();
@@ -146,13 +149,26 @@ final class BucketWitness {
     require(!isTiered() || end() == next.endOffset(), "has a gap at " + end());
   }
 
+  private boolean isCut(Catalog next) {
+    String prefix = objects.dataPrefix() + "%020d".formatted(next.number());
+    return data.stream().anyMatch(it -> it.startsWith(prefix) && it.endsWith(".diverged"));
+  }
+
   private long end() {
     return batches.isEmpty() ? catalog.startOffset() : batches.lastEntry().getValue().nextOffset();
   }
 
-  /** No run is long enough for a page. */
-  private void read(Extent segment) {
-    needed.add(objects.key(segment));
+  private void read(Extent extent) {
+    String key = objects.key(extent);
+    needed.add(key);
+    if (extent.isPage()) {
+      Extent.decodePage(key, content(key)).forEach(this::read);
+    } else {
+      readSegment(extent);
+    }
+  }
+
+  private void readSegment(Extent segment) {
     for (Manifest.Block block :
         Manifest.decode(objects.key(segment), content(objects.key(segment))).blocks()) {
       needed.add(objects.key(segment, block));

@@ -79,15 +79,24 @@ public final class Hardships {
 
   private BadDisk spoilDisk() {
     BadDisk disk =
-        new BadDisk(world, cluster, mix.diskFaults().get(badDisks.size()), mix.dataDirectories());
+        new BadDisk(
+            world,
+            cluster,
+            mix.diskFaults().get(badDisks.size()),
+            mix.dataDirectories(),
+            () -> Accidents.onLogStartsLost(plainPartitions(), site.bucket()));
     badDisks.add(disk);
     unsettled = disk;
     disk.start();
     return disk;
   }
 
-  /** Those that no storm has brought. */
-  public void sufferDiskFaults() {
+  /**
+   * Those that no storm has brought.
+   *
+   * @param hasWriters without them, a leader does not learn that its disk takes no writes
+   */
+  public void sufferDiskFaults(boolean hasWriters) {
     while (hasDiskFaultLeft()) {
       settle(true);
       pass(200, 1_000);
@@ -97,7 +106,7 @@ public final class Hardships {
       BadDisk disk = spoilDisk();
       pass(500, 1_500);
       administrator.end();
-      if (mix.troubles().isEmpty()) {
+      if (hasWriters && mix.troubles().isEmpty()) {
         requireHandOver(disk);
       }
       disk.end();

@@ -123,7 +123,7 @@ public record Mix(
     return new Mix(shape.at(1), all, troubles, diskFaults, accidents, tiering);
   }
 
-  /** For a long run, whose catalogs would else need pages. */
+  /** For a long run, which would else have very many segments. */
   public Mix withLongSegments() {
     Map<String, String> settings = new TreeMap<>(tiering.topicSettings());
     settings.replace("segment.ms", "800");
@@ -134,6 +134,16 @@ public record Mix(
         diskFaults,
         accidents,
         new Tiering(tiering.options(), settings, tiering.taskIntervalMs()));
+  }
+
+  public Mix withoutClockJumps() {
+    return new Mix(
+        shape,
+        features,
+        troubles.stream().filter(it -> it != Troubles.Kind.CLOCK_JUMP).toList(),
+        diskFaults,
+        accidents.stream().filter(it -> it != Accident.Kind.CLOCK_JUMP).toList(),
+        tiering);
   }
 
   /** The same cluster and features, with nothing but one accident. */
