@@ -200,7 +200,7 @@ public final class DiskRaftLog implements RaftLog {
   @Override
   public LogFetchInfo read(long fromOffset, Isolation isolation, int maxBytes) {
     long limit = isolation == Isolation.COMMITTED ? highWatermark : end();
-    List<Entry> behind = index.from(fromOffset);
+    List<Entry> behind = reading(() -> index.from(fromOffset));
     int sizeBytes = 0;
     for (Entry entry : behind) {
       int withThis = sizeBytes + entry.place().sizeBytes();
