@@ -50,6 +50,20 @@ public record EpochCheckpoint(Volume volume, Path folder) {
     volume.replace(file(), epochs.encode());
   }
 
+  /**
+   * Before segments are deleted, which would count as missing while the file names their offsets.
+   * On a full disk it goes instead: the batches tell the epochs too.
+   */
+  @Internal
+  public void writeOrDelete(LeaderEpochs epochs) throws IOException {
+    try {
+      write(epochs);
+    } catch (IOException e) {
+      volume.delete(file());
+      volume.syncDirectory(folder);
+    }
+  }
+
   /** The epochs as the batches tell them. */
   public LeaderEpochs rebuild(List<Segment> segments) throws IOException {
     LeaderEpochs epochs = new LeaderEpochs();

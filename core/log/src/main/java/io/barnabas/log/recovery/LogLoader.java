@@ -98,6 +98,9 @@ public final class LogLoader {
       syncClaim(volume);
     }
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
+    if (epochs.truncateFromStart(start.logStartOffset())) {
+      checkpoint.writeOrDelete(epochs);
+    }
     SegmentsLoader segments =
         new SegmentsLoader(volume, folder, config, epochs, rewrites, journaled);
     SegmentContent last = segments.load(start, flushedOffset(), endOffset);
@@ -196,6 +199,7 @@ public final class LogLoader {
     ByteBuffer content = volume.exists(file) ? volume.readFully(file) : ByteBuffer.allocate(0);
     if (PartitionMetadata.isTorn(content)) {
       volume.createDirectories(identity.folder());
+      markStart(volume);
       try (VolumeFile opened = volume.open(file, OpenMode.TRUNCATE)) {
         opened.write(0, expected.encode());
       }
@@ -207,6 +211,20 @@ public final class LogLoader {
           file, "topic id " + found.topicId() + " where " + expected.topicId() + " is expected");
     }
     return false;
+  }
+
+  /**
+   * After a full truncation the checkpoints and the journal may still tell of the old log. An empty
+   * segment overrules them, and fits on a full disk.
+   */
+  private void markStart(Volume volume) throws IOException {
+    if (start.logStartOffset() > 0 && volume.list(identity.folder()).isEmpty()) {
+      volume
+          .open(new SegmentPaths(identity.folder(), start.logStartOffset()).log(), OpenMode.WRITE)
+          .close();
+      volume.syncDirectory(identity.folder());
+      volume.syncDirectory(identity.directory());
+    }
   }
 
   private void syncClaim(Volume volume) throws IOException {
