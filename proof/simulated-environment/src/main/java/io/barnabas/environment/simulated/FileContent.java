@@ -12,6 +12,8 @@ final class FileContent {
   private ByteStore current = new ByteStore();
   private ByteStore durable = new ByteStore();
   private final List<Change> unsynced = new ArrayList<>();
+  private boolean hasWriteBackError;
+  private int openCount;
 
   long size() {
     return current.size();
@@ -44,6 +46,33 @@ final class FileContent {
   /** What a failed sync may do: the bytes stay visible and are never written. */
   void forgetUnsynced() {
     unsynced.clear();
+  }
+
+  /** The system drops the dirty pages unwritten, and keeps the error for the next sync. */
+  void failWriteBack() {
+    hasWriteBackError |= unsynced.removeIf(change -> change instanceof Write);
+  }
+
+  boolean takeWriteBackError() {
+    boolean had = hasWriteBackError;
+    hasWriteBackError = false;
+    return had;
+  }
+
+  void countOpen(int change) {
+    openCount += change;
+  }
+
+  /** Clean pages leave the cache. So does the inode of a clean, closed file, with its error. */
+  void evict(boolean keepsSize) {
+    int size = current.size();
+    current = durable.copy();
+    unsynced.forEach(change -> change.applyTo(current));
+    current.cut(size);
+    if (keepsSize) {
+      current.write(size, new byte[0], 0, 0);
+    }
+    hasWriteBackError &= openCount > 0 || !unsynced.isEmpty();
   }
 
   boolean isSynced() {
@@ -84,6 +113,8 @@ final class FileContent {
       case KEEP_SOME -> unsynced.forEach(change -> change.tear(durable, randomness));
     }
     unsynced.clear();
+    hasWriteBackError = false;
+    openCount = 0;
     current = durable.copy();
   }
 

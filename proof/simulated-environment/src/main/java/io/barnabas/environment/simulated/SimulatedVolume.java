@@ -233,6 +233,30 @@ public final class SimulatedVolume implements Volume {
     trace.note(nowNs.getAsLong(), "lost " + file, 0);
   }
 
+  /**
+   * The write-back of some files fails, as on a thin volume that is full. Their unsynced bytes stay
+   * readable and are never written. Each file's next sync fails, once.
+   */
+  public void failWriteBack(Predicate<Path> affected) {
+    tree.files()
+        .forEach(
+            (path, file) -> {
+              if (affected.test(path)) {
+                file.content.failWriteBack();
+              }
+            });
+  }
+
+  /**
+   * Drops the page cache, and with it what a failed write-back or sync has left unwritten. A file
+   * that nobody has open forgets its error too.
+   *
+   * @param keepsSizes whether a lost end reads as zeros, or the file gets shorter
+   */
+  public void evictPages(boolean keepsSizes) {
+    tree.files().values().forEach(file -> file.content.evict(keepsSizes));
+  }
+
   /** A byte of which one bit was changed. */
   public record Rot(Path file, long position) {}
 

@@ -29,6 +29,7 @@ final class SimulatedVolumeFile implements VolumeFile {
     owners = new Owners(path);
     this.node = node;
     content = node.content;
+    content.countOpen(1);
     this.mode = mode;
     openedIn = volume.generation();
   }
@@ -114,6 +115,9 @@ final class SimulatedVolumeFile implements VolumeFile {
       }
       throw e;
     }
+    if (content.takeWriteBackError()) {
+      throw new IOException("Input/output error in write-back: " + path);
+    }
   }
 
   @Override
@@ -139,6 +143,7 @@ final class SimulatedVolumeFile implements VolumeFile {
   public void close() {
     if (owners.remove()) {
       volume.closed(openedIn);
+      content.countOpen(openedIn == volume.generation() ? -1 : 0);
     }
   }
 
