@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
@@ -62,7 +63,7 @@ record PartitionGrowth(ReplicaPlacer placer) {
     int current = topic.partitions().size();
     int additional = request.count() - current;
     checkAdditional(topic, additional);
-    int factor = topic.partitions().getFirst().replicas().size();
+    int factor = ReplicaPlan.of(topic.partitions().getFirst()).goal().size();
     List<CreatePartitionsAssignment> manual = request.assignments();
     List<List<Integer>> assignment =
         manual == null || manual.isEmpty()

@@ -12,6 +12,7 @@ import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.Reassigna
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse.ReassignablePartitionResponse;
 import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AlterPartitionRequest.BrokerState;
+import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.ListPartitionReassignmentsRequest;
@@ -230,5 +231,16 @@ class ReassignmentTest {
         new ListPartitionReassignmentsTopics().name("u").partitionIndexes(List.of(0));
     assertThat(ongoing(List.of(known, unknown))).hasSize(1);
     assertThat(ongoing(List.of(unknown))).isEmpty();
+  }
+
+  @Test
+  void aPartitionThatIsAddedMeanwhileGetsNoReplicaForThoseThatLeave() {
+    move(4, 5, 3);
+    var wanted = new CreatePartitionsRequest.CreatePartitionsTopic().name("t").count(2);
+
+    fixture.run(
+        new Command.CreatePartitions(new CreatePartitionsRequest().topics(List.of(wanted))));
+
+    assertThat(topic().partitions().getLast().replicas()).hasSize(3);
   }
 }
