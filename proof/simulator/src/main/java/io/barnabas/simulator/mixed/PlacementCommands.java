@@ -2,6 +2,7 @@ package io.barnabas.simulator.mixed;
 
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.config.BalancerConfig;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
@@ -16,6 +17,7 @@ import io.barnabas.simulator.cluster.Site;
 import io.barnabas.simulator.cluster.StoredLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,11 +70,15 @@ final class PlacementCommands {
     Partition partition = TopicCommands.create(desk, "reassigned", 1, 2);
     Runnable requireRecords = fill(desk, partition);
     List<Integer> goal = new ArrayList<>();
-    // A draining broker is refused, so each attempt draws anew.
+    // An unanswered attempt may take effect late, so the goal changes only if it is refused for
+    // good.
     cluster.insist(
         () -> {
-          goal.clear();
-          goal.addAll(someBrokers(desk));
+          if (goal.isEmpty()
+              || !Collections.disjoint(goal, Drains.of(cluster.site().image()).brokers())) {
+            goal.clear();
+            goal.addAll(someBrokers(desk));
+          }
           return tryReassign(cluster, partition, goal);
         },
         ErrorCode.NONE::equals);
