@@ -99,7 +99,9 @@ final class LeaderFetcher {
         wanted.add(next);
       }
     }
-    RequestChannel open = wanted.isEmpty() ? null : channel();
+    // Until this run is registered, the leader would credit its log to whoever holds the id.
+    boolean isRegistered = brokers.epochOf(brokers.self()) != Brokers.NO_EPOCH;
+    RequestChannel open = wanted.isEmpty() || !isRegistered ? null : channel();
     if (open == null) {
       return CompletableFuture.completedStage((long) RETRY_MS);
     }

@@ -68,6 +68,9 @@ final class PeerReader {
     if (address == null || !brokers.isInService(peer)) {
       return CompletableFuture.failedStage(new IOException("broker " + peer + " is fenced"));
     }
+    if (reader.isFollower() && reader.brokerEpoch() == Brokers.NO_EPOCH) {
+      return CompletableFuture.failedStage(new IOException("this broker is not registered"));
+    }
     if (channel == null || !channel.address().equals(address)) {
       disconnect();
       channel =

@@ -90,7 +90,13 @@ public final class ClusterMember {
             config.nodeId(), heartbeats, new ControllerClient(home, controller), failedIsrUpdates);
     this.local =
         new LocalPartitions(
-            config, shards, network.toBrokers(), logDirs, inSyncChanges, network::toSource);
+            config,
+            shards,
+            network.toBrokers(),
+            logDirs,
+            inSyncChanges,
+            network::toSource,
+            _ -> heartbeats.epoch());
     this.remote =
         network
             .openObjectStore(config)

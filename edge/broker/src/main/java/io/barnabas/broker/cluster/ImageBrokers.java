@@ -5,6 +5,7 @@ import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.replication.Brokers;
 import java.net.InetSocketAddress;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,8 +13,15 @@ import org.jspecify.annotations.Nullable;
  * Finds the brokers that have registered in the cluster's image.
  *
  * @param listener the name of the one that brokers use among themselves
+ * @param ownEpoch this run's broker epoch, given the image's, which may be another process's
  */
-record ImageBrokers(int self, String listener, Supplier<ClusterImage> image) implements Brokers {
+record ImageBrokers(
+    int self, String listener, Supplier<ClusterImage> image, LongUnaryOperator ownEpoch)
+    implements Brokers {
+  ImageBrokers(int self, String listener, Supplier<ClusterImage> image) {
+    this(self, listener, image, LongUnaryOperator.identity());
+  }
+
   @Override
   public @Nullable InetSocketAddress addressOf(int brokerId) {
     BrokerRegistration broker = image.get().brokers().get(brokerId);
@@ -24,7 +32,8 @@ record ImageBrokers(int self, String listener, Supplier<ClusterImage> image) imp
   @Override
   public long epochOf(int brokerId) {
     BrokerRegistration broker = image.get().brokers().get(brokerId);
-    return broker == null ? NO_EPOCH : broker.epoch();
+    long registered = broker == null ? NO_EPOCH : broker.epoch();
+    return brokerId == self ? ownEpoch.applyAsLong(registered) : registered;
   }
 
   @Override

@@ -25,7 +25,6 @@ import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
-import io.barnabas.replication.Brokers;
 import io.barnabas.replication.CopyLimits;
 import io.barnabas.replication.InSyncChanges;
 import io.barnabas.replication.ReplicaWorld;
@@ -38,6 +37,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
@@ -55,6 +55,7 @@ public final class LocalPartitions {
   private final Tasks tasks;
   private final LogDirs logDirs;
   private final PublishedImage image;
+  private final ImageBrokers brokers;
   private final Partitions partitions;
   private final HostedMirrors mirrors;
   private final CheckpointKeeper checkpoints;
@@ -79,7 +80,7 @@ public final class LocalPartitions {
       Transport transport,
       LogDirs logDirs,
       InSyncChanges inSyncChanges) {
-    this(config, shards, transport, logDirs, inSyncChanges, _ -> transport);
+    this(config, shards, transport, logDirs, inSyncChanges, _ -> transport, epoch -> epoch);
   }
 
   LocalPartitions(
@@ -88,18 +89,19 @@ public final class LocalPartitions {
       Transport transport,
       LogDirs logDirs,
       InSyncChanges inSyncChanges,
-      Function<MirrorLink, Transport> toSource) {
+      Function<MirrorLink, Transport> toSource,
+      LongUnaryOperator ownEpoch) {
     this.mirrors = new HostedMirrors(shards, toSource);
     this.config = config;
     this.home = shards.getFirst();
     this.tasks = new Tasks(home);
     this.logDirs = logDirs;
     this.image = new PublishedImage(ClusterImage.empty(logDirs.clusterId()));
-    Brokers brokers = new ImageBrokers(config.nodeId(), config.interBrokerListener(), image);
+    this.brokers = new ImageBrokers(config.nodeId(), config.interBrokerListener(), image, ownEpoch);
     this.partitions =
         new Partitions(
             shards.stream()
-                .map(shard -> worldOf(shard, transport, brokers, inSyncChanges))
+                .map(shard -> worldOf(shard, transport, inSyncChanges))
                 .map(ShardPartitions::new)
                 .toList());
     DiskReserve reserve = new DiskReserve(config.storage().diskReserveBytes());
@@ -111,8 +113,7 @@ public final class LocalPartitions {
     this.logDirMoves = new LogDirMoves(home, logDirs, logDirWatch, partitions, files, image);
   }
 
-  private ReplicaWorld worldOf(
-      Shard shard, Transport transport, Brokers brokers, InSyncChanges inSyncChanges) {
+  private ReplicaWorld worldOf(Shard shard, Transport transport, InSyncChanges inSyncChanges) {
     ReplicationConfig replication = config.replication();
     FetchSettings settings =
         new FetchSettings(
@@ -152,7 +153,7 @@ public final class LocalPartitions {
     PartitionUpdates updates =
         new PartitionUpdates(
             tasks,
-            config.nodeId(),
+            brokers,
             new TopicSettings(config, remote),
             logDirs,
             checkpoints.files(),

@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongUnaryOperator;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,13 +44,14 @@ final class PartitionUpdates implements ImageListener {
 
   private final Tasks tasks;
   private final int nodeId;
+  private final LongUnaryOperator ownEpoch;
   private final TopicSettings settings;
   private final LogDirs logDirs;
   private final OffsetCheckpoints checkpoints;
   private final Partitions partitions;
   private final PublishedImage published;
 
-  /** Replicated partitions that name this broker as their leader by its previous run. */
+  /** Replicated partitions that name this broker as their leader by another run. */
   private final Set<TopicPartition> inherited = new LinkedHashSet<>();
 
   private @Nullable BrokerRegistration previousRun;
@@ -57,14 +59,15 @@ final class PartitionUpdates implements ImageListener {
 
   PartitionUpdates(
       Tasks tasks,
-      int nodeId,
+      ImageBrokers brokers,
       TopicSettings settings,
       LogDirs logDirs,
       OffsetCheckpoints checkpoints,
       Partitions partitions,
       PublishedImage published) {
     this.tasks = tasks;
-    this.nodeId = nodeId;
+    this.nodeId = brokers.self();
+    this.ownEpoch = brokers.ownEpoch();
     this.settings = settings;
     this.logDirs = logDirs;
     this.checkpoints = checkpoints;
@@ -74,10 +77,14 @@ final class PartitionUpdates implements ImageListener {
 
   @Override
   public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
-    hasEnteredService = hasEnteredService || isThisRunInService(after);
+    BrokerRegistration self = after.brokers().get(nodeId);
+    boolean isAnotherRun = self != null && isAnotherRun(self);
+    boolean isReplaced = hasEnteredService && isAnotherRun;
+    hasEnteredService =
+        !isAnotherRun && (hasEnteredService || (self != null && self.isInService()));
     Defects.guardEach(delta.topics().deleted(), this::delete);
     Defects.guardEach(delta.topics().changed(), changed -> update(before, after, changed));
-    reconfigure(after, delta.configs().changed());
+    reconfigure(after, isReplaced ? Set.of(ConfigResource.ALL_BROKERS) : delta.configs().changed());
     if (hasEnteredService) {
       for (TopicPartition name : List.copyOf(inherited)) {
         apply(
@@ -90,11 +97,10 @@ final class PartitionUpdates implements ImageListener {
     published.publish(after);
   }
 
-  private boolean isThisRunInService(ClusterImage image) {
-    BrokerRegistration self = image.brokers().get(nodeId);
-    return self != null
-        && self.isInService()
-        && (previousRun == null || self.epoch() != previousRun.epoch());
+  /** The previous one, or a second process with this id. */
+  private boolean isAnotherRun(BrokerRegistration holder) {
+    return holder.epoch() != ownEpoch.applyAsLong(holder.epoch())
+        || (previousRun != null && holder.epoch() == previousRun.epoch());
   }
 
   /** Begins to host all partitions of an image that was loaded at the start. */

@@ -127,9 +127,14 @@ public final class Fetch {
     Predicate<String> isAllowed = isAllowed(reader);
     Map<FetchKey, Long> highWatermarks =
         reader.isFollower() ? SessionRequests.highWatermarks(call.request()) : Map.of();
+    boolean isReplaced = isReplaced(reader) && isAllowed.test("");
     List<FetchTarget> targets =
         context.partitions().stream()
-            .map(partition -> target(partition.upTo(limits.maxBytes()), highWatermarks, isAllowed))
+            .map(
+                it ->
+                    isReplaced
+                        ? FetchTarget.unknown(it, ErrorCode.NOT_LEADER_OR_FOLLOWER)
+                        : target(it.upTo(limits.maxBytes()), highWatermarks, isAllowed))
             .toList();
     FetchAnswer answer =
         new FetchAnswer(context, format, readCommitted, call.metrics(), reader, image);
@@ -154,6 +159,12 @@ public final class Fetch {
       call.onNextRequest(execution::stop);
     }
     return execution;
+  }
+
+  /** A follower whose id another process holds by now must not commit anything (KIP-903). */
+  private boolean isReplaced(Reader reader) {
+    var holder = reader.brokerEpoch() < 0 ? null : image.brokers().get(reader.brokerId());
+    return holder != null && reader.brokerEpoch() < holder.epoch();
   }
 
   /** More than all that may be answered is not worth waiting for. */

@@ -8,6 +8,7 @@ import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import java.io.IOException;
@@ -154,5 +155,63 @@ class DuplicateBrokerTest {
     assertThat(second.state()).isEqualTo(Future.State.FAILED);
     assertThat(second.exceptionNow()).hasMessageContaining("another has the same node.id");
     assertThat(warnings.with("Broker 3 is fenced")).isEmpty();
+  }
+
+  private static CompletableFuture<Broker> duplicate(ReplicatedTopic topic, int node) {
+    return topic.cluster.begin(5, Map.of("node.id", "" + node));
+  }
+
+  @Test
+  void theOthersFetchesCommitNothingThatTheRegisteredBrokerLacks() throws IOException {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(
+            Map.of(), Map.of("metadata.log.dir", SimulatedBroker.LOG_DIR.toString()));
+    topic.produce(3);
+    var unused = duplicate(topic, 2);
+    topic.restore(5, topic.backUp(2));
+    topic.pass(2);
+    topic.cluster.link(2, 1).cut();
+
+    assertOnlyAcknowledgedWithout(topic, 2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aReplacedFollowerCommitsNothingThatItsSuccessorLacks(boolean hearsOfIt) {
+    ReplicatedTopic topic = replaced(2, hearsOfIt);
+    topic.cluster.link(5, 1).cut();
+
+    assertOnlyAcknowledgedWithout(topic, 2);
+  }
+
+  @Test
+  void aReplacedBrokerDoesNotLeadBesideItsSuccessor() {
+    ReplicatedTopic topic = replaced(2, true);
+    topic.stop(3, 1);
+    topic.pass(1);
+
+    assertThat(topic.partition().leader()).isEqualTo(2);
+    assertThat(topic.tryProduce()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  }
+
+  private static ReplicatedTopic replaced(int node, boolean hearsOfIt) {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(1);
+    topic.produce(3);
+    topic.cluster.link(node, CONTROLLER).cut();
+    topic.cluster.await(duplicate(topic, node));
+    if (hearsOfIt) {
+      topic.cluster.link(node, CONTROLLER).heal();
+    }
+    topic.pass(5);
+    assertThat(topic.partition().isr()).hasSize(3);
+    return topic;
+  }
+
+  private static void assertOnlyAcknowledgedWithout(ReplicatedTopic topic, int node) {
+    ErrorCode result = topic.tryProduce();
+    topic.pass(1);
+    assertThat(result == ErrorCode.NONE && topic.partition().isr().contains(node))
+        .as("acknowledged while broker %d is in the ISR without the record", node)
+        .isFalse();
   }
 }
