@@ -1,5 +1,7 @@
 package io.barnabas.environment;
 
+import java.nio.file.Path;
+
 /**
  * Keeps slow storage away from the shard (design rule 3). Work goes to a lane; a lane runs its work
  * one after the other, in the order given, off the shard; the result comes back as a task of the
@@ -17,6 +19,15 @@ public interface Disk {
    * for each other, and for this reason share no thread with any other work.
    */
   Lane coldLane(int key);
+
+  /**
+   * The disk of a log directory, or of the metadata log's. Its lanes share no thread with another
+   * directory's, so all work on its files belongs there.
+   */
+  @Internal
+  default Disk of(Path directory) {
+    return this;
+  }
 
   /**
    * For how long the oldest call to the device that is under way has lasted; 0 without one. A disk

@@ -9,9 +9,11 @@ import java.util.ArrayDeque;
 final class LaneThread {
   private final SimulatedProcess process;
   private final ArrayDeque<Runnable> waiting = new ArrayDeque<>();
+  private final LanePool pool;
   private boolean isBusy;
 
-  LaneThread(SimulatedProcess process) {
+  LaneThread(SimulatedProcess process, LanePool pool) {
+    this.pool = pool;
     this.process = process;
   }
 
@@ -27,9 +29,18 @@ final class LaneThread {
             });
   }
 
+  /** Hands a result on, unless its work still waits for a hung folder. */
+  void handOn(Runnable result) {
+    pool.whenFree(result);
+  }
+
   private void drain() {
     while (!isBusy && !waiting.isEmpty()) {
-      long tookNs = process.volume().timeSyncs(waiting.remove());
+      if (pool.isStuck()) {
+        pool.whenFree(this::drain);
+        return;
+      }
+      long tookNs = process.volume().timeSyncs(pool, waiting.remove());
       if (tookNs > 0) {
         isBusy = true;
         process.world().add(process.world().nowNs() + tookNs, process, "synced", this::resume);

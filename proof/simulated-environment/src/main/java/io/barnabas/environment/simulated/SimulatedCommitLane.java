@@ -25,7 +25,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
   SimulatedCommitLane(SimulatedProcess process, CommitWork<E, R> work) {
     this.process = process;
     this.work = work;
-    this.thread = new LaneThread(process);
+    this.thread = new LanePool(process).thread(0);
   }
 
   private record Waiting<E, R>(SimulatedShard caller, E entry, CompletableFuture<R> stage) {}
@@ -82,7 +82,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
 
   private void deliver(Waiting<E, R> entry, Runnable completion) {
     OrderedWay way = results.computeIfAbsent(entry.caller(), ignored -> new OrderedWay());
-    entry.caller().executeAt(arrivalNs(way), "commit result", completion);
+    thread.handOn(() -> entry.caller().executeAt(arrivalNs(way), "commit result", completion));
   }
 
   private long arrivalNs(OrderedWay way) {

@@ -4,6 +4,7 @@ import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.CommitWork;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.Lane;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 
@@ -11,8 +12,7 @@ import java.util.Map;
 final class SimulatedDisk implements Disk {
   private final SimulatedProcess process;
   private final SimulatedShard shard;
-  private final Map<Integer, SimulatedLane> lanes = new HashMap<>();
-  private final Map<Integer, SimulatedLane> coldLanes = new HashMap<>();
+  private final Map<LaneKey, SimulatedLane> lanes = new HashMap<>();
   private long stalledUntilNs;
   private long backloggedUntilNs;
 
@@ -25,7 +25,6 @@ final class SimulatedDisk implements Disk {
   void stallUntil(long timeNs) {
     stalledUntilNs = Math.max(stalledUntilNs, timeNs);
     lanes.values().forEach(lane -> lane.stallUntil(timeNs));
-    coldLanes.values().forEach(lane -> lane.stallUntil(timeNs));
   }
 
   /** See {@link SimulatedShard#backlogDisk}. */
@@ -42,15 +41,22 @@ final class SimulatedDisk implements Disk {
     return process.nowNs() < backloggedUntilNs ? 0 : Long.MAX_VALUE;
   }
 
-  private SimulatedLane newLane() {
-    SimulatedLane lane = new SimulatedLane(process, shard);
+  private record LaneKey(String pool, int key) {}
+
+  private Lane laneIn(String pool, int key) {
+    return lanes.computeIfAbsent(new LaneKey(pool, key), this::newLane);
+  }
+
+  private SimulatedLane newLane(LaneKey of) {
+    SimulatedLane lane =
+        new SimulatedLane(process, shard, process.pool(of.pool()).thread(of.key()));
     lane.stallUntil(stalledUntilNs);
     return lane;
   }
 
   @Override
   public Lane coldLane(int key) {
-    return coldLanes.computeIfAbsent(key, ignored -> newLane());
+    return laneIn("cold", key);
   }
 
   @Override
@@ -60,6 +66,38 @@ final class SimulatedDisk implements Disk {
 
   @Override
   public Lane lane(int key) {
-    return lanes.computeIfAbsent(key, ignored -> newLane());
+    return laneIn("disk", key);
+  }
+
+  @Override
+  public Disk of(Path directory) {
+    return new OfDirectory(this, directory);
+  }
+
+  private record OfDirectory(SimulatedDisk disk, Path directory) implements Disk {
+    @Override
+    public Lane lane(int key) {
+      return disk.laneIn("disk " + directory, key);
+    }
+
+    @Override
+    public Lane coldLane(int key) {
+      return disk.laneIn("cold " + directory, key);
+    }
+
+    @Override
+    public Disk of(Path other) {
+      return disk.of(other);
+    }
+
+    @Override
+    public long longestCallMs() {
+      return disk.longestCallMs();
+    }
+
+    @Override
+    public <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work) {
+      return disk.commitLane(work);
+    }
   }
 }

@@ -17,10 +17,10 @@ final class SimulatedLane implements Lane {
   private final OrderedWay turns = new OrderedWay();
   private final OrderedWay results = new OrderedWay();
 
-  SimulatedLane(SimulatedProcess process, SimulatedShard shard) {
+  SimulatedLane(SimulatedProcess process, SimulatedShard shard, LaneThread thread) {
     this.process = process;
     this.shard = shard;
-    this.thread = new LaneThread(process);
+    this.thread = thread;
   }
 
   /** What is submitted from now on is not begun before a time. */
@@ -57,7 +57,7 @@ final class SimulatedLane implements Lane {
   }
 
   private void deliver(Runnable completion) {
-    shard.executeAt(arrivalNs(results), "disk result", completion);
+    thread.handOn(() -> shard.executeAt(arrivalNs(results), "disk result", completion));
   }
 
   private long arrivalNs(OrderedWay way) {

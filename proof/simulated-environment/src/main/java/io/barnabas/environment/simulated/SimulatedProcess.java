@@ -4,7 +4,9 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Transport;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** One run of a program: its shards, and the volume and transport they share. */
 public final class SimulatedProcess {
@@ -15,6 +17,7 @@ public final class SimulatedProcess {
   private final List<SimulatedShard> shards = new ArrayList<>();
   private final SimulatedTransport transport;
   private final StateMemory stateMemory;
+  private final Map<String, LanePool> pools = new HashMap<>();
   private boolean alive = true;
   private long pausedUntilNs;
   private long syncsStalledUntilNs;
@@ -64,6 +67,10 @@ public final class SimulatedProcess {
   /** Syncs take very long: no commit lane begins anything for a while. */
   public void stallSyncs(long durationNs) {
     syncsStalledUntilNs = Math.max(syncsStalledUntilNs, world.nowNs() + durationNs);
+  }
+
+  LanePool pool(String name) {
+    return pools.computeIfAbsent(name, _ -> new LanePool(this));
   }
 
   StateMemory stateMemory() {

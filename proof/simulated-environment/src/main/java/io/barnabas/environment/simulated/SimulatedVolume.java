@@ -1,6 +1,7 @@
 package io.barnabas.environment.simulated;
 
 import io.barnabas.environment.FileLockedException;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -21,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A file system in memory that forgets as a real one may: in a crash each unsynced write is lost,
@@ -42,7 +44,9 @@ public final class SimulatedVolume implements Volume {
   private boolean hung;
   private long syncNs;
   private long syncWaitNs;
-  private boolean isTiming;
+  private @Nullable LanePool working;
+  private final Map<Path, Long> folderSyncNs = new TreeMap<>();
+  private final Map<Path, List<Runnable>> hungFolders = new TreeMap<>();
   private final List<Runnable> blocked = new ArrayList<>();
 
   /** A volume for tests without a world. The root, an absolute path, is there and durable. */
@@ -79,19 +83,38 @@ public final class SimulatedVolume implements Volume {
     }
   }
 
+  /**
+   * Hangs one folder, as if it were a disk of its own. Work that touches it takes effect, but does
+   * not return, and holds up every lane that may share its thread.
+   */
+  @Internal
+  public void setHung(Path folder, boolean isHung) {
+    if (isHung) {
+      hungFolders.putIfAbsent(folder, new ArrayList<>());
+    } else {
+      Optional.ofNullable(hungFolders.remove(folder)).ifPresent(it -> it.forEach(Runnable::run));
+    }
+  }
+
+  /** Each sync in one folder takes so much longer, from now on. */
+  @Internal
+  public void slowSyncsBy(Path folder, long durationNs) {
+    folderSyncNs.put(folder, durationNs);
+  }
+
   /** Each sync of a file or folder keeps its lane waiting for so long, from now on. */
   public void slowSyncsBy(long durationNs) {
     syncNs = durationNs;
   }
 
   /** Does a lane's work, and returns how long its syncs take. */
-  long timeSyncs(Runnable work) {
-    isTiming = true;
+  long timeSyncs(LanePool pool, Runnable work) {
+    working = pool;
     try {
       work.run();
       return syncWaitNs;
     } finally {
-      isTiming = false;
+      working = null;
       syncWaitNs = 0;
     }
   }
@@ -258,6 +281,7 @@ public final class SimulatedVolume implements Volume {
   @Override
   public boolean exists(Path path) {
     checkRunning();
+    touch(path);
     return tree.find(path) != null;
   }
 
@@ -327,6 +351,7 @@ public final class SimulatedVolume implements Volume {
   @Override
   public long usableBytes(Path path) throws IOException {
     checkRunning();
+    touch(path);
     return freeBytes();
   }
 
@@ -340,8 +365,10 @@ public final class SimulatedVolume implements Volume {
   Fault begin(Kind kind, Path path) throws IOException {
     checkRunning();
     operations++;
-    if (isTiming && (kind == Kind.SYNC || kind == Kind.SYNC_FOLDER)) {
+    touch(path);
+    if (working != null && (kind == Kind.SYNC || kind == Kind.SYNC_FOLDER)) {
       syncWaitNs += syncNs;
+      folderSyncNs.forEach((folder, ns) -> syncWaitNs += isOn(folder, path) ? ns : 0);
     }
     trace.note(nowNs.getAsLong(), kind.name(), path.hashCode());
     Fault fault = faults.at(new Operation(operations, kind, path));
@@ -359,6 +386,24 @@ public final class SimulatedVolume implements Volume {
       }
     }
     return fault;
+  }
+
+  /** A log directory within the folder is a disk of its own. */
+  private boolean isOn(Path folder, Path path) {
+    return path.startsWith(folder)
+        && (path.equals(folder)
+            || tree.find(
+                    folder.resolve(path.getName(folder.getNameCount())).resolve("meta.properties"))
+                == null);
+  }
+
+  private void touch(Path path) {
+    hungFolders.forEach(
+        (folder, onThaw) -> {
+          if (working != null && !working.isStuck() && isOn(folder, path)) {
+            onThaw.add(working.stick());
+          }
+        });
   }
 
   private void checkRunning() {
