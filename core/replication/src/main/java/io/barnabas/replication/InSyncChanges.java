@@ -1,6 +1,8 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -18,6 +20,10 @@ public interface InSyncChanges {
   default boolean isOutOfTouch() {
     return false;
   }
+
+  /** The leader has refused a request because another broker probably leads by now. */
+  @Internal
+  default void onPresumedDeposed(TopicPartition partition, int leaderEpoch) {}
 
   /**
    * A set that a leader wants.

@@ -15,6 +15,7 @@ final class LeaderIsolation {
   private final InSyncReplicas inSync;
   private final DataWaiters followers;
   private final OffsetWaiters commits;
+  private final Runnable onIsolated;
   private long heardNs;
   private boolean isWatching;
 
@@ -26,9 +27,15 @@ final class LeaderIsolation {
   /**
    * @param followers their fetches that wait for records
    * @param commits the appends that wait for them
+   * @param onIsolated told each time that the leader is found isolated
    */
   LeaderIsolation(
-      ReplicaWorld world, InSyncReplicas inSync, DataWaiters followers, OffsetWaiters commits) {
+      ReplicaWorld world,
+      InSyncReplicas inSync,
+      DataWaiters followers,
+      OffsetWaiters commits,
+      Runnable onIsolated) {
+    this.onIsolated = onIsolated;
     this.world = world;
     this.inSync = inSync;
     this.followers = followers;
@@ -59,7 +66,10 @@ final class LeaderIsolation {
         inSync.size() > 1
             && world.shard().clock().monotonicNs() - heardNs > allowedSilenceNs
             && world.inSyncChanges().isOutOfTouch();
-    isAlarmed |= isIsolated;
+    if (isIsolated) {
+      isAlarmed = true;
+      onIsolated.run();
+    }
     return isIsolated;
   }
 

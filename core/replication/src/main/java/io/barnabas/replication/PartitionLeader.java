@@ -69,7 +69,8 @@ public final class PartitionLeader implements Role {
             terms.assignment(),
             this::advance);
     inSync.setMinimum(terms.minInsyncReplicas());
-    this.isolation = new LeaderIsolation(world, inSync, followers, commits);
+    this.isolation =
+        new LeaderIsolation(world, inSync, followers, commits, replica::presumeDeposed);
     this.proof =
         new LeadershipProof(
             world.shard(), inSync, isolation, () -> followers.complete(feed.mark() + MARKER_BYTES));

@@ -264,6 +264,10 @@ public final class Replica {
     owner.onReplicated(bytes);
   }
 
+  void presumeDeposed() {
+    world.inSyncChanges().onPresumedDeposed(log.topicPartition(), terms.assignment().leaderEpoch());
+  }
+
   void noteCaughtUp() {
     owner.onCaughtUp();
   }

@@ -5,7 +5,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
@@ -240,7 +239,7 @@ public final class Broker {
         access,
         listeners,
         member.partitions(),
-        new ControllerClient(member.home(), member.controller()),
+        member.controllerClient(),
         new LogDirSizes(
             member.partitions(),
             member.logDirWatch()::states,

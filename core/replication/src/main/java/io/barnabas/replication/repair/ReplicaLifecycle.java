@@ -453,6 +453,9 @@ public final class ReplicaLifecycle {
     RefusedException refusal =
         state instanceof ReplicaState.Closed(String why) ? goodbye(why) : steppedBack();
     if (refusal != null) {
+      if (isElected() && !isClosed()) {
+        world.inSyncChanges().onPresumedDeposed(partition(), assignment().leaderEpoch());
+      }
       return CompletableFuture.failedStage(refusal);
     }
     if (moveFailure != null) {

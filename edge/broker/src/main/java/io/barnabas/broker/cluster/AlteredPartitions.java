@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Shard;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -48,6 +49,11 @@ record AlteredPartitions(
   @Override
   public boolean isOutOfTouch() {
     return heartbeats.areOverdue();
+  }
+
+  @Override
+  public void onPresumedDeposed(TopicPartition partition, int leaderEpoch) {
+    controller.referrals().onRefusal(partition, leaderEpoch);
   }
 
   private static Decision decision(AlterPartitionResponse answer) {

@@ -59,6 +59,7 @@ public final class ClusterMember {
   private final Shard home;
   private final LogDirs logDirs;
   private final ControllerLink controller;
+  private final ControllerClient client;
   private final Heartbeats heartbeats;
   private final LocalPartitions local;
   private final Optional<RemoteStorage> remote;
@@ -85,9 +86,9 @@ public final class ClusterMember {
     this.logDirs = logDirs;
     this.controller = controller(config, home, network, logDirs, address);
     this.heartbeats = new Heartbeats(home, controller, config);
+    this.client = new ControllerClient(home, controller);
     InSyncChanges inSyncChanges =
-        new AlteredPartitions(
-            config.nodeId(), heartbeats, new ControllerClient(home, controller), failedIsrUpdates);
+        new AlteredPartitions(config.nodeId(), heartbeats, client, failedIsrUpdates);
     this.local =
         new LocalPartitions(
             config,
@@ -206,6 +207,7 @@ public final class ClusterMember {
             cordon(after);
           }
         });
+    controller.addListener((_, _, _) -> client.referrals().expire());
     controller.addListener(local.host(controller.image(), remote));
   }
 
@@ -338,6 +340,11 @@ public final class ClusterMember {
 
   public LogDirWatch logDirWatch() {
     return local.logDirWatch();
+  }
+
+  @Internal
+  public ControllerClient controllerClient() {
+    return client;
   }
 
   public ControllerLink controller() {

@@ -3,16 +3,19 @@ package io.barnabas.broker.cluster;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;
+import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -20,6 +23,7 @@ import java.util.concurrent.CompletionStage;
 public final class ControllerClient {
   private final Shard shard;
   private final ControllerLink controller;
+  private final Referrals referrals;
 
   /**
    * @param shard the controller's
@@ -27,6 +31,17 @@ public final class ControllerClient {
   public ControllerClient(Shard shard, ControllerLink controller) {
     this.shard = shard;
     this.controller = controller;
+    this.referrals = new Referrals(shard.clock());
+  }
+
+  Referrals referrals() {
+    return referrals;
+  }
+
+  /** Whom the controller has probably elected in this broker's place, unknown to the image. */
+  @Internal
+  public OptionalInt presumedSuccessor(TopicImage topic, int partition) {
+    return referrals.successorOf(topic, partition);
   }
 
   /**

@@ -15,6 +15,7 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -169,11 +170,10 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         : refusal(key, ErrorCode.UNSUPPORTED_VERSION, type + " is not coordinated here");
   }
 
-  private static Coordinator coordinatorOf(
+  private Coordinator coordinatorOf(
       ListenerView view, HostedCoordinators<?> coordinators, String key) {
     var topic = view.image().topics().find(coordinators.topic().name());
-    var partition = topic == null ? null : topic.partition(coordinators.partitionOf(key));
-    int leader = partition == null ? -1 : view.leaderOf(partition);
+    int leader = topic == null ? -1 : leaderOf(view, topic, coordinators.partitionOf(key));
     return view.nodes().stream()
         .filter(node -> node.broker().id() == leader)
         .findFirst()
@@ -190,6 +190,13 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
                     key,
                     ErrorCode.COORDINATOR_NOT_AVAILABLE,
                     ErrorCode.COORDINATOR_NOT_AVAILABLE.message()));
+  }
+
+  private int leaderOf(ListenerView view, TopicImage topic, int index) {
+    var partition = topic.partition(index);
+    return partition == null
+        ? -1
+        : view.successorOr(view.leaderOf(partition), controller.presumedSuccessor(topic, index));
   }
 
   private static Coordinator refusal(String key, ErrorCode error, String message) {

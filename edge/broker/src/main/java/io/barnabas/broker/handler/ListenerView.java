@@ -8,6 +8,7 @@ import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.Set;
 
 /**
@@ -91,6 +92,13 @@ public record ListenerView(ClusterImage image, String listener, Set<TopicPartiti
   /** The partition's leader, -1 where there is none that can be reached. */
   public int leaderOf(PartitionImage partition) {
     return isReachable(partition.leader()) ? partition.leader() : NONE;
+  }
+
+  /** The successor where this client can reach it, else the leader. */
+  int successorOr(int leader, OptionalInt successor) {
+    return successor.isPresent() && isReachable(successor.getAsInt())
+        ? successor.getAsInt()
+        : leader;
   }
 
   /** Why {@link #leaderOf} is -1, or NONE. */

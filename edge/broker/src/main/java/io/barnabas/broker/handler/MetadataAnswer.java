@@ -4,6 +4,7 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.handler.ListenerView.Node;
 import io.barnabas.broker.handler.ListenerView.PartitionView;
@@ -32,7 +33,11 @@ import org.jspecify.annotations.Nullable;
  * @param rights what the client may see
  */
 record MetadataAnswer(
-    ListenerView view, short version, Map<String, ErrorCode> errors, Rights rights) {
+    ListenerView view,
+    short version,
+    Map<String, ErrorCode> errors,
+    Rights rights,
+    ControllerClient controller) {
   private static final short FIRST_VERSION_WITH_LISTENER_NOT_FOUND = 6;
   private static final short FIRST_VERSION_WITH_TOPIC_IDS = 12;
 
@@ -141,7 +146,7 @@ record MetadataAnswer(
     return new MetadataResponsePartition()
         .errorCode(error(partition, seen.error()).code())
         .partitionIndex(index)
-        .leaderId(seen.leader())
+        .leaderId(view.successorOr(seen.leader(), controller.presumedSuccessor(topic, index)))
         .leaderEpoch(partition.leaderEpoch())
         .replicaNodes(shown(partition.replicas()))
         .isrNodes(shown(partition.isr()))

@@ -192,7 +192,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         call.rights()
             .decide(
                 () ->
-                    new MetadataAnswer(view, call.version(), creationErrors, call.rights())
+                    new MetadataAnswer(
+                            view, call.version(), creationErrors, call.rights(), controller)
                         .to(call.request())));
   }
 }

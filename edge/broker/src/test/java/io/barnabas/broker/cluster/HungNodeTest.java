@@ -16,6 +16,9 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignme
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.ProduceResponse;
 import java.util.ArrayList;
 import java.util.List;
@@ -181,10 +184,7 @@ class HungNodeTest {
   @ValueSource(ints = {1, 2, 3})
   void anIsolatedLeaderSendsItsClientsAway(int isolated) {
     start(Map.of());
-    for (int other : List.of(next(isolated), next(next(isolated)))) {
-      cluster.link(isolated, other).cut();
-      cluster.link(other, isolated).cut();
-    }
+    isolate(isolated);
     WireClient client = cluster.connect(isolated);
     long startMs = nowMs();
 
@@ -199,6 +199,68 @@ class HungNodeTest {
                 .errorCode())
         .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
     assertThat(nowMs() - startMs).isLessThan(3_000);
+  }
+
+  private void isolate(int node) {
+    for (int other : List.of(next(node), next(next(node)))) {
+      cluster.link(node, other).cut();
+      cluster.link(other, node).cut();
+    }
+  }
+
+  private static int leaderOf(WireClient client, int partition) {
+    MetadataResponse response = client.ask(12, new MetadataRequest().topics(null));
+    assertThat(response.brokers()).as("for partitions that have one replica").hasSize(3);
+    return response.topics().getFirst().partitions().get(partition).leaderId();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aClientThatAsksOnlyTheIsolatedLeaderReachesItsSuccessor(int isolated) {
+    start(Map.of());
+    isolate(isolated);
+    WireClient client = cluster.connect(isolated);
+    long startMs = nowMs();
+
+    cluster.await(
+        () ->
+            write(cluster.connect(leaderOf(client, isolated - 1)), isolated - 1) == ErrorCode.NONE);
+
+    assertThat(nowMs() - startMs).isLessThan(4_000);
+  }
+
+  @Test
+  void anIsolatedCoordinatorNamesItsSuccessor() {
+    start(Map.of("offsets.topic.num.partitions", "1"));
+    FindCoordinatorRequest find = new FindCoordinatorRequest().key("group");
+    cluster.await(() -> cluster.connect(1).<FindCoordinatorResponse>ask(3, find).errorCode() == 0);
+    int old = cluster.connect(1).<FindCoordinatorResponse>ask(3, find).nodeId();
+    pass(1_000);
+    isolate(old);
+    pass(5_000);
+
+    cluster.connect(old).ask(7, new OffsetFetchRequest().groupId("group").topics(null));
+
+    assertThat(cluster.connect(old).<FindCoordinatorResponse>ask(3, find).nodeId())
+        .isNotEqualTo(old)
+        .isEqualTo(cluster.connect(next(old)).<FindCoordinatorResponse>ask(3, find).nodeId());
+  }
+
+  @Test
+  void theOnlySurvivorNamesEachPeerAndItselfInBetween() {
+    start(Map.of());
+    cluster.vanish(2);
+    cluster.vanish(3);
+    WireClient client = cluster.connect(1);
+    List<Integer> named = new ArrayList<>();
+
+    while (named.size() < 10) {
+      write(client, 0);
+      named.add(leaderOf(client, 0));
+      pass(1_000);
+    }
+
+    assertThat(named).containsSubsequence(2, 1, 3, 1);
   }
 
   /** No controller is elected then. Kafka's leaders go on taking writes, however slowly. */
