@@ -49,6 +49,11 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: '{{ $labels.logDirectory }} on {{ $labels.instance }} is full and refuses writes'
+      - alert: BarnabasLogDirectorySlow
+        expr: barnabas_logdirectory_slow > 0
+        labels: {severity: warning}
+        annotations:
+          summary: 'Syncs in {{ $labels.logDirectory }} on {{ $labels.instance }} take 200 ms or more'
       - alert: BarnabasLogDirectoryLowOnSpace
         expr: barnabas_logdirectory_usablebytes / barnabas_logdirectory_totalbytes < 0.1
         for: 5m

@@ -4,6 +4,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -20,6 +21,16 @@ public interface InSyncChanges {
   default boolean isOutOfTouch() {
     return false;
   }
+
+  /** Whether a write or a sync counts as slow. */
+  @Internal
+  static boolean isSlow(long tookMs) {
+    return tookMs >= 200;
+  }
+
+  /** A replica's write was slow. If its disk is, the replica may have to leave the set. */
+  @Internal
+  default void onSlowWrite(Path directory) {}
 
   /** The leader has refused a request because another broker probably leads by now. */
   @Internal

@@ -113,6 +113,15 @@ final class InSyncReplicas {
     return size() < Math.min(minInsyncReplicas, known.replicas().size());
   }
 
+  /** The metadata that names it may be on its way here. */
+  static RefusedException unknown(FetchPartition wanted, Reader reader) {
+    return new RefusedException(
+        wanted.currentLeaderEpoch() == LeaderEpoch.UNKNOWN
+            ? ErrorCode.NOT_LEADER_OR_FOLLOWER
+            : ErrorCode.UNKNOWN_LEADER_EPOCH,
+        "broker " + reader.brokerId() + " is not known to have a replica");
+  }
+
   boolean hasReplica(int brokerId) {
     return followers.containsKey(brokerId);
   }

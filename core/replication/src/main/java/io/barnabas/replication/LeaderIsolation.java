@@ -23,6 +23,7 @@ final class LeaderIsolation {
   private long allowedSilenceNs = FOLLOWER_SILENCE_NS;
 
   private boolean isAlarmed;
+  private boolean isDeposed;
 
   /**
    * @param followers their fetches that wait for records
@@ -59,13 +60,19 @@ final class LeaderIsolation {
     }
   }
 
+  /** From now on it counts as isolated, whoever it hears from. */
+  void onDeposed() {
+    isDeposed = true;
+  }
+
   /** The only replica in sync has no successor, and serves on. */
   boolean isIsolated() {
     noteWaitingFetches();
     boolean isIsolated =
-        inSync.size() > 1
-            && world.shard().clock().monotonicNs() - heardNs > allowedSilenceNs
-            && world.inSyncChanges().isOutOfTouch();
+        isDeposed
+            || (inSync.size() > 1
+                && world.shard().clock().monotonicNs() - heardNs > allowedSilenceNs
+                && world.inSyncChanges().isOutOfTouch());
     if (isIsolated) {
       isAlarmed = true;
       onIsolated.run();
@@ -76,7 +83,7 @@ final class LeaderIsolation {
   static RefusedException refusal() {
     return new RefusedException(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,
-        "this broker has lost contact with the controller and the followers");
+        "this broker has handed over, or lost contact with the controller and the followers");
   }
 
   /** Fails the waiting appends as soon as the leader is isolated. */

@@ -253,6 +253,7 @@ public final class PartitionLeader implements Role {
             });
     if (inSync.size() > 1) {
       feed.announceEarly();
+      replica.timeAppend();
     }
     return written;
   }
@@ -289,7 +290,7 @@ public final class PartitionLeader implements Role {
       return leaderEpoch.refuse(wanted.currentLeaderEpoch());
     }
     if (reader.isFollower() && !inSync.hasReplica(reader.brokerId())) {
-      return unknownReplica(wanted, reader);
+      return CompletableFuture.failedStage(InSyncReplicas.unknown(wanted, reader));
     }
     if (!replica.mayHaveLostStart()) {
       return serve(wanted, reading, reader);
@@ -385,15 +386,6 @@ public final class PartitionLeader implements Role {
         : OptionalInt.empty();
   }
 
-  /** The metadata that names it may be on its way here. */
-  private static <T> CompletionStage<T> unknownReplica(FetchPartition wanted, Reader reader) {
-    return refused(
-        wanted.currentLeaderEpoch() == LeaderEpoch.UNKNOWN
-            ? ErrorCode.NOT_LEADER_OR_FOLLOWER
-            : ErrorCode.UNKNOWN_LEADER_EPOCH,
-        "broker " + reader.brokerId() + " is not known to have a replica");
-  }
-
   private void noteFetch(FetchPartition wanted, Reader reader) {
     PartitionLog log = log();
     long offset = wanted.fetchOffset();
@@ -448,6 +440,12 @@ public final class PartitionLeader implements Role {
       mirror.end();
     }
     release(why);
+  }
+
+  /** The controller has ended this epoch; the metadata have yet to say so. */
+  @Internal
+  public void onDeposed() {
+    isolation.onDeposed();
   }
 
   /** Asks for another in-sync set if a follower has lacked something for too long. */

@@ -24,6 +24,7 @@ import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.TieredLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -58,6 +59,11 @@ public final class Replica {
   private long sentOffset;
 
   private int sentEpoch = LeaderEpoch.UNKNOWN;
+
+  /** The end of the one append that is being timed; -1 without one. */
+  private long timedOffset = -1;
+
+  private long timedSinceNs;
 
   /** Hears of the log, and remembers for it. */
   public interface Owner extends LogListener {
@@ -178,6 +184,7 @@ public final class Replica {
     public void onWritten(PartitionLog log, long writtenOffset) {
       if (replica != null) {
         Invariants.checkOffsets(log);
+        replica.endTiming(writtenOffset);
         replica.role.onWritten();
       }
     }
@@ -261,7 +268,26 @@ public final class Replica {
   }
 
   void noteReplicated(int bytes) {
+    timeAppend();
     owner.onReplicated(bytes);
+  }
+
+  /** Times the last append, unless an earlier one is being timed. */
+  void timeAppend() {
+    if (timedOffset < 0 && log.logEndOffset() > log.writtenOffset()) {
+      timedOffset = log.logEndOffset();
+      timedSinceNs = world.shard().clock().monotonicNs();
+    }
+  }
+
+  private void endTiming(long writtenOffset) {
+    if (timedOffset >= 0 && writtenOffset >= Math.min(timedOffset, log.logEndOffset())) {
+      timedOffset = -1;
+      long tookNs = world.shard().clock().monotonicNs() - timedSinceNs;
+      if (InSyncChanges.isSlow(TimeUnit.NANOSECONDS.toMillis(tookNs))) {
+        world.inSyncChanges().onSlowWrite(log.identity().directory());
+      }
+    }
   }
 
   void presumeDeposed() {

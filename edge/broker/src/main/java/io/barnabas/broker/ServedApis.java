@@ -47,6 +47,7 @@ import io.barnabas.broker.handler.ListConfigResourcesHandler;
 import io.barnabas.broker.handler.ListOffsetsHandler;
 import io.barnabas.broker.handler.MetadataHandler;
 import io.barnabas.broker.handler.OffsetForLeaderEpochHandler;
+import io.barnabas.broker.handler.SyncTimesHandler;
 import io.barnabas.broker.handler.TaskStatusHandler;
 import io.barnabas.broker.handler.WriteTxnMarkersHandler;
 import io.barnabas.broker.handler.acl.CreateAclsHandler;
@@ -169,7 +170,12 @@ public final class ServedApis {
               .needs(DESCRIBE, TOPIC),
           broker(ApiKey.LIST_CONFIG_RESOURCES, it -> new ListConfigResourcesHandler(it.image()))
               .needs(DESCRIBE_CONFIGS, CLUSTER),
-          broker(ApiKey.DESCRIBE_LOG_DIRS, it -> new DescribeLogDirsHandler(it.logDirs()))
+          broker(
+                  ApiKey.DESCRIBE_LOG_DIRS,
+                  it ->
+                      new SyncTimesHandler(
+                          it.partitions().faults()::syncTimes,
+                          new DescribeLogDirsHandler(it.logDirs())))
               .needs(DESCRIBE, CLUSTER),
           broker(
                   ApiKey.ALTER_REPLICA_LOG_DIRS,

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.election;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
@@ -115,6 +116,22 @@ public final class Elections {
               topic.id(), number, before.changedBy(move), before.isr(), rules(topic));
     }
     return isMoved ? Optional.of(election.orElse(move).directories(directories)) : election;
+  }
+
+  /**
+   * Whether a partition can do without a replica that works. Two must stay in sync whatever the
+   * minimum is, or one failure would take it offline. A reassignment needs all that it keeps.
+   *
+   * @param isFit which of the others count
+   */
+  @Internal
+  public boolean canSpare(TopicImage topic, int number, int broker, IntPredicate isFit) {
+    ReplicaSet replicas = topic.partitions().get(number).replicaSet();
+    boolean isReassigned = !replicas.adding().isEmpty() || !replicas.removing().isEmpty();
+    long others = replicas.isr().stream().filter(allBut(broker).and(isFit)::test).count();
+    return (!isReassigned || replicas.removing().contains(broker))
+        && others >= 2
+        && others >= rules(topic).minInsyncReplicas();
   }
 
   private static boolean counts(PartitionImage partition, int broker, int forgetful) {

@@ -19,6 +19,7 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
 import io.barnabas.broker.handler.CoordinatorType;
+import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.RestoredTopic;
@@ -44,6 +45,7 @@ import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeGroupsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeProducersRequest;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.DescribeTransactionsRequest;
@@ -215,6 +217,8 @@ record Questions(
         yield owner.equals(principal)
             || verdicts.allows(CREATE_TOKENS, USER, owner.toString(), Audit.ALL);
       }
+      case DescribeLogDirsRequest it when SyncTimes.areAskedIn(it) ->
+          wholeCluster(CLUSTER_ACTION) || cluster(DESCRIBE);
       default -> ofCluster();
     };
   }

@@ -10,13 +10,19 @@ import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.AlterPartitionRequest.BrokerState;
 import io.barnabas.protocol.message.AlterPartitionResponse;
 import io.barnabas.replication.InSyncChanges;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Consumer;
 
 /** Asks the controller for other in-sync sets, by AlterPartition. Any shard may ask. */
 record AlteredPartitions(
-    int nodeId, Heartbeats heartbeats, ControllerClient controller, LongAdder failures)
+    int nodeId,
+    Heartbeats heartbeats,
+    ControllerClient controller,
+    LongAdder failures,
+    Consumer<Path> slowWrites)
     implements InSyncChanges {
   @Override
   public CompletionStage<Decision> propose(Shard asker, Proposal proposal) {
@@ -54,6 +60,11 @@ record AlteredPartitions(
   @Override
   public void onPresumedDeposed(TopicPartition partition, int leaderEpoch) {
     controller.referrals().onRefusal(partition, leaderEpoch);
+  }
+
+  @Override
+  public void onSlowWrite(Path directory) {
+    slowWrites.accept(directory);
   }
 
   private static Decision decision(AlterPartitionResponse answer) {

@@ -9,6 +9,7 @@ import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.LogDirMoves;
 import io.barnabas.broker.storage.LogDirWatch;
 import io.barnabas.broker.storage.LogDirs;
+import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
@@ -64,6 +65,7 @@ public final class ClusterMember {
   private final LocalPartitions local;
   private final Optional<RemoteStorage> remote;
   private final DirectoryReports directories;
+  private final SlowDisks slowDisks;
   private final LongAdder failedIsrUpdates = new LongAdder();
 
   /** The way by which other nodes reach this one's controller. */
@@ -88,7 +90,12 @@ public final class ClusterMember {
     this.heartbeats = new Heartbeats(home, controller, config);
     this.client = new ControllerClient(home, controller);
     InSyncChanges inSyncChanges =
-        new AlteredPartitions(config.nodeId(), heartbeats, client, failedIsrUpdates);
+        new AlteredPartitions(
+            config.nodeId(),
+            heartbeats,
+            client,
+            failedIsrUpdates,
+            directory -> slowDisks().onSlowWrite(directory));
     this.local =
         new LocalPartitions(
             config,
@@ -106,6 +113,8 @@ public final class ClusterMember {
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
+    this.slowDisks = new SlowDisks(config, home, network.toBrokers(), logDirs, local);
+    directories.include(slowDisks);
   }
 
   private static ControllerLink controller(
@@ -338,6 +347,11 @@ public final class ClusterMember {
     return local.logDirMoves();
   }
 
+  @Internal
+  public SlowDisks slowDisks() {
+    return slowDisks;
+  }
+
   public LogDirWatch logDirWatch() {
     return local.logDirWatch();
   }
@@ -374,6 +388,7 @@ public final class ClusterMember {
   public CompletionStage<Void> stop() {
     heartbeats.end();
     directories.close();
+    slowDisks.close();
     return local
         .close()
         .whenComplete((_, _) -> remote.ifPresent(RemoteStorage::close))

@@ -215,7 +215,7 @@ public final class BrokerMetrics {
       member
           .remoteMetrics()
           .ifPresent(it -> sources.add(it.read(member.home()).toCompletableFuture().join()));
-      sources.add(new LogDirMetrics(member.logDirWatch(), totals.uncleanable));
+      sources.add(new LogDirMetrics(member.logDirWatch(), member.slowDisks(), totals.uncleanable));
       sources.add(new MirrorMetrics(mirrors()));
       sources.add(out -> writeBrokerEvents(out, controller.events()));
     }

@@ -5,6 +5,7 @@ import static io.barnabas.broker.metrics.MetricTypes.LOG_DIRECTORY;
 
 import io.barnabas.broker.storage.DirectoryState;
 import io.barnabas.broker.storage.LogDirWatch;
+import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
@@ -15,7 +16,8 @@ import java.util.List;
 import java.util.function.ToLongFunction;
 
 /** The state of the log directories, as they were last looked at. */
-record LogDirMetrics(LogDirWatch watch, List<Path> uncleanable) implements MetricSource {
+record LogDirMetrics(LogDirWatch watch, SlowDisks slowDisks, List<Path> uncleanable)
+    implements MetricSource {
   private static final String LABEL = "logDirectory";
 
   @Override
@@ -60,6 +62,10 @@ record LogDirMetrics(LogDirWatch watch, List<Path> uncleanable) implements Metri
           watch.isCordoned(it.path()) ? 1 : 0,
           LABEL,
           it.path().toString());
+    }
+    for (DirectoryState it : states) {
+      out.gauge(
+          LOG_DIRECTORY, "Slow", slowDisks.isSlow(it.path()) ? 1 : 0, LABEL, it.path().toString());
     }
     space(out, states, "UsableBytes", DiskSpace::usableBytes);
     space(out, states, "TotalBytes", DiskSpace::totalBytes);

@@ -1,13 +1,17 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.Standing;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 
 /** The replicas of this broker that something is wrong with. Any thread. */
 public final class ReplicaFaults {
@@ -15,6 +19,18 @@ public final class ReplicaFaults {
   private final AtomicLong changes = new AtomicLong();
   private final AtomicLong incidents = new AtomicLong();
   private volatile Runnable listener = () -> {};
+  private volatile Supplier<SyncTimes> syncTimes = () -> new SyncTimes(List.of());
+
+  @Internal
+  public void measureSyncsBy(Supplier<SyncTimes> source) {
+    syncTimes = source;
+  }
+
+  /** Of the disks under the replicas. */
+  @Internal
+  public SyncTimes syncTimes() {
+    return syncTimes.get();
+  }
 
   /** From now on tells of changes, on the shard of the partition. */
   public void tell(Runnable newListener) {

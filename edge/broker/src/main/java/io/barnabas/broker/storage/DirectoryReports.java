@@ -1,6 +1,7 @@
 package io.barnabas.broker.storage;
 
 import io.barnabas.broker.partition.ReplicaFaults;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
@@ -11,22 +12,29 @@ import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
+import io.barnabas.metadata.controller.node.ReplicaDirectories;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest.DirectoryData;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest.PartitionData;
 import io.barnabas.protocol.message.AssignReplicasToDirsRequest.TopicData;
+import io.barnabas.protocol.message.AssignReplicasToDirsResponse;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.repair.Standing;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import java.util.stream.Gatherers;
@@ -57,6 +65,7 @@ public final class DirectoryReports {
   private @Nullable Version agreedAt;
 
   private boolean isOn;
+  private @Nullable SlowDisks slowDisks;
 
   /**
    * @param imageOffset counts once there was a fault: a report may take effect after its reason has
@@ -64,7 +73,7 @@ public final class DirectoryReports {
    */
   private record Version(long additions, long faultChanges, long imageOffset) {}
 
-  private record Replica(Uuid directory, Uuid topicId, int partition) {}
+  private record Replica(Uuid directory, Uuid topicId, int partition, boolean isSlow) {}
 
   /**
    * Reports directories only, and no faults of single replicas.
@@ -97,6 +106,12 @@ public final class DirectoryReports {
     this.controller = controller;
     this.logDirs = logDirs;
     this.watch = watch;
+  }
+
+  /** Also reports replicas as suspended whose slow disk holds their partition back. */
+  @Internal
+  public void include(SlowDisks disks) {
+    slowDisks = disks;
   }
 
   /**
@@ -145,11 +160,10 @@ public final class DirectoryReports {
                   .currentMetadataOffset(controller.image().offset())
                   .offlineLogDirs(failed())));
     }
+    ClusterImage image = controller.image();
+    long changes = faults.changes() + (slowDisks == null ? 0 : slowDisks.changes());
     Version version =
-        new Version(
-            logDirs.placement().additions(),
-            faults.changes(),
-            faults.changes() == 0 ? 0 : controller.image().offset());
+        new Version(logDirs.placement().additions(), changes, changes == 0 ? 0 : image.offset());
     List<Replica> misplaced = version.equals(agreedAt) ? List.of() : misplaced();
     if (misplaced.isEmpty()) {
       agreedAt = version;
@@ -158,7 +172,31 @@ public final class DirectoryReports {
         home,
         misplaced.stream().gather(Gatherers.windowFixed(MAX_REPLICAS)).toList(),
         1,
-        some -> controller.submit(new Command.AssignReplicasToDirs(request(epoch, some))));
+        some ->
+            controller
+                .submit(new Command.AssignReplicasToDirs(request(epoch, some)))
+                .thenAccept(response -> noteHandovers(image, some, response)));
+  }
+
+  /** A slow leader serves until the controller has agreed, for there may be no controller. */
+  private void noteHandovers(
+      ClusterImage image, List<Replica> reported, AssignReplicasToDirsResponse response) {
+    Set<Replica> asked = new HashSet<>(reported);
+    for (var directory : response.directories()) {
+      for (var topic : directory.topics()) {
+        for (var result : topic.partitions()) {
+          int number = result.partitionIndex();
+          if (slowDisks != null
+              && result.errorCode() == ErrorCode.NONE.code()
+              && asked.contains(new Replica(directory.id(), topic.topicId(), number, true))) {
+            TopicImage known = Objects.requireNonNull(image.topics().find(topic.topicId()));
+            slowDisks.onDeposed(
+                new TopicPartition(known.name(), number),
+                known.partitions().get(number).leaderEpoch());
+          }
+        }
+      }
+    }
   }
 
   private List<Replica> misplaced() {
@@ -167,14 +205,14 @@ public final class DirectoryReports {
       for (int number = 0; number < topic.partitions().size(); number++) {
         ReplicaSet replicas = topic.partitions().get(number).replicaSet();
         if (replicas.replicas().contains(nodeId)) {
-          Uuid actual = directoryOf(new TopicPartition(topic.name(), number));
+          Replica actual = replicaOf(topic, number);
           // Kafka's controller lets an offline replica back into the ISR.
           boolean isBack =
               replicas.isOffline(nodeId)
                   && replicas.isr().size() > 1
                   && replicas.isr().contains(nodeId);
-          if (isBack || !actual.equals(replicas.directoryOf(nodeId))) {
-            found.add(new Replica(actual, topic.id(), number));
+          if (isBack || !actual.directory().equals(replicas.directoryOf(nodeId))) {
+            found.add(actual);
           }
         }
       }
@@ -182,13 +220,21 @@ public final class DirectoryReports {
     return found;
   }
 
-  private Uuid directoryOf(TopicPartition partition) {
+  private Replica replicaOf(TopicImage topic, int number) {
+    TopicPartition partition = new TopicPartition(topic.name(), number);
     List<LogDirectory> places = logDirs.placement().directoriesOf(partition);
-    return switch (places.isEmpty() ? Standing.LOST : faults.standingOf(partition)) {
-      case ONLINE -> logDirs.directoryId(places.getFirst().path());
-      case SUSPENDED -> ReplicaSet.SUSPENDED_DIRECTORY;
-      case LOST -> ReplicaSet.LOST_DIRECTORY;
-    };
+    Standing standing = places.isEmpty() ? Standing.LOST : faults.standingOf(partition);
+    boolean isSlow =
+        standing == Standing.ONLINE
+            && slowDisks != null
+            && slowDisks.holdsBack(places.getFirst().path(), controller.image(), topic, number);
+    Uuid directory =
+        switch (isSlow ? Standing.SUSPENDED : standing) {
+          case ONLINE -> logDirs.directoryId(places.getFirst().path());
+          case SUSPENDED -> ReplicaSet.SUSPENDED_DIRECTORY;
+          case LOST -> ReplicaSet.LOST_DIRECTORY;
+        };
+    return new Replica(directory, topic.id(), number, isSlow);
   }
 
   private AssignReplicasToDirsRequest request(long epoch, List<Replica> replicas) {
@@ -199,7 +245,11 @@ public final class DirectoryReports {
           .computeIfAbsent(
               replica.topicId(), id -> new TopicData().topicId(id).partitions(new ArrayList<>()))
           .partitions()
-          .add(new PartitionData().partitionIndex(replica.partition()));
+          .add(
+              new PartitionData()
+                  .partitionIndex(replica.partition())
+                  .unknownTaggedFields(
+                      replica.isSlow() ? List.of(ReplicaDirectories.ifSpare()) : List.of()));
     }
     List<DirectoryData> directories = new ArrayList<>();
     byDirectory.forEach(

@@ -5,11 +5,13 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.LogDir;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.console.figures.RemoteStatus;
+import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Looks at the room that is left in every broker's log directories, and at its bucket. */
+/** Looks at the room and the speed of every broker's log directories, and at its bucket. */
 record DiskSpace(Cluster cluster, ClusterFaults faults) {
   /** From here on, retention is often too late for a burst. */
   private static final double SCARCE = 0.1;
@@ -27,22 +29,34 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
     try {
       List<LogDir> directories = new LogDirAdmin(cluster).describe(node);
       // Brokers too old to tell their free space may know no tagged fields either.
+      boolean knowsTags = directories.stream().anyMatch(it -> it.totalBytes() > 0);
       Optional<RemoteStatus> remote =
-          directories.stream().anyMatch(it -> it.totalBytes() > 0)
-              ? RemoteStatus.ask(cluster, node, List.of())
-              : Optional.empty();
+          knowsTags ? RemoteStatus.ask(cluster, node, List.of()) : Optional.empty();
       String advice =
           remote.isPresent()
               ? "Tier more topics, lower log.local.retention.bytes or log.local.retention.ms"
               : "Lower log.retention.bytes or log.retention.hours";
       return Stream.concat(
               directories.stream().map(it -> check(node, it, advice)),
-              remote.stream().flatMap(it -> check(node, it)))
+              Stream.concat(
+                  knowsTags ? slowDirectories(node) : Stream.empty(),
+                  remote.stream().flatMap(it -> check(node, it))))
           .toList();
     } catch (ClientException e) {
       return List.of(
           Finding.warning("The disks of broker " + node + " were not checked: " + e.getMessage()));
     }
+  }
+
+  private Stream<Finding> slowDirectories(int node) {
+    var response = cluster.ask(node, SyncTimes.request(), DescribeLogDirsResponse.class);
+    return SyncTimes.in(response).directories().stream()
+        .filter(SyncTimes.Directory::isSlow)
+        .map(
+            it ->
+                Finding.fault(
+                    "Broker %d has a slow log directory %s: its last sync took %d ms. Check the disk."
+                        .formatted(node, it.path(), it.syncMs())));
   }
 
   private static Stream<Finding> check(int node, RemoteStatus remote) {

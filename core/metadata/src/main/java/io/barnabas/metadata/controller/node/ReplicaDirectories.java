@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller.node;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.ControllerResult;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -16,7 +17,9 @@ import io.barnabas.protocol.message.AssignReplicasToDirsResponse.PartitionData;
 import io.barnabas.protocol.message.AssignReplicasToDirsResponse.TopicData;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.metadata.BrokerRegistrationChangeRecord;
+import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -26,6 +29,8 @@ import java.util.List;
  * one request.
  */
 public final class ReplicaDirectories {
+  private static final int IF_SPARE_TAG = 10_000;
+
   private final Elections elections;
   private final ClusterImage image;
   private final List<Message> records = new ArrayList<>();
@@ -33,6 +38,15 @@ public final class ReplicaDirectories {
   public ReplicaDirectories(Elections elections, ClusterImage image) {
     this.elections = elections;
     this.image = image;
+  }
+
+  /**
+   * Marks a partition whose replica is only slow. Its broker's metadata may be out of date, so the
+   * controller checks that the replica can be spared.
+   */
+  @Internal
+  public static RawTaggedField ifSpare() {
+    return new RawTaggedField(IF_SPARE_TAG, ByteBuffer.allocate(0));
   }
 
   /** Decides AssignReplicasToDirs; errors are given partition by partition. */
@@ -62,20 +76,28 @@ public final class ReplicaDirectories {
     for (AssignReplicasToDirsRequest.PartitionData partition : wanted.partitions()) {
       int number = partition.partitionIndex();
       ErrorCode error =
-          topic == null ? ErrorCode.UNKNOWN_TOPIC_ID : assign(broker, directory, topic, number);
+          topic == null ? ErrorCode.UNKNOWN_TOPIC_ID : assign(broker, directory, topic, partition);
       results.add(new PartitionData().partitionIndex(number).errorCode(error.code()));
     }
     return new TopicData().topicId(wanted.topicId()).partitions(results);
   }
 
   private ErrorCode assign(
-      BrokerRegistration broker, Uuid directory, TopicImage topic, int number) {
+      BrokerRegistration broker,
+      Uuid directory,
+      TopicImage topic,
+      AssignReplicasToDirsRequest.PartitionData wanted) {
+    int number = wanted.partitionIndex();
     PartitionImage partition = topic.partition(number);
     if (partition == null) {
       return ErrorCode.UNKNOWN_TOPIC_OR_PARTITION;
     }
     if (!partition.replicas().contains(broker.id())) {
       return ErrorCode.NOT_LEADER_OR_FOLLOWER;
+    }
+    if (wanted.unknownTaggedFields().stream().anyMatch(it -> it.tag() == IF_SPARE_TAG)
+        && !elections.canSpare(topic, number, broker.id(), _ -> true)) {
+      return ErrorCode.NOT_ENOUGH_REPLICAS;
     }
     elections.withReplicaIn(topic, number, broker, directory).ifPresent(records::add);
     return ErrorCode.NONE;

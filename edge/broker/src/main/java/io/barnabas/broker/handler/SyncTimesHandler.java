@@ -1,0 +1,31 @@
+package io.barnabas.broker.handler;
+
+import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import java.util.function.Supplier;
+
+/**
+ * Answers requests for {@link SyncTimes}, of other brokers and of {@code doctor}.
+ *
+ * @param others serves every other DescribeLogDirs
+ */
+@Internal
+public record SyncTimesHandler(Supplier<SyncTimes> times, ApiHandler<DescribeLogDirsRequest> others)
+    implements ApiHandler<DescribeLogDirsRequest> {
+  @Override
+  public void handle(Call<DescribeLogDirsRequest> call) {
+    Rights rights = call.rights();
+    if (SyncTimes.areAskedIn(call.request())
+        && (rights.coverCluster(Operation.CLUSTER_ACTION)
+            || rights.allowOnCluster(Operation.DESCRIBE))) {
+      call.answer(times.get().response());
+    } else {
+      others.handle(call);
+    }
+  }
+}

@@ -1,0 +1,213 @@
+package io.barnabas.broker.storage;
+
+import io.barnabas.broker.cluster.LocalPartitions;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.election.Elections;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ReplicaSet;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.PartitionLeader;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+
+/**
+ * Finds the replicas whose disk is far slower than their peers'. It rests until a write is slow.
+ * Then this broker and the others time the same small sync, in which distance, throttles and the
+ * size of writes have no part. To be used on the home shard.
+ */
+@Internal
+public final class SlowDisks {
+  private static final long CHECK_MS = 1_000;
+
+  /** Stands for the slowest directory of a broker, where the metadata do not name a replica's. */
+  private static final String ANY = "";
+
+  private final BrokerConfig config;
+  private final Shard home;
+  private final LocalPartitions local;
+  private final OtherBrokers others;
+  private final Tasks tasks;
+  private final Task checks;
+  private final Task probes;
+  private final Map<Path, Watched> directories = new LinkedHashMap<>();
+  private final Set<Path> suspects = ConcurrentHashMap.newKeySet();
+
+  /** By broker and directory id. Kafka's brokers and those before 0.4 tell of none. */
+  private final Map<Integer, Map<String, RecentSyncs>> peers = new HashMap<>();
+
+  private final Set<Integer> asked = new HashSet<>();
+  private long changes;
+
+  private record Watched(Path path, Uuid id, SyncProbe probe, DiskSpeed speed) {
+    SyncTimes.Directory status() {
+      return new SyncTimes.Directory(
+          id.toString(), probe.syncMs(), speed.isSlow(), path.toString());
+    }
+  }
+
+  public SlowDisks(
+      BrokerConfig config,
+      Shard home,
+      Transport transport,
+      LogDirs logDirs,
+      LocalPartitions local) {
+    this.config = config;
+    this.home = home;
+    this.local = local;
+    this.others = new OtherBrokers(config, List.of(home), transport, local.image());
+    this.tasks = new Tasks(home);
+    this.checks = tasks.timer("slow disk check", this::check);
+    this.probes = tasks.timer("sync probe", () -> directories.keySet().forEach(this::probe));
+    for (OwnedDirectory directory : logDirs.owned()) {
+      Path path = directory.path();
+      DiskSpeed speed = new DiskSpeed(path, config.storage().diskTimeoutMs() / CHECK_MS);
+      directories.put(
+          path, new Watched(path, logDirs.directoryId(path), new SyncProbe(home, path), speed));
+    }
+    local.partitions().faults().measureSyncsBy(this::syncTimes);
+  }
+
+  /** Any thread. */
+  public void onSlowWrite(Path directory) {
+    if (suspects.add(directory)) {
+      home.execute(
+          () -> {
+            probe(directory);
+            checks.runWithin(CHECK_MS);
+          });
+    }
+  }
+
+  /** Any thread. */
+  public boolean isSlow(Path directory) {
+    Watched watched = directories.get(directory);
+    return watched != null && watched.speed().isSlow();
+  }
+
+  /** However many ask, the disks get two syncs a second at most. Any thread. */
+  private SyncTimes syncTimes() {
+    home.execute(() -> probes.runWithin(CHECK_MS / 2));
+    return new SyncTimes(directories.values().stream().map(Watched::status).toList());
+  }
+
+  /** A directory that fails may be the mount point of a disk that is gone. */
+  private void probe(Path directory) {
+    Watched watched = directories.get(directory);
+    if (watched != null && !tasks.isClosed() && local.logDirWatch().isUsable(directory)) {
+      watched.probe().start();
+    }
+  }
+
+  private void check() {
+    directories.values().stream().filter(it -> suspects.contains(it.path())).forEach(this::check);
+    if (directories.values().stream().noneMatch(it -> it.speed().isInDoubt())) {
+      peers.clear();
+      others.close();
+      return;
+    }
+    checks.runWithin(CHECK_MS);
+    for (BrokerRegistration broker : local.image().get().brokers().values()) {
+      if (broker.id() != config.nodeId() && broker.isInService() && asked.add(broker.id())) {
+        ask(broker.id());
+      }
+    }
+  }
+
+  private void check(Watched it) {
+    boolean wasSlow = it.speed().isSlow();
+    boolean isUsable = local.logDirWatch().isUsable(it.path());
+    it.speed().add(isUsable ? it.probe().syncMs() : 0, home.clock().monotonicNs());
+    changes += wasSlow || it.speed().isSlow() ? 1 : 0;
+    if (it.speed().isInDoubt()) {
+      probe(it.path());
+    } else {
+      suspects.remove(it.path());
+    }
+  }
+
+  private void ask(int broker) {
+    Stages.whenDone(
+        others.ask(home, broker, SyncTimes.request(), DescribeLogDirsResponse.class),
+        (response, _) -> {
+          asked.remove(broker);
+          if (response != null) {
+            note(broker, SyncTimes.in(response).directories());
+          }
+        });
+  }
+
+  private void note(int broker, List<SyncTimes.Directory> told) {
+    Map<String, Long> timesMs = new HashMap<>();
+    for (SyncTimes.Directory it : told) {
+      timesMs.put(it.id(), it.syncMs());
+      timesMs.merge(ANY, it.syncMs(), Math::max);
+    }
+    Map<String, RecentSyncs> known = peers.computeIfAbsent(broker, _ -> new HashMap<>());
+    known.keySet().retainAll(timesMs.keySet());
+    timesMs.forEach((id, ms) -> known.computeIfAbsent(id, _ -> new RecentSyncs()).add(ms));
+  }
+
+  /** Goes up whenever {@link #holdsBack} may say something else of the same image. */
+  long changes() {
+    return changes;
+  }
+
+  /** Whether a partition is better off without its replica in a directory here. */
+  boolean holdsBack(Path directory, ClusterImage image, TopicImage topic, int number) {
+    Watched own = directories.get(directory);
+    if (own == null || !own.speed().isSlow()) {
+      return false;
+    }
+    ReplicaSet replicas = topic.partitions().get(number).replicaSet();
+    int self = config.nodeId();
+    Set<Integer> faster = new HashSet<>();
+    for (int id : replicas.isr()) {
+      Map<String, RecentSyncs> known = peers.getOrDefault(id, Map.of());
+      RecentSyncs peer = known.getOrDefault(replicas.directoryOf(id).toString(), known.get(ANY));
+      if (peer == null && id != self) {
+        return false; // it may be Kafka, whose leaders take a suspended replica back at once
+      }
+      if (peer != null && own.speed().isFarSlowerThan(peer, replicas.isOffline(self))) {
+        faster.add(id);
+      }
+    }
+    return new Elections(config, image).canSpare(topic, number, self, faster::contains);
+  }
+
+  /** The metadata that say so may take long to pass the slow disk, and clients would wait. */
+  void onDeposed(TopicPartition partition, int leaderEpoch) {
+    local
+        .partitions()
+        .tell(
+            partition,
+            role -> {
+              if (role instanceof PartitionLeader leader && leader.leaderEpoch() == leaderEpoch) {
+                leader.onDeposed();
+              }
+            });
+  }
+
+  public void close() {
+    tasks.close();
+    others.close();
+    directories.values().forEach(it -> it.probe().close());
+  }
+}

@@ -1,0 +1,293 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
+import io.barnabas.protocol.message.ElectLeadersRequest;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three nodes that are controllers too, and lead a partition each. All times are simulated. */
+class SlowReplicaTest {
+  private static final long MS_NS = 1_000_000;
+
+  private final SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);
+  private final Warnings warnings = new Warnings();
+
+  /** A healthy node, whose metadata are current. */
+  private int witness = 3;
+
+  @AfterEach
+  void close() {
+    warnings.close();
+  }
+
+  private void start(int replicas, int minInSync) {
+    cluster.start(1, 2, 3);
+    pass(1_000);
+    for (String name : List.of("busy", "idle")) {
+      CreatableTopic topic =
+          new CreatableTopic()
+              .name(name)
+              .numPartitions(3)
+              .replicationFactor((short) replicas)
+              .configs(
+                  List.of(
+                      new CreatableTopicConfig()
+                          .name("min.insync.replicas")
+                          .value("" + minInSync)));
+      cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(topic)));
+    }
+    pass(1_000);
+    writeFor(2);
+  }
+
+  private void pass(long ms) {
+    cluster.world().runFor(ms * MS_NS);
+  }
+
+  private void slow(int node, int syncMs) {
+    cluster.volume(node).slowSyncsBy(syncMs * MS_NS);
+  }
+
+  private List<PartitionImage> partitions() {
+    return Stream.of("busy", "idle")
+        .flatMap(it -> cluster.image(witness).topics().find(it).partitions().stream())
+        .toList();
+  }
+
+  private WireClient leader(int partition) {
+    return cluster.connect(partitions().get(partition).leader());
+  }
+
+  private void writeFor(int seconds) {
+    for (int i = 0; i < 3 * seconds; i++) {
+      leader(i % 3).send(9, Topics.request(-1, "busy", Map.of(i % 3, Topics.batch(10))));
+      pass(333);
+    }
+  }
+
+  private void assertWritesWithin(long limitMs) {
+    for (int i = 0; i < 3; i++) {
+      long startNs = cluster.world().nowNs();
+      assertThat(new Topics(leader(i)).produce("busy", i, Topics.batch(10)).errorCode()).isZero();
+      assertThat((cluster.world().nowNs() - startNs) / MS_NS).isLessThan(limitMs);
+    }
+  }
+
+  private void assertOut(int node) {
+    assertThat(partitions()).allMatch(it -> it.isr().size() == 2 && !it.isr().contains(node));
+  }
+
+  private void assertAllIn() {
+    assertThat(partitions()).allMatch(it -> it.isr().size() == 3);
+  }
+
+  private void assertNothingHasMoved() {
+    assertThat(partitions()).allMatch(it -> it.partitionEpoch() == 0);
+  }
+
+  /** One of the three is the active controller. */
+  @ParameterizedTest
+  @CsvSource({
+    "1,300", "2,300", "3,300", "1,1000", "2,1000", "3,1000", "1,2000", "2,2000", "3,2000", "1,5000",
+    "2,5000", "3,5000"
+  })
+  void aSlowNodeLeavesStaysOutAndReturnsWhenItIsWell(int node, int syncMs) {
+    witness = node % 3 + 1;
+    start(3, 2);
+    slow(node, syncMs);
+
+    writeFor(15);
+
+    for (int second = 0; second < 60; second++) {
+      assertOut(node);
+      assertWritesWithin(Math.min(syncMs, 600));
+      pass(1_000);
+    }
+    assertThat(warnings.with("is slow")).hasSize(1);
+    assertThat(SyncTimes.in(cluster.connect(node).ask(4, SyncTimes.request())).directories())
+        .singleElement()
+        .matches(it -> it.isSlow() && it.syncMs() >= syncMs);
+    slow(node, 0);
+    pass(15_000 + 6L * syncMs);
+    assertAllIn();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aSlowLeaderSendsClientsOnBeforeItsMetadataArrive(int node) {
+    witness = node % 3 + 1;
+    start(3, 2);
+    int led = partitions().stream().map(PartitionImage::leader).toList().indexOf(node);
+    slow(node, 5_000);
+    writeFor(15);
+
+    WireClient client = cluster.connect(node);
+    assertThat(Topics.error(new Topics(client).produce("busy", led, Topics.batch(10))))
+        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    MetadataResponse told =
+        client.ask(
+            12,
+            new MetadataRequest()
+                .topics(List.of(new MetadataRequest.MetadataRequestTopic().name("busy"))));
+    assertThat(told.topics().getFirst().partitions().get(led).leaderId()).isNotEqualTo(node);
+  }
+
+  @Test
+  void oneWriteIsEnoughAndNeitherIdlenessNorAPreferredElectionBringsItBack() {
+    start(3, 2);
+    slow(1, 300);
+    writeFor(1);
+    pass(14_000);
+    assertOut(1);
+    List<PartitionImage> before = partitions();
+
+    pass(60_000);
+    cluster.connect(3).ask(2, new ElectLeadersRequest().topicPartitions(null));
+    pass(2_000);
+
+    assertThat(partitions()).isEqualTo(before);
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "3,2,1000,1000,1000",
+    "3,2,600,300,150",
+    "3,1,1000,1000,0",
+    "3,3,1000,0,0",
+    "2,1,1000,0,0",
+    "1,1,1000,0,0",
+    "3,2,100,0,0"
+  })
+  void nothingMovesUnlessEnoughFarFasterReplicasRemain(
+      int replicas, int minInSync, int firstMs, int secondMs, int thirdMs) {
+    start(replicas, minInSync);
+    slow(1, firstMs);
+    slow(2, secondMs);
+    slow(3, thirdMs);
+    writeFor(25);
+    for (int node = 3; node >= 1; node--) {
+      slow(node, 0);
+      writeFor(1);
+    }
+    writeFor(15);
+
+    assertNothingHasMoved();
+  }
+
+  @Test
+  void hiccupsAndDistanceMoveNothing() {
+    start(3, 2);
+    cluster.link(1, 2).slowBy(300 * MS_NS);
+    cluster.link(1, 3).slowBy(300 * MS_NS);
+    for (int syncMs : List.of(1_000, 3_000, 7_000)) {
+      slow(1, syncMs);
+      writeFor(3);
+      slow(1, 0);
+      writeFor(15);
+    }
+
+    assertNothingHasMoved();
+    assertThat(warnings.with("is slow")).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"2,3", "3,2"})
+  void itIsBackWhileAPeerIsDown(int dead, int alive) {
+    witness = alive;
+    start(3, 2);
+    slow(1, 300);
+    writeFor(15);
+    assertOut(1);
+
+    cluster.kill(dead);
+    pass(20_000);
+
+    assertOut(dead);
+    assertWritesWithin(5_000);
+    cluster.start(dead);
+    writeFor(15);
+    assertOut(1);
+  }
+
+  @Test
+  void aRelapseDoublesTheWait() {
+    start(3, 2);
+    for (int extraSeconds : List.of(0, 10, 30)) {
+      slow(1, 300);
+      writeFor(12);
+      slow(1, 0);
+      writeFor(8 + extraSeconds);
+      assertOut(1);
+      writeFor(6);
+      assertAllIn();
+    }
+  }
+
+  @Test
+  void onlyTheReplicasOfTheSlowDirectoryLeave() throws IOException {
+    Path second = SimulatedBroker.ROOT.resolve("second");
+    ReplicatedTopic topic =
+        new ReplicatedTopic(Map.of(), Map.of("log.dirs", SimulatedBroker.LOG_DIR + "," + second));
+    topic.create("other", Map.of());
+    topic.produce(1);
+    Path slow = topic.disk(1).exists(ReplicatedTopic.FOLDER) ? SimulatedBroker.LOG_DIR : second;
+    topic.disk(1).slowSyncsBy(slow, 1_000 * MS_NS);
+
+    topic.produce(1);
+    topic.pass(14);
+
+    assertThat(topic.partition().isr()).containsExactly(2, 3);
+    assertThat(topic.partitionLedBy("other", 1)).isZero();
+    topic.disk(1).slowSyncsBy(slow, 0);
+    topic.assertHealed();
+  }
+
+  @Test
+  void aSlowLeaderServesOnWithoutAController() {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+    topic.produce(1);
+    topic.cluster.kill(SimulatedCluster.CONTROLLER);
+    topic.disk(1).slowSyncsBy(500 * MS_NS);
+
+    topic.produce(40);
+
+    assertThat(warnings.with("is slow")).hasSize(1);
+  }
+
+  @Test
+  void theControllerKeepsASlowReplicaThatHasNotHeardOfAPeersDeath() {
+    ReplicatedTopic topic = ReplicatedTopic.withMinInSync(2);
+    topic.produce(1);
+    topic.disk(1).slowSyncsBy(4_000 * MS_NS);
+    topic.produce(1);
+    topic.cluster.world().runFor(4_500 * MS_NS);
+
+    topic.kill(3);
+    topic.pass(4);
+
+    assertThat(topic.partition().isr()).containsExactly(1, 2);
+  }
+}
