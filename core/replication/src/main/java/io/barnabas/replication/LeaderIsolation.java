@@ -15,6 +15,7 @@ final class LeaderIsolation {
   private final InSyncReplicas inSync;
   private final DataWaiters followers;
   private final OffsetWaiters commits;
+  private final Runnable onIsolated;
   private long heardNs;
   private boolean isWatching;
 
@@ -22,13 +23,20 @@ final class LeaderIsolation {
   private long allowedSilenceNs = FOLLOWER_SILENCE_NS;
 
   private boolean isAlarmed;
+  private boolean isDeposed;
 
   /**
    * @param followers their fetches that wait for records
    * @param commits the appends that wait for them
+   * @param onIsolated told each time that the leader is found isolated
    */
   LeaderIsolation(
-      ReplicaWorld world, InSyncReplicas inSync, DataWaiters followers, OffsetWaiters commits) {
+      ReplicaWorld world,
+      InSyncReplicas inSync,
+      DataWaiters followers,
+      OffsetWaiters commits,
+      Runnable onIsolated) {
+    this.onIsolated = onIsolated;
     this.world = world;
     this.inSync = inSync;
     this.followers = followers;
@@ -52,21 +60,30 @@ final class LeaderIsolation {
     }
   }
 
+  /** From now on it counts as isolated, whoever it hears from. */
+  void onDeposed() {
+    isDeposed = true;
+  }
+
   /** The only replica in sync has no successor, and serves on. */
   boolean isIsolated() {
     noteWaitingFetches();
     boolean isIsolated =
-        inSync.size() > 1
-            && world.shard().clock().monotonicNs() - heardNs > allowedSilenceNs
-            && world.inSyncChanges().isOutOfTouch();
-    isAlarmed |= isIsolated;
+        isDeposed
+            || (inSync.size() > 1
+                && world.shard().clock().monotonicNs() - heardNs > allowedSilenceNs
+                && world.inSyncChanges().isOutOfTouch());
+    if (isIsolated) {
+      isAlarmed = true;
+      onIsolated.run();
+    }
     return isIsolated;
   }
 
   static RefusedException refusal() {
     return new RefusedException(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,
-        "this broker has lost contact with the controller and the followers");
+        "this broker has handed over, or lost contact with the controller and the followers");
   }
 
   /** Fails the waiting appends as soon as the leader is isolated. */

@@ -9,6 +9,7 @@ import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.LogDirMoves;
 import io.barnabas.broker.storage.LogDirWatch;
 import io.barnabas.broker.storage.LogDirs;
+import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
@@ -59,10 +60,12 @@ public final class ClusterMember {
   private final Shard home;
   private final LogDirs logDirs;
   private final ControllerLink controller;
+  private final ControllerClient client;
   private final Heartbeats heartbeats;
   private final LocalPartitions local;
   private final Optional<RemoteStorage> remote;
   private final DirectoryReports directories;
+  private final SlowDisks slowDisks;
   private final LongAdder failedIsrUpdates = new LongAdder();
 
   /** The way by which other nodes reach this one's controller. */
@@ -85,9 +88,14 @@ public final class ClusterMember {
     this.logDirs = logDirs;
     this.controller = controller(config, home, network, logDirs, address);
     this.heartbeats = new Heartbeats(home, controller, config);
+    this.client = new ControllerClient(home, controller);
     InSyncChanges inSyncChanges =
         new AlteredPartitions(
-            config.nodeId(), heartbeats, new ControllerClient(home, controller), failedIsrUpdates);
+            config.nodeId(),
+            heartbeats,
+            client,
+            failedIsrUpdates,
+            directory -> slowDisks().onSlowWrite(directory));
     this.local =
         new LocalPartitions(
             config,
@@ -105,6 +113,8 @@ public final class ClusterMember {
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
+    this.slowDisks = new SlowDisks(config, home, network.toBrokers(), logDirs, local);
+    directories.include(slowDisks);
   }
 
   private static ControllerLink controller(
@@ -206,6 +216,7 @@ public final class ClusterMember {
             cordon(after);
           }
         });
+    controller.addListener((_, _, _) -> client.referrals().expire());
     controller.addListener(local.host(controller.image(), remote));
   }
 
@@ -336,8 +347,18 @@ public final class ClusterMember {
     return local.logDirMoves();
   }
 
+  @Internal
+  public SlowDisks slowDisks() {
+    return slowDisks;
+  }
+
   public LogDirWatch logDirWatch() {
     return local.logDirWatch();
+  }
+
+  @Internal
+  public ControllerClient controllerClient() {
+    return client;
   }
 
   public ControllerLink controller() {
@@ -367,6 +388,7 @@ public final class ClusterMember {
   public CompletionStage<Void> stop() {
     heartbeats.end();
     directories.close();
+    slowDisks.close();
     return local
         .close()
         .whenComplete((_, _) -> remote.ifPresent(RemoteStorage::close))
