@@ -12,6 +12,7 @@ import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import java.net.InetSocketAddress;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -127,9 +128,17 @@ public final class QuorumStore implements SharedStore {
   }
 
   private void startLibrary() {
+    boolean isReopening = opened.isDone();
     thread.run(
         volume -> {
           thread.startPolling(node);
+          // A new log in the mount point of a disk that is gone would forget all votes and records.
+          if (isReopening
+              && !volume.exists(member.folder())
+              && !volume.exists(member.folder().resolveSibling("meta.properties"))) {
+            throw new NoSuchFileException(member.folder().toString());
+          }
+
           node.open(volume, status);
         });
   }

@@ -4,20 +4,22 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.security.Network;
+import io.barnabas.broker.storage.AbsentDirectories;
 import io.barnabas.broker.storage.DirectoryReports;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.LogDirMoves;
 import io.barnabas.broker.storage.LogDirWatch;
 import io.barnabas.broker.storage.LogDirs;
+import io.barnabas.broker.storage.NodeFolders;
 import io.barnabas.broker.storage.StrayLogs;
 import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
-import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.StorageConfig;
 import io.barnabas.metadata.controller.Controller;
@@ -28,6 +30,7 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.quorum.QuorumMember;
 import io.barnabas.replication.InSyncChanges;
 import io.barnabas.zookeeper.ZooKeeperStore;
 import java.net.InetSocketAddress;
@@ -63,6 +66,7 @@ public final class ClusterMember {
   private final LocalPartitions local;
   private final Optional<RemoteStorage> remote;
   private final DirectoryReports directories;
+  private final AbsentDirectories absent;
   private final LongAdder failedIsrUpdates = new LongAdder();
 
   /** The way by which other nodes reach this one's controller. */
@@ -102,6 +106,9 @@ public final class ClusterMember {
             .openObjectStore(config)
             .map(store -> new OwnedBucket(home, store, controller, config))
             .map(bucket -> new RemoteStorage(config, bucket, local.partitions()));
+    this.absent =
+        new AbsentDirectories(
+            home, logDirs, () -> new GivenPartitions(controller.image(), config.nodeId()));
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
@@ -146,7 +153,6 @@ public final class ClusterMember {
    */
   public static CompletionStage<ClusterMember> start(
       BrokerConfig config, List<? extends Shard> shards, NodeTransports network, Door door) {
-    List<Path> paths = config.storage().logDirs().stream().map(Path::of).toList();
     Shard home = shards.getFirst();
     int version =
         config.cluster().zooKeeper().isPresent()
@@ -156,7 +162,7 @@ public final class ClusterMember {
         .thenCompose(
             cluster ->
                 LogDirs.open(
-                    home, paths, config.nodeId(), journalTerms(config.storage()), cluster, version))
+                    home, folders(config, door), journalTerms(config.storage()), cluster, version))
         .thenCompose(logDirs -> logDirs.withMetadataDir(home, config.storage().metadataLogDir()))
         .thenApply(logDirs -> new ClusterMember(config, shards, network, logDirs, door.address()))
         .thenCompose(
@@ -165,6 +171,19 @@ public final class ClusterMember {
                     .load(door)
                     .thenApply(_ -> member)
                     .exceptionallyCompose(recovery(member::giveBack)));
+  }
+
+  private static NodeFolders folders(BrokerConfig config, Door door) {
+    ClusterConfig cluster = config.cluster();
+    return new NodeFolders(
+        config.nodeId(),
+        config.storage().logDirs().stream().map(Path::of).toList(),
+        Optional.of(Path.of(config.storage().metadataLogDir()))
+            .filter(_ -> cluster.zooKeeper().isEmpty()),
+        cluster.isController(),
+        cluster.isQuorum()
+            && (!cluster.isController()
+                || !QuorumMember.othersThan(door.address(), cluster.controllers()).isEmpty()));
   }
 
   /** A start that fails before any log is open leaves the directories as they were. */
@@ -182,7 +201,8 @@ public final class ClusterMember {
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> controller.open())
         .thenApply(loaded -> TieredTopics.requireReadable(loaded, config))
-        .thenCompose(loaded -> strays(loaded).clear())
+        .thenCompose(_ -> absent.settle())
+        .thenCompose(_ -> strays(controller.image()).clear())
         .thenCompose(
             _ -> logDirs.losses().assess(controller.image().brokers().get(config.nodeId())))
         .thenCompose(
@@ -240,8 +260,7 @@ public final class ClusterMember {
 
   /** Logs that were all closed in order have lost nothing of which consumers would have to hear. */
   private CompletionStage<Long> beginEpochs() {
-    boolean isDue = !logDirs.directories().stream().allMatch(LogDirectory::wasCleanShutdown);
-    return isDue && controller instanceof Controller own
+    return !logDirs.wasCleanShutdown() && controller instanceof Controller own
         ? own.beginEpochs()
         : CompletableFuture.completedStage(0L);
   }
@@ -283,6 +302,7 @@ public final class ClusterMember {
               }
               return heartbeats.start(epoch, directories::failed);
             })
+        .thenRun(() -> absent.start(local.new LateDirectories()))
         .thenRun(() -> remote.ifPresent(RemoteStorage::start))
         .thenCompose(_ -> showInZooKeeper());
   }
@@ -367,8 +387,9 @@ public final class ClusterMember {
   public CompletionStage<Void> stop() {
     heartbeats.end();
     directories.close();
-    return local
+    return absent
         .close()
+        .thenCompose(_ -> local.close())
         .whenComplete((_, _) -> remote.ifPresent(RemoteStorage::close))
         .thenCompose(
             inOrder ->

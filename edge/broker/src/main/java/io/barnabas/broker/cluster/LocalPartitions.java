@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import io.barnabas.broker.partition.ClosedPartition;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.broker.storage.AbsentDirectories;
 import io.barnabas.broker.storage.DiskReserve;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.Journals;
@@ -12,10 +13,12 @@ import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.integrity.Scrubber;
+import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ReplicationConfig;
@@ -33,6 +36,8 @@ import io.barnabas.replication.follow.ShardFetchers;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -40,6 +45,7 @@ import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Hosts the partitions that the cluster's image gives this node: keeps their log directories, the
@@ -61,6 +67,7 @@ public final class LocalPartitions {
   private final CheckpointKeeper checkpoints;
   private final LogDirWatch logDirWatch;
   private final LogDirMoves logDirMoves;
+  private @Nullable PartitionUpdates hosting;
   private final SharedCopyLimit sending = new SharedCopyLimit();
   private final SharedCopyLimit getting = new SharedCopyLimit();
   private final SharedCopyLimit arriving = new SharedCopyLimit();
@@ -106,7 +113,7 @@ public final class LocalPartitions {
                 .toList());
     DiskReserve reserve = new DiskReserve(config.storage().diskReserveBytes());
     this.logDirWatch = new LogDirWatch(home, logDirs, partitions, reserve);
-    OffsetCheckpoints files = new OffsetCheckpoints(logDirs.directories(), logDirWatch::isUsable);
+    OffsetCheckpoints files = new OffsetCheckpoints(List.of(), logDirWatch::isUsable);
     this.checkpoints =
         new CheckpointKeeper(
             home, partitions, files, () -> new GivenPartitions(image.get(), config.nodeId()));
@@ -145,8 +152,8 @@ public final class LocalPartitions {
 
   ImageListener host(ClusterImage loaded, Optional<RemoteStorage> remote) {
     Journals opened = logDirs.journals();
-    long tailBytes = config.storage().tailCacheBytes() / partitions.shards().size();
-    partitions.orderAll(shard -> shard.useJournals(opened.byDirectory(), tailBytes));
+    logDirs.directories().forEach(checkpoints.files()::add);
+    useJournals(opened.byDirectory());
     partitions.orderAll(
         shard ->
             shard.checkpointCutsBy(directory -> checkpoints.written(shard.shard(), directory)));
@@ -159,6 +166,7 @@ public final class LocalPartitions {
             checkpoints.files(),
             partitions,
             image);
+    hosting = updates;
     logDirWatch.start();
     mirrors.onImage(loaded, partitions);
     updates.hostAll(loaded);
@@ -185,6 +193,33 @@ public final class LocalPartitions {
       updates.onImage(before, after, delta);
       remote.ifPresent(it -> delta.topics().deleted().forEach(it::onDeleted));
     };
+  }
+
+  private void useJournals(Map<Path, Journal> journals) {
+    long tailBytes = config.storage().tailCacheBytes() / partitions.shards().size();
+    partitions.orderAll(shard -> shard.useJournals(journals, tailBytes));
+  }
+
+  /** Takes in the directories that are opened after the start. */
+  final class LateDirectories implements AbsentDirectories.Host {
+    @Override
+    public void use(LogDirectory directory, Set<TopicPartition> found) {
+      Path path = directory.path();
+      Journal journal = Objects.requireNonNull(logDirs.journals().byDirectory().get(path));
+      if (journal.foundSequence() > 0) {
+        Stages.watch(journal.releaseAllBut(home, keysIn(path, image.get())));
+      }
+      useJournals(Map.of(path, journal));
+      checkpoints.files().add(directory);
+      resume(found::contains);
+      logDirs.losses().clearWhenSettled(partitions);
+    }
+
+    @Override
+    public void resume(Predicate<TopicPartition> isReady) {
+      logDirWatch.refresh();
+      Objects.requireNonNull(hosting).resume(isReady);
+    }
   }
 
   private void limitCopies(ClusterImage current) {

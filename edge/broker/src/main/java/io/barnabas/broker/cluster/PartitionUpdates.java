@@ -28,6 +28,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongUnaryOperator;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -123,6 +124,15 @@ final class PartitionUpdates implements ImageListener {
     published.publish(image);
   }
 
+  /** Hosts partitions that have waited for a log directory since the start. */
+  void resume(Predicate<TopicPartition> isReady) {
+    ClusterImage image = published.get();
+    for (TopicPartition name : partitions.offline().regain(isReady)) {
+      host(
+          image, Objects.requireNonNull(image.topics().find(name.topic())), name.partition(), true);
+    }
+  }
+
   /** A replica that is missing from a directory that works need not wait for one that does not. */
   private boolean canFetchAgain(TopicPartition name, PartitionImage partition) {
     return !logDirs.has(name)
@@ -171,6 +181,9 @@ final class PartitionUpdates implements ImageListener {
     TopicPartition name = new TopicPartition(topic.name(), partition);
     ReplicaTerms terms = terms(image, topic, partition, null);
     boolean isNew = !logDirs.has(name);
+    if (isNew && topic.partitions().get(partition).replicas().size() == 1) {
+      logDirs.avoidStandIns(name);
+    }
     PartitionPlace found = logDirs.place(name, topic.id());
     PartitionPlace place = isStart ? found.with(lossOf(found.identity(), isNew)) : found;
     if (isNew && checkpoints.mention(place.identity())) {

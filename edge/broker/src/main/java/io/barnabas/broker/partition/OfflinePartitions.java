@@ -1,13 +1,16 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
@@ -41,6 +44,15 @@ public final class OfflinePartitions implements Supplier<Set<TopicPartition>> {
     if (lost.addAll(partitions)) {
       publish();
     }
+  }
+
+  /** Takes those of the lost partitions that can be hosted now. */
+  @Internal
+  public List<TopicPartition> regain(Predicate<TopicPartition> isReady) {
+    List<TopicPartition> ready = lost.stream().filter(isReady).toList();
+    ready.forEach(lost::remove);
+    publish();
+    return ready;
   }
 
   /** A partition is deleted. */

@@ -22,9 +22,11 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -44,6 +46,7 @@ public final class DirectoryLosses {
   private final Tasks tasks;
   private final Map<Path, DataLoss> losses = new TreeMap<>();
   private @Nullable BrokerRegistration assessedRun;
+  private Function<Path, CompletionStage<?>> incarnate = _ -> Stages.done();
 
   DirectoryLosses(Shard home, LogDirs logDirs) {
     this.home = home;
@@ -58,12 +61,21 @@ public final class DirectoryLosses {
     losses.values().removeIf(DataLoss::isNone);
     return lastRun == null
         ? Stages.done()
-        : Stages.each(home, logDirs.directories(), 1, it -> assess(it, lastRun));
+        : Stages.each(home, logDirs.owned(), 1, it -> assess(it, lastRun));
   }
 
-  private CompletionStage<Void> assess(LogDirectory directory, BrokerRegistration lastRun) {
+  /** Assesses a directory that is opened late, and makes it part of this run. */
+  CompletionStage<Void> join(OwnedDirectory late) {
+    Path path = late.path();
+    return mark(path, Objects.requireNonNull(logDirs.journals().byDirectory().get(path)).loss())
+        .thenCompose(_ -> assessedRun == null ? Stages.done() : assess(late, assessedRun))
+        .thenCompose(_ -> Stages.settled(incarnate.apply(path)));
+  }
+
+  private CompletionStage<Void> assess(OwnedDirectory owned, BrokerRegistration lastRun) {
+    LogDirectory directory = owned.directory();
     Path path = directory.path();
-    if (!lastRun.logDirs().contains(logDirs.directoryId(path))) {
+    if (!lastRun.logDirs().contains(owned.id())) {
       return logDirs.directoryIds().containsAll(lastRun.logDirs())
           ? CompletableFuture.completedStage(null)
           : mark(path, DataLoss.likely(path + " was wiped or replaced"));
@@ -101,11 +113,16 @@ public final class DirectoryLosses {
    */
   @Internal
   public CompletionStage<List<FeatureRange>> beginRun(long previousEpoch, Uuid incarnation) {
+    incarnate =
+        path ->
+            lane(path)
+                .submit(
+                    FileChange.work(
+                        volume ->
+                            new IncarnationFile(path).write(volume, previousEpoch, incarnation)));
     CompletionStage<?> written = CompletableFuture.completedStage(null);
     for (LogDirectory directory : logDirs.directories()) {
-      IncarnationFile file = new IncarnationFile(directory.path());
-      FileChange write = volume -> file.write(volume, previousEpoch, incarnation);
-      written = written.thenCompose(_ -> lane(directory.path()).submit(FileChange.work(write)));
+      written = written.thenCompose(_ -> incarnate.apply(directory.path()));
     }
     return written.handle(
         outcome((_, failure) -> failure == null ? List.of(INCARNATION_FILE) : List.of()));

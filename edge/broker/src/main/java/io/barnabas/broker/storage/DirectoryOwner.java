@@ -1,6 +1,5 @@
 package io.barnabas.broker.storage;
 
-import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -10,30 +9,31 @@ public final class DirectoryOwner {
   private DirectoryOwner() {}
 
   /**
-   * @param clusterId the cluster that the directories before this one belong to, if known
-   * @return the cluster, as far as it is known now
+   * @param clusterId the cluster that the other directories belong to, if known
    * @throws ForeignDirectoryException if the directory is not this node's in that cluster
    */
-  static Optional<String> check(
-      LogDirectory directory, Optional<String> clusterId, int nodeId, int version) {
-    Optional<MetaProperties> found = directory.metaProperties();
+  static void check(
+      Path path,
+      Optional<MetaProperties> found,
+      Optional<String> clusterId,
+      int nodeId,
+      int version) {
     if (found.isEmpty()) {
-      return clusterId;
+      return;
     }
     MetaProperties owner = found.get();
-    checkMode(directory.path(), owner, version);
+    checkMode(path, owner, version);
     if (owner.nodeId() != nodeId) {
       throw new ForeignDirectoryException(
           "The log directory %s belongs to node %d, and node.id is %d: set node.id=%d, or log.dirs to this node's own folder"
-              .formatted(directory.path(), owner.nodeId(), nodeId, owner.nodeId()));
+              .formatted(path, owner.nodeId(), nodeId, owner.nodeId()));
     }
     Optional<String> its = owner.clusterId();
     if (clusterId.isPresent() && its.isPresent() && !its.equals(clusterId)) {
       throw new ForeignDirectoryException(
           "The log directory %s belongs to cluster %s, another one of log.dirs to cluster %s, as their meta.properties say: take one of them out of log.dirs"
-              .formatted(directory.path(), its.get(), clusterId.get()));
+              .formatted(path, its.get(), clusterId.get()));
     }
-    return clusterId.or(() -> its);
   }
 
   /**

@@ -8,6 +8,7 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.FolderEnd;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.metadata.image.BrokerRegistration;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,10 +21,11 @@ import org.slf4j.LoggerFactory;
 /**
  * Settles which log is a partition's when several directories have a folder of it: after a move
  * that a crash cut short at its last step, or after a directory failed and came back. The log that
- * reaches furthest is the one that was written to last; the others are put aside as strays and
- * kept. To be used at the start, on the shard that opened the directories.
+ * reaches furthest is the one that was written to last, unless its directory has missed the last
+ * run; the others are put aside as strays and kept. To be used at the start, on the shard that
+ * opened the directories.
  */
-record DuplicateLogs(Shard shard, LogDirs logDirs) {
+record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
   private static final Logger log = LoggerFactory.getLogger(DuplicateLogs.class);
 
   /** Completes when every partition has one log, or is known to have none that can be told. */
@@ -53,9 +55,9 @@ record DuplicateLogs(Shard shard, LogDirs logDirs) {
   }
 
   private CompletionStage<Void> keepLongest(TopicPartition partition, List<Found> found) {
-    Found longest = found.stream().reduce(DuplicateLogs::longer).orElseThrow();
+    Found longest = found.stream().reduce(this::newer).orElseThrow();
     log.warn(
-        "Partition {} has logs in {}: the longest, in {}, is kept and others are put aside",
+        "Partition {} has logs in {}: the newest, in {}, is kept and others are put aside",
         partition,
         found.stream().map(other -> other.directory().path()).toList(),
         longest.directory().path());
@@ -65,8 +67,16 @@ record DuplicateLogs(Shard shard, LogDirs logDirs) {
   }
 
   /** Of two that are equal the one in the directory that is named first. */
-  private static Found longer(Found first, Found second) {
+  private Found newer(Found first, Found second) {
+    if (missedLastRun(first) != missedLastRun(second)) {
+      return missedLastRun(first) ? second : first;
+    }
     return second.end().compareTo(first.end()) > 0 ? second : first;
+  }
+
+  private boolean missedLastRun(Found found) {
+    BrokerRegistration lastRun = given.image().brokers().get(given.nodeId());
+    return lastRun != null && lastRun.lacksDirectory(logDirs.directoryId(found.directory().path()));
   }
 
   private CompletionStage<Void> putAside(TopicPartition partition, LogDirectory directory) {

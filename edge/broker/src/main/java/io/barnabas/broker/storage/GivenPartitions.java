@@ -2,11 +2,14 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Optional;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * Says which partitions the cluster gives to a node.
@@ -26,6 +29,39 @@ public record GivenPartitions(ClusterImage image, int nodeId) {
   boolean contains(TopicPartition partition) {
     PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
     return found != null && found.replicas().contains(nodeId);
+  }
+
+  Stream<TopicPartition> all() {
+    return image.topics().all().stream()
+        .flatMap(
+            topic ->
+                IntStream.range(0, topic.partitions().size())
+                    .mapToObj(it -> new TopicPartition(topic.name(), it)))
+        .filter(this::contains);
+  }
+
+  /** Whether a replica may have been assigned while the node was down. */
+  boolean mayBeNew(TopicPartition partition) {
+    PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
+    BrokerRegistration lastRun = image.brokers().get(nodeId);
+    return image.brokers().size() > 1
+        && found != null
+        && lastRun != null
+        && !lastRun.lacksDirectory(found.replicaSet().directoryOf(nodeId));
+  }
+
+  /**
+   * Whether another broker leads a partition from a working disk, and this one can't be elected.
+   */
+  boolean isSafeElsewhere(TopicPartition partition) {
+    PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
+    if (found == null || found.isr().contains(nodeId)) {
+      return false;
+    }
+    BrokerRegistration leader = image.brokers().get(found.leader());
+    return leader != null
+        && leader.isInService()
+        && !leader.lacksDirectory(found.replicaSet().directoryOf(leader.id()));
   }
 
   /** Whether a log is that of a replica that the node has. */

@@ -95,6 +95,12 @@ public final class Journals {
     return Stages.all(byDirectory.entrySet(), it -> close(it.getKey(), it.getValue()));
   }
 
+  /** Ends that of a directory which is not used after all. */
+  CompletionStage<Void> close(Path path) {
+    Journal journal = byDirectory.remove(path);
+    return journal == null ? Stages.done() : close(path, journal);
+  }
+
   private CompletionStage<Void> close(Path path, Journal journal) {
     return journal
         .close(shard)

@@ -46,7 +46,7 @@ public final class LogDirWatch {
   private final Set<Path> suspects = new HashSet<>();
   private final Tasks tasks;
   private final Map<Path, Task> looks = new LinkedHashMap<>();
-  private volatile Map<Path, DirectoryState> states;
+  private volatile Map<Path, DirectoryState> states = Map.of();
 
   public LogDirWatch(Shard home, LogDirs logDirs, Partitions partitions, DiskReserve reserve) {
     this.home = home;
@@ -54,13 +54,20 @@ public final class LogDirWatch {
     this.partitions = partitions;
     this.reserve = reserve;
     this.tasks = new Tasks(home);
-    Map<Path, DirectoryState> first = new LinkedHashMap<>();
-    logDirs.owned().forEach(dir -> first.put(dir.path(), DirectoryState.unknown(dir.path())));
-    for (OfflineDirectory dir : logDirs.offline()) {
-      first.put(dir.path(), DirectoryState.failed(dir.path(), dir.cause()));
-    }
-    states = Collections.unmodifiableMap(first);
+    listDirectories();
     logDirs.measureBy(this::usableBytes);
+  }
+
+  private void listDirectories() {
+    Map<Path, DirectoryState> next = new LinkedHashMap<>(states);
+    next.keySet().retainAll(looks.keySet());
+    logDirs
+        .owned()
+        .forEach(dir -> next.putIfAbsent(dir.path(), DirectoryState.unknown(dir.path())));
+    for (OfflineDirectory dir : logDirs.offline()) {
+      next.putIfAbsent(dir.path(), DirectoryState.failed(dir.path(), dir.cause()));
+    }
+    states = Collections.unmodifiableMap(next);
   }
 
   /** The directories as they were when last looked at, those that work first. Any thread. */
@@ -97,7 +104,17 @@ public final class LogDirWatch {
   public void start() {
     partitions.orderAll(
         shard -> shard.tellOfStorageFailures(dir -> home.execute(() -> suspect(dir))));
+    refresh();
+  }
+
+  /** Takes in the directories that were opened or given up since the start. */
+  @Internal
+  public void refresh() {
+    listDirectories();
     for (OwnedDirectory dir : logDirs.owned()) {
+      if (looks.containsKey(dir.path())) {
+        continue;
+      }
       Task look =
           tasks.loop("log directory check", Backoff.fixed(LOOK_EVERY_MS), () -> lookAt(dir));
       looks.put(dir.path(), look);

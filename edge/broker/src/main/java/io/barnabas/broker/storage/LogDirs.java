@@ -9,6 +9,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.directory.MetaPropertiesBackup;
@@ -16,6 +17,8 @@ import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -23,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -45,8 +49,8 @@ public final class LogDirs {
   /** The metadata log has its own owner. */
   private static final String METADATA_TOPIC = "__cluster_metadata";
 
-  private final List<OwnedDirectory> owned;
-  private final List<OfflineDirectory> offline;
+  private final List<OwnedDirectory> owned = new ArrayList<>();
+  private final LogDirsOpening opening;
   private final String clusterId;
   private final Journals journals;
   private final DirectoryLosses losses;
@@ -59,23 +63,23 @@ public final class LogDirs {
   private Optional<Uuid> metadataDirId = Optional.empty();
   private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
 
-  LogDirs(
-      List<OwnedDirectory> owned,
-      List<OfflineDirectory> offline,
-      String clusterId,
-      Journals journals) {
-    this.owned = List.copyOf(owned);
-    this.offline = List.copyOf(offline);
+  LogDirs(LogDirsOpening opening, String clusterId, Journals journals) {
+    this.opening = opening;
     this.clusterId = clusterId;
     this.journals = journals;
     this.losses = new DirectoryLosses(journals.shard(), this);
-    for (LogDirectory directory : directories()) {
-      for (PartitionFolder folder : directory.partitionFolders()) {
-        if (folder.kind() == PartitionFolder.Kind.CURRENT && !isMetadata(folder)) {
-          placement.add(folder.topicPartition(), directory);
-        }
-      }
-    }
+  }
+
+  void add(OwnedDirectory directory, Collection<TopicPartition> partitions) {
+    owned.add(directory);
+    partitions.forEach(it -> placement.add(it, directory.directory()));
+  }
+
+  static List<TopicPartition> partitionsIn(LogDirectory directory) {
+    return directory.partitionFolders().stream()
+        .filter(it -> it.kind() == PartitionFolder.Kind.CURRENT && !isMetadata(it))
+        .map(PartitionFolder::topicPartition)
+        .toList();
   }
 
   private static boolean isMetadata(PartitionFolder folder) {
@@ -93,6 +97,13 @@ public final class LogDirs {
    *     own
    * @param version of {@link MetaProperties}: whether the cluster has a ZooKeeper
    */
+  @Internal
+  public static CompletionStage<LogDirs> open(
+      Shard shard, NodeFolders node, JournalTerms terms, Optional<String> cluster, int version) {
+    return LogDirsOpening.start(shard, node, terms, cluster, version);
+  }
+
+  /** Opens log directories without metadata: an empty folder is new unless a roster names it. */
   public static CompletionStage<LogDirs> open(
       Shard shard,
       List<Path> paths,
@@ -100,7 +111,24 @@ public final class LogDirs {
       JournalTerms terms,
       Optional<String> cluster,
       int version) {
-    return new LogDirsOpening(shard, nodeId, terms, cluster, version).open(paths);
+    NodeFolders node = new NodeFolders(nodeId, paths, Optional.empty(), false, false);
+    return open(shard, node, terms, cluster, version)
+        .thenCompose(
+            it ->
+                it.opening
+                    .record(Map.of(), Set.of())
+                    .thenCompose(_ -> it.opening.openNew())
+                    .thenApply(_ -> it));
+  }
+
+  LogDirsOpening opening() {
+    return opening;
+  }
+
+  /** Whether all logs were closed in order; unknown of a directory that is not open. */
+  @Internal
+  public boolean wasCleanShutdown() {
+    return offline().isEmpty() && directories().stream().allMatch(LogDirectory::wasCleanShutdown);
   }
 
   /** Those of the directories that are open. */
@@ -128,12 +156,12 @@ public final class LogDirs {
   }
 
   List<OwnedDirectory> owned() {
-    return owned;
+    return List.copyOf(owned);
   }
 
   /** Those that could not be opened. */
   List<OfflineDirectory> offline() {
-    return offline;
+    return opening.offline();
   }
 
   /** The ids of the open directories, of those that have one. */
@@ -148,7 +176,7 @@ public final class LogDirs {
   public CompletionStage<LogDirs> withMetadataDir(Shard shard, String metadataDir) {
     Path path = Path.of(metadataDir);
     if (owned.stream().anyMatch(it -> it.path().equals(path))
-        || offline.stream().anyMatch(it -> it.path().equals(path))) {
+        || opening.unopened().contains(path)) {
       return CompletableFuture.completedStage(this);
     }
     Lane lane = shard.disk().lane(path.hashCode());
@@ -257,16 +285,25 @@ public final class LogDirs {
     if (undecided.containsKey(partition)) {
       return Optional.ofNullable(undecided.get(partition));
     }
-    return has(partition) || offline.isEmpty()
+    return has(partition) || (!opening.hasFailures() && opening.survey().missing().isEmpty())
         ? Optional.empty()
-        : Optional.of("log directories are offline: " + offline.getFirst().cause());
+        : offline().stream().findFirst().map(OfflineDirectory::cause);
+  }
+
+  /** Keeps a new only replica off a folder over which a missing disk may yet be mounted. */
+  @Internal
+  public void avoidStandIns(TopicPartition partition) {
+    DirectorySurvey survey = opening.survey();
+    if (!wishes.containsKey(partition) && !survey.missing().isEmpty()) {
+      wish(partition, leastUsed(survey::isPlaceOfMissing).path());
+    }
   }
 
   /** Where a partition's log is or is to be. */
   public PartitionPlace place(TopicPartition partition, Uuid topicId) {
     List<LogDirectory> found = placement.directoriesOf(partition);
     if (found.isEmpty()) {
-      LogDirectory directory = wished(partition).orElseGet(this::leastUsed);
+      LogDirectory directory = wished(partition).orElseGet(() -> leastUsed(_ -> false));
       placement.add(partition, directory);
       return PartitionPlace.fresh(directory.identity(partition, topicId));
     }
@@ -314,11 +351,12 @@ public final class LogDirs {
    * One that works and is not cordoned, of those the one with the fewest partitions, of those the
    * roomiest.
    */
-  private LogDirectory leastUsed() {
+  private LogDirectory leastUsed(Predicate<Path> isAvoided) {
     return directories().stream()
         .min(
             Comparator.comparing((LogDirectory directory) -> hasFailed(directory))
                 .thenComparing(directory -> isCordoned(directory.path()))
+                .thenComparing(directory -> isAvoided.test(directory.path()))
                 .thenComparing(placement::count)
                 .thenComparing(directory -> -room(directory)))
         .orElseThrow();

@@ -3,117 +3,281 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.FileLockedException;
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
+import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.DirectorySurvey.Verdict;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Opens and locks {@code log.dirs}, and their journals. One whose disk fails is left out as long as
- * another works; one that another process has, or that is another node's, is a mistake of the
- * operator's and ends the start.
+ * Opens and locks {@code log.dirs} and their journals, as {@link DirectorySurvey} allows. One that
+ * fails or is missing is left out as long as another works; one that another process has, or that
+ * is another node's, is a mistake of the operator's and ends the start.
  */
 final class LogDirsOpening {
   private static final Logger log = LoggerFactory.getLogger(LogDirsOpening.class);
 
   private final Shard shard;
-  private final int nodeId;
+  private final NodeFolders node;
   private final int version;
-  private final Journals journals;
-  private final Optional<String> cluster;
-  private final List<LogDirectory> opened = new ArrayList<>();
-  private final List<OfflineDirectory> offline = new ArrayList<>();
-  private @Nullable Throwable firstFailure;
+  private final LogDirs logDirs;
+  private final Map<Path, Throwable> failures = new LinkedHashMap<>();
+  private DirectorySurvey survey;
 
-  LogDirsOpening(
-      Shard shard, int nodeId, JournalTerms terms, Optional<String> cluster, int version) {
-    this.version = version;
-    this.cluster = cluster;
+  private LogDirsOpening(
+      Shard shard,
+      NodeFolders node,
+      JournalTerms terms,
+      Optional<String> cluster,
+      int version,
+      DirectorySurvey survey) {
     this.shard = shard;
-    this.nodeId = nodeId;
-    this.journals = new Journals(shard, terms);
+    this.node = node;
+    this.version = version;
+    this.survey = survey;
+    String clusterId = survey.clusterId().or(() -> cluster).orElseGet(() -> uuid().toString());
+    this.logDirs = new LogDirs(this, clusterId, new Journals(shard, terms));
   }
 
-  CompletionStage<LogDirs> open(List<Path> paths) {
-    return Stages.each(shard, paths, 1, this::open)
-        .thenCompose(_ -> identify())
+  static CompletionStage<LogDirs> start(
+      Shard shard, NodeFolders node, JournalTerms terms, Optional<String> cluster, int version) {
+    return lane(shard, node.logDirs().getFirst())
+        .submit(
+            volume -> {
+              DirectorySurvey found = read(volume, node);
+              Stream.concat(node.logDirs().stream(), node.metadataDir().stream())
+                  .forEach(
+                      it ->
+                          DirectoryOwner.check(
+                              it, found.owner(it), found.clusterId(), node.nodeId(), version));
+              DirectoryOwner.checkCluster(found.clusterId(), cluster);
+              if (node.metadataDir().isPresent()) {
+                requireMetadataLog(volume, node, found, node.metadataDir().get());
+              }
+              return found;
+            })
+        .thenCompose(it -> new LogDirsOpening(shard, node, terms, cluster, version, it).openAll());
+  }
+
+  private static Lane lane(Shard shard, Path path) {
+    return shard.disk().lane(path.hashCode());
+  }
+
+  private static DirectorySurvey read(Volume volume, NodeFolders node) {
+    return DirectorySurvey.read(volume, node.nodeId(), node.logDirs(), node.metadataDir());
+  }
+
+  /** A controller that has forgotten its votes rejoins only once it is formatted, as in Kafka. */
+  private static void requireMetadataLog(
+      Volume volume, NodeFolders node, DirectorySurvey survey, Path path) throws IOException {
+    if (survey.verdict(path) == Verdict.GIVEN_UP) {
+      throw new ForeignDirectoryException(givenUp(path));
+    }
+    if (!node.isController() || !survey.hasLostMetadataLog(volume)) {
+      return;
+    }
+    if (node.hasPeers() && survey.owner(path).isPresent()) {
+      log.warn("There is no metadata log in {}; it is fetched from the quorum", path);
+      volume.createDirectoriesDurably(path.resolve(DirectorySurvey.METADATA_FOLDER));
+    } else if (node.hasPeers() || survey.verdict(path) != Verdict.OWN) {
+      throw new ForeignDirectoryException(survey.metadataAdvice(node.hasPeers()));
+    }
+  }
+
+  private CompletionStage<LogDirs> openAll() {
+    return openEach(this::isOpenedAtStart)
+        .thenCompose(
+            _ ->
+                logDirs.owned().isEmpty()
+                    ? CompletableFuture.<LogDirs>failedStage(
+                        failures.values().stream()
+                            .findFirst()
+                            .orElseGet(
+                                () -> new ForeignDirectoryException(offline().getFirst().cause())))
+                    : CompletableFuture.completedStage(logDirs))
         .exceptionallyCompose(
             recovery(
                 failure ->
-                    journals
-                        .close()
-                        .thenCompose(_ -> LogDirs.giveBack(opened))
-                        .thenCompose(_ -> CompletableFuture.failedStage(failure))));
+                    logDirs.giveBack().thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 
-  private CompletionStage<Void> open(Path path) {
+  /** A folder that stands in for a missing directory does not end the wait for that. */
+  private boolean isOpenedAtStart(Path path) {
+    return switch (survey.verdict(path)) {
+      case OWN, NEW, UNREADABLE -> true;
+      case MISSING -> survey.isIndispensable(path) && node.hasPeers();
+      case UNDECIDED ->
+          survey.isIndispensable(path) && (node.hasPeers() || survey.owner(path).isPresent());
+      case FOREIGN, GIVEN_UP -> false;
+    };
+  }
+
+  /** Opens what was undecided, and is not missing by the roster. */
+  CompletionStage<Void> openNew() {
+    Set<Verdict> usable = Set.of(Verdict.NEW, Verdict.OWN);
+    return openEach(it -> usable.contains(survey.verdict(it)) && !failures.containsKey(it))
+        .thenCompose(_ -> record(Map.of(), Set.of()));
+  }
+
+  private CompletionStage<Void> openEach(Predicate<Path> isDue) {
+    return Stages.each(
+        shard,
+        unopened().stream().filter(isDue).toList(),
+        1,
+        path -> open(path, this::add).exceptionallyCompose(recovery(it -> leaveOut(path, it))));
+  }
+
+  private CompletionStage<Void> add(OwnedDirectory owned) {
+    logDirs.add(owned, LogDirs.partitionsIn(owned.directory()));
+    return Stages.done();
+  }
+
+  /** Opens one directory for a user, and gives it back if either fails. */
+  CompletionStage<Void> open(Path path, Function<OwnedDirectory, CompletionStage<Void>> user) {
+    Journals journals = logDirs.journals();
     return LogDirectory.open(shard, path)
-        .thenCompose(this::openJournal)
-        .exceptionallyCompose(recovery(failure -> leaveOut(path, failure)));
+        .thenCompose(
+            directory ->
+                Stages.attempt(() -> identify(directory))
+                    .thenCompose(
+                        owned -> journals.open(directory).thenCompose(_ -> user.apply(owned)))
+                    .exceptionallyCompose(
+                        recovery(
+                            failure ->
+                                journals
+                                    .close(path)
+                                    .thenCompose(_ -> LogDirs.giveBack(List.of(directory)))
+                                    .thenCompose(_ -> CompletableFuture.failedStage(failure)))))
+        .thenRun(() -> failures.remove(path));
   }
 
-  private CompletionStage<Void> openJournal(LogDirectory directory) {
-    return journals
-        .open(directory)
-        .thenAccept(_ -> opened.add(directory))
-        .exceptionallyCompose(
-            recovery(
-                failure ->
-                    LogDirs.giveBack(List.of(directory))
-                        .thenCompose(_ -> CompletableFuture.failedStage(failure))));
+  /** Gives ids to a directory that lacks them. */
+  private CompletionStage<OwnedDirectory> identify(LogDirectory directory) {
+    Optional<MetaProperties> found = directory.metaProperties();
+    Optional<String> cluster = Optional.of(logDirs.clusterId());
+    DirectoryOwner.check(directory.path(), found, cluster, node.nodeId(), version);
+    Optional<Uuid> id = found.flatMap(MetaProperties::directoryId).or(() -> Optional.of(uuid()));
+    MetaProperties own = new MetaProperties(version, cluster, node.nodeId(), id);
+    return (found.equals(Optional.of(own)) ? Stages.done() : directory.write(own))
+        .thenApply(_ -> new OwnedDirectory(directory, own));
   }
 
   private CompletionStage<Void> leaveOut(Path path, Throwable failure) {
     boolean isDiskFailure =
         failure instanceof LogException.StorageFailure
             && !(failure.getCause() instanceof FileLockedException);
-    if (!isDiskFailure) {
-      return CompletableFuture.failedStage(failure);
-    }
-    offline.add(new OfflineDirectory(path, String.valueOf(failure.getMessage())));
-    firstFailure = firstFailure == null ? failure : firstFailure;
-    return CompletableFuture.completedStage(null);
+    return isDiskFailure ? noteFailure(path, failure) : CompletableFuture.failedStage(failure);
   }
 
-  /** Checks whose the directories are, and gives ids to those that lack them. */
-  private CompletionStage<LogDirs> identify() {
-    if (opened.isEmpty() && firstFailure != null) {
-      return CompletableFuture.failedStage(firstFailure);
-    }
-    offline.forEach(dir -> log.error("{}; its partitions are offline", dir.cause()));
-    Optional<String> known = Optional.empty();
-    for (LogDirectory directory : opened) {
-      known = DirectoryOwner.check(directory, known, nodeId, version);
-    }
-    DirectoryOwner.checkCluster(known, cluster);
-    String clusterId = known.or(() -> cluster).orElseGet(() -> uuid().toString());
-    List<OwnedDirectory> owned = new ArrayList<>();
-    List<CompletionStage<Void>> writes = new ArrayList<>();
-    for (LogDirectory directory : opened) {
-      Optional<MetaProperties> found = directory.metaProperties();
-      Optional<Uuid> id = found.flatMap(MetaProperties::directoryId).or(() -> Optional.of(uuid()));
-      MetaProperties own = new MetaProperties(version, Optional.of(clusterId), nodeId, id);
-      owned.add(new OwnedDirectory(directory, own));
-      if (!found.equals(Optional.of(own))) {
-        writes.add(directory.write(own));
-      }
-    }
-    return Stages.all(writes).thenApply(_ -> new LogDirs(owned, offline, clusterId, journals));
+  CompletionStage<Void> noteFailure(Path path, Throwable failure) {
+    failures.put(path, failure);
+    return Stages.done();
   }
 
-  private Uuid uuid() {
+  /** Whether a directory may be there, but can't be opened. */
+  boolean hasFailures() {
+    return unopened().stream()
+        .map(survey::verdict)
+        .anyMatch(it -> it == Verdict.OWN || it == Verdict.UNREADABLE);
+  }
+
+  CompletionStage<Void> record(OwnedDirectory added) {
+    return record(Map.of(added.id(), DirectorySurvey.nameOf(added.path())), Set.of());
+  }
+
+  /** Surveys the folders again, and writes the roster with the open directories and a change. */
+  CompletionStage<Void> record(Map<Uuid, String> added, Set<Uuid> removed) {
+    Map<Uuid, String> all = new LinkedHashMap<>(added);
+    logDirs.owned().forEach(it -> all.put(it.id(), DirectorySurvey.nameOf(it.path())));
+    DirectorySurvey earlier = survey;
+    return lane(shard, (unopened().isEmpty() ? node.logDirs() : unopened()).getFirst())
+        .submit(
+            volume -> {
+              DirectorySurvey next = read(volume, node);
+              next.remember(earlier);
+              try {
+                next.record(volume, all, removed);
+              } catch (IOException e) {
+                log.debug("The roster of log directories can't be written", e);
+              }
+              return next;
+            })
+        .thenAccept(next -> survey = next);
+  }
+
+  DirectorySurvey survey() {
+    return survey;
+  }
+
+  List<Path> unopened() {
+    List<Path> open = logDirs.owned().stream().map(OwnedDirectory::path).toList();
+    return node.logDirs().stream().filter(it -> !open.contains(it)).toList();
+  }
+
+  /** The missing directories whose paths are not in {@code log.dirs}. */
+  Set<Uuid> removed() {
+    Map<Uuid, String> missing = survey.missing();
+    missing.values().removeAll(node.logDirs().stream().map(DirectorySurvey::nameOf).toList());
+    return missing.keySet();
+  }
+
+  /** The folders that are not open, and the directories that are missing elsewhere. */
+  List<OfflineDirectory> offline() {
+    Map<String, OfflineDirectory> all = new LinkedHashMap<>();
+    survey
+        .missing()
+        .forEach(
+            (id, name) -> {
+              if (!logDirs.directoryIds().contains(id)) {
+                all.put(name, new OfflineDirectory(Path.of(name), DirectorySurvey.advice(name)));
+              }
+            });
+    unopened()
+        .forEach(it -> all.put(DirectorySurvey.nameOf(it), new OfflineDirectory(it, cause(it))));
+    return List.copyOf(all.values());
+  }
+
+  private String cause(Path path) {
+    return switch (survey.verdict(path)) {
+      case OWN, NEW, UNREADABLE ->
+          Optional.ofNullable(failures.get(path))
+              .map(Throwable::getMessage)
+              .orElse("Log directory " + path + " can't be read");
+      case MISSING -> DirectorySurvey.advice(DirectorySurvey.nameOf(path));
+      case UNDECIDED ->
+          survey.hasRoster()
+              ? "Log directory " + path + " is empty, and not used while another is missing"
+              : DirectorySurvey.advice(DirectorySurvey.nameOf(path));
+      case FOREIGN -> "Log directory " + path + " belongs to another node or cluster";
+      case GIVEN_UP -> givenUp(path);
+    };
+  }
+
+  private static String givenUp(Path path) {
+    return "Log directory " + path + " was given up: empty it, or take it out of log.dirs";
+  }
+
+  Uuid uuid() {
     return Uuid.random(shard.randomness()::nextUuid);
   }
 }

@@ -3,7 +3,7 @@ package io.barnabas.broker.storage;
 import java.nio.file.Path;
 
 /**
- * One of {@code log.dirs} that could not be opened at the start.
+ * A log directory that is missing, or could not be opened.
  *
  * @param cause for the operator
  */

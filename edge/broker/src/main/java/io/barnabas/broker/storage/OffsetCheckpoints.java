@@ -3,6 +3,7 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -54,9 +55,12 @@ public final class OffsetCheckpoints {
    */
   public OffsetCheckpoints(List<LogDirectory> directories, Predicate<Path> isUsable) {
     this.isUsable = isUsable;
-    for (LogDirectory directory : directories) {
-      kept.put(directory.path(), KEPT.stream().map(file -> new KeptFile(directory, file)).toList());
-    }
+    directories.forEach(this::add);
+  }
+
+  @Internal
+  public void add(LogDirectory directory) {
+    kept.put(directory.path(), KEPT.stream().map(file -> new KeptFile(directory, file)).toList());
   }
 
   /**

@@ -2,6 +2,7 @@ package io.barnabas.broker.storage;
 
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
 
 /**
@@ -10,6 +11,10 @@ import java.nio.file.Path;
  * @param owner what its file says of its node, cluster and id
  */
 record OwnedDirectory(LogDirectory directory, MetaProperties owner) {
+  Uuid id() {
+    return owner.directoryId().orElseThrow();
+  }
+
   Path path() {
     return directory.path();
   }

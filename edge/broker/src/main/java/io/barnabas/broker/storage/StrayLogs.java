@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +54,26 @@ public final class StrayLogs {
   /** Completes when all are put aside; what is to be deleted goes after that. */
   public CompletionStage<Void> clear() {
     return Stages.all(logDirs.directories(), this::clear)
-        .thenCompose(_ -> new DuplicateLogs(shard, logDirs).resolve())
+        .thenCompose(_ -> new DuplicateLogs(shard, logDirs, given).resolve())
         .thenCompose(_ -> new LeftFutureLogs(shard, logDirs, given).settle());
+  }
+
+  /** The topic id of each partition that waits for its log; empty for the others. */
+  Map<TopicPartition, Optional<Uuid>> awaited(Collection<TopicPartition> partitions) {
+    Map<TopicPartition, Optional<Uuid>> awaited = new LinkedHashMap<>();
+    partitions.forEach(
+        it ->
+            awaited.put(it, given.topicId(it).filter(_ -> given.contains(it) && !logDirs.has(it))));
+    return awaited;
+  }
+
+  /** Puts aside the other logs of a directory that is opened late; completes with what is left. */
+  CompletionStage<Map<TopicPartition, Optional<Uuid>>> keepAwaited(
+      LogDirectory directory, List<TopicPartition> found) {
+    Map<TopicPartition, Optional<Uuid>> expected = awaited(found);
+    return putAside(shard, directory.path(), expected)
+        .thenAccept(strays -> strays.forEach(expected::remove))
+        .thenApply(_ -> expected);
   }
 
   private CompletionStage<Void> clear(LogDirectory directory) {
@@ -67,12 +86,7 @@ public final class StrayLogs {
     for (TopicPartition partition : logDirs.placement().in(directory)) {
       expected.put(partition, given.topicId(partition));
     }
-    Path path = directory.path();
-    String suffix = suffix(shard);
-    return shard
-        .disk()
-        .lane(path.hashCode())
-        .submit(volume -> putAside(volume, path, expected, suffix))
+    return putAside(shard, directory.path(), expected)
         .thenCompose(
             strays -> {
               strays.forEach(stray -> logDirs.placement().remove(stray, directory));
@@ -136,6 +150,15 @@ public final class StrayLogs {
   /** Makes a folder's name that of one that is put aside. */
   static String suffix(Shard shard) {
     return "." + shard.randomness().nextUuid().toString().replace("-", "") + "-stray";
+  }
+
+  private static CompletionStage<List<TopicPartition>> putAside(
+      Shard shard, Path path, Map<TopicPartition, Optional<Uuid>> expected) {
+    String suffix = suffix(shard);
+    return shard
+        .disk()
+        .lane(path.hashCode())
+        .submit(volume -> putAside(volume, path, expected, suffix));
   }
 
   private static List<TopicPartition> putAside(

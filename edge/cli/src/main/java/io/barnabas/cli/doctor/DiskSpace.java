@@ -55,7 +55,13 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
   private static Finding check(int node, LogDir directory, String advice) {
     String where = "Broker " + node + " has ";
     if (directory.usableBytes() < 0 || directory.totalBytes() <= 0) {
-      return Finding.fault(where + "a log directory " + directory.path() + " that is offline.");
+      return Finding.fault(
+          where
+              + "a log directory "
+              + directory.path()
+              + " that is offline. Mount or repair its disk. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir "
+              + directory.path()
+              + " on that broker.");
     }
     String left =
         "%s%.1f of %.1f GB left in %s"

@@ -1,9 +1,11 @@
 package io.barnabas.cli.storage;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.DiskThreads;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.real.ThreadShard;
+import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -14,6 +16,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Properties;
@@ -36,8 +39,41 @@ public final class LogDirectories {
     this.metadataDir = Path.of(config.storage().metadataLogDir());
   }
 
+  static DirectorySurvey survey(BrokerConfig config) {
+    LogDirectories all = new LogDirectories(config);
+    // Without node.id in its settings, a broker is the node that its directories name.
+    return DirectorySurvey.read(
+        new NioVolume(),
+        config.namesNode() ? all.nodeId : DirectorySurvey.ANY_NODE,
+        all.paths,
+        Optional.of(all.metadataDir).filter(_ -> config.cluster().zooKeeper().isEmpty()));
+  }
+
   public List<Path> paths() {
     return paths;
+  }
+
+  /**
+   * With a separate {@code metadata.log.dir}, unless that has a log and no id: the quorum knows
+   * such a voter by its first log directory.
+   */
+  List<Path> withMetadataDir() {
+    List<Path> all = new ArrayList<>(paths);
+    if (!all.contains(metadataDir)
+        && (isFormatted(metadataDir)
+            || !Files.exists(metadataDir.resolve(DirectorySurvey.METADATA_FOLDER)))) {
+      all.add(metadataDir);
+    }
+    return all;
+  }
+
+  @Internal
+  public static boolean hasLostMetadataLog(BrokerConfig config) {
+    try {
+      return survey(config).hasLostMetadataLog(new NioVolume());
+    } catch (IOException e) {
+      throw new ClientException("can't read the log directories: " + e, e);
+    }
   }
 
   public static boolean isFormatted(Path path) {

@@ -24,6 +24,7 @@ public final class StorageCommand implements Callable<Integer> {
   public static CommandLine create(Console console) {
     return new CommandLine(new StorageCommand())
         .addSubcommand(new FormatCommand(console))
+        .addSubcommand(new GiveUpCommand(console))
         .addSubcommand(new InfoCommand(console))
         .addSubcommand(new RandomUuidCommand(console));
   }
@@ -35,6 +36,6 @@ public final class StorageCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    throw new UsageException("say what to do: format, info or random-uuid");
+    throw new UsageException("say what to do: format, give-up, info or random-uuid");
   }
 }

@@ -138,7 +138,7 @@ class StorageTest {
     assertThat(format("a cluster").err()).contains("'a cluster' is not a cluster id");
     assertThat(storage("info", "-c", folder.resolve("none").toString()).err())
         .contains("can't use the configuration");
-    assertThat(storage().err()).contains("say what to do: format, info or random-uuid");
+    assertThat(storage().err()).contains("say what to do: format, give-up, info or random-uuid");
   }
 
   @Test

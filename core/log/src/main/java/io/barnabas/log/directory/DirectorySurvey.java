@@ -1,0 +1,276 @@
+package io.barnabas.log.directory;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Volume;
+import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Decides which folders of a node are its own, new, missing or foreign, before anything is written
+ * into them. An unmounted disk looks like a new one, so the evidence comes from the other folders.
+ * The broker and the format tool both go by {@link #verdict}.
+ */
+@Internal
+public final class DirectorySurvey {
+  public static final int ANY_NODE = -1;
+  public static final String METADATA_FOLDER = "__cluster_metadata-0";
+
+  private final int nodeId;
+  private final List<Path> logDirs;
+  private final Optional<Path> metadataDir;
+  private final Map<Path, Folder> folders = new LinkedHashMap<>();
+  private final DirectoryRoster roster = new DirectoryRoster();
+
+  /** What a folder is. */
+  public enum Verdict {
+    UNREADABLE,
+    /** Another node's or cluster's. */
+    FOREIGN,
+    /** Its partitions have begun anew elsewhere. */
+    GIVEN_UP,
+    OWN,
+    /** Unused, where a directory was that is nowhere else. */
+    MISSING,
+    /** Unused: new if the node lacks no partition, which only the metadata can tell. */
+    UNDECIDED,
+    NEW
+  }
+
+  private enum Content {
+    UNREADABLE,
+    NOTHING,
+    /** A broker's files. Some reach a bare mount point before the unmount is noticed. */
+    FILES,
+    ROSTER
+  }
+
+  private record Folder(Optional<MetaProperties> owner, Content content) {
+    Optional<Uuid> id() {
+      return owner.flatMap(MetaProperties::directoryId);
+    }
+  }
+
+  private DirectorySurvey(int nodeId, List<Path> logDirs, Optional<Path> metadataDir) {
+    this.nodeId = nodeId;
+    this.logDirs = logDirs;
+    this.metadataDir = metadataDir;
+  }
+
+  /**
+   * Changes nothing. Blocking.
+   *
+   * @param metadataDir empty with ZooKeeper
+   */
+  public static DirectorySurvey read(
+      Volume volume, int nodeId, List<Path> logDirs, Optional<Path> metadataDir) {
+    DirectorySurvey survey = new DirectorySurvey(nodeId, logDirs, metadataDir);
+    Stream.concat(logDirs.stream(), metadataDir.stream())
+        .distinct()
+        .forEach(path -> survey.folders.put(path, survey.look(volume, path)));
+    return survey;
+  }
+
+  private Folder look(Volume volume, Path path) {
+    try {
+      Optional<MetaProperties> owner = MetaProperties.read(volume, path);
+      DirectoryRoster its = DirectoryRoster.read(volume, path);
+      if (!its.isEmpty() && owner.filter(this::isForeign).isEmpty()) {
+        roster.addAll(its);
+        return new Folder(owner, Content.ROSTER);
+      }
+      boolean hasFiles =
+          volume.exists(path)
+              && volume.list(path).stream()
+                  .anyMatch(it -> it.name().matches(".+(-\\d+|-checkpoint|\\.journal)"));
+      return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING);
+    } catch (IOException e) {
+      return new Folder(Optional.empty(), Content.UNREADABLE);
+    }
+  }
+
+  /** The first row that fits decides. */
+  public Verdict verdict(Path path) {
+    Folder folder = folder(path);
+    if (folder.content() == Content.UNREADABLE) {
+      return Verdict.UNREADABLE;
+    } else if (folder.owner().filter(this::isForeign).isPresent()) {
+      return Verdict.FOREIGN;
+    } else if (folder.id().filter(roster.givenUp()::contains).isPresent()) {
+      return Verdict.GIVEN_UP;
+    } else if (isUsed(folder)) {
+      return Verdict.OWN;
+    } else if (isPlaceOfMissing(path)) {
+      return Verdict.MISSING;
+    } else if (hasRoster() ? !displaced().isEmpty() : isAnyUsed()) {
+      return Verdict.UNDECIDED;
+    }
+    return Verdict.NEW;
+  }
+
+  private Folder folder(Path path) {
+    return Objects.requireNonNull(folders.get(path));
+  }
+
+  private boolean isForeign(MetaProperties owner) {
+    Optional<String> cluster = clusterId().or(owner::clusterId);
+    return (nodeId != ANY_NODE && owner.nodeId() != nodeId)
+        || !owner.clusterId().or(() -> cluster).equals(cluster);
+  }
+
+  /** Being formatted is not enough: containers format at every boot. */
+  private boolean isUsed(Folder folder) {
+    return folder.content() == Content.ROSTER
+        || folder.id().filter(roster.paths()::containsKey).isPresent()
+        || (folder.content() == Content.FILES && (folder.owner().isPresent() || !hasRoster()));
+  }
+
+  public boolean isAnyUsed() {
+    return folders.values().stream().anyMatch(this::isUsed);
+  }
+
+  /** That of the first formatted folder. */
+  public Optional<String> clusterId() {
+    return folders.values().stream()
+        .flatMap(it -> it.owner().flatMap(MetaProperties::clusterId).stream())
+        .findFirst();
+  }
+
+  public Optional<MetaProperties> owner(Path path) {
+    return folder(path).owner();
+  }
+
+  /** Kafka and releases up to 0.3.0 leave none. */
+  public boolean hasRoster() {
+    return !roster.isEmpty();
+  }
+
+  /** The directories that are in none of the folders, and where each was. */
+  public Map<Uuid, String> missing() {
+    Map<Uuid, String> missing = new LinkedHashMap<>(roster.paths());
+    logDirs.forEach(path -> folder(path).id().ifPresent(missing::remove));
+    return missing;
+  }
+
+  /** Takes over what an earlier survey has recorded, which a full disk may have refused. */
+  public void remember(DirectorySurvey earlier) {
+    roster.addAll(earlier.roster);
+  }
+
+  public boolean isPlaceOfMissing(Path path) {
+    return missing().containsValue(nameOf(path));
+  }
+
+  /** The missing directories whose path has left {@code log.dirs}, or holds another one. */
+  public Set<Uuid> displaced() {
+    Map<Uuid, String> missing = missing();
+    missing
+        .values()
+        .removeAll(
+            logDirs.stream()
+                .filter(it -> !isUsed(folder(it)))
+                .map(DirectorySurvey::nameOf)
+                .toList());
+    return missing.keySet();
+  }
+
+  /** Whether the node can't start without this folder. */
+  public boolean isIndispensable(Path path) {
+    return metadataDir.equals(Optional.of(path))
+        || logDirs.stream()
+            .map(this::verdict)
+            .noneMatch(it -> it == Verdict.OWN || it == Verdict.NEW);
+  }
+
+  /** Whether the node has had a metadata log that is in none of its folders. Blocking. */
+  public boolean hasLostMetadataLog(Volume volume) throws IOException {
+    boolean hadOne = hasRoster();
+    for (Path path : holders()) {
+      if (volume.exists(path.resolve(METADATA_FOLDER))) {
+        return false;
+      }
+      hadOne =
+          hadOne
+              || volume.exists(path.resolve(DirectoryContent.CLEAN_SHUTDOWN_FILE))
+              || !DirectoryContent.listFolders(volume, path).isEmpty();
+    }
+    return hadOne && metadataDir.filter(it -> verdict(it) != Verdict.UNREADABLE).isPresent();
+  }
+
+  /** The folders in use. A separate {@code metadata.log.dir} need not be formatted. */
+  private List<Path> holders() {
+    return folders.keySet().stream()
+        .filter(
+            it ->
+                verdict(it) == Verdict.OWN
+                    || (!logDirs.contains(it) && folder(it).content() == Content.FILES))
+        .toList();
+  }
+
+  /** A path as the roster has it. */
+  public static String nameOf(Path path) {
+    return path.toAbsolutePath().normalize().toString();
+  }
+
+  /** Tells the operator what to do about a missing directory. */
+  public static String advice(String path) {
+    return "Log directory %s is missing: mount its disk, or correct log.dirs. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir %s"
+        .formatted(path, path);
+  }
+
+  /** Tells the operator of a controller what to do if {@link #hasLostMetadataLog}. */
+  public String metadataAdvice(boolean hasPeers) {
+    return "This node has data, but there is no metadata log in %s: mount its disk, or correct log.dirs and metadata.log.dir. If it is lost for good, %s"
+        .formatted(
+            metadataDir.orElseThrow(),
+            hasPeers
+                ? "run bin/kafka-storage.sh format --ignore-formatted --config FILE --cluster-id "
+                    + clusterId().orElse("ID")
+                : "restore a backup, or run bin/barnabas metadata import");
+  }
+
+  /**
+   * Adds directories to the roster and removes others, in all folders that are in use. Blocking.
+   *
+   * @throws IOException if none of them has taken it
+   */
+  public void record(Volume volume, Map<Uuid, String> added, Collection<Uuid> removed)
+      throws IOException {
+    boolean isNeeded = hasRoster() || folders.size() > 1 || added.size() > 1;
+    roster.paths().putAll(added);
+    roster.paths().keySet().removeAll(removed);
+    List<Path> holders = isNeeded ? holders() : List.of();
+    int failures = 0;
+    for (Path holder : holders) {
+      try {
+        roster.write(volume, holder);
+      } catch (IOException e) {
+        if (++failures == holders.size()) {
+          throw e;
+        }
+      }
+    }
+  }
+
+  /** Stops waiting for the directory that was at a path; false if none is missing. Blocking. */
+  public boolean giveUp(Volume volume, Path path) throws IOException {
+    Map<Uuid, String> lost = missing();
+    lost.values().retainAll(List.of(nameOf(path), path.toString()));
+    if (!hasRoster() && logDirs.contains(path) && verdict(path) == Verdict.UNDECIDED) {
+      lost.put(new Uuid(0, 0), nameOf(path)); // its id was never recorded
+    }
+    if (!lost.isEmpty()) {
+      roster.givenUp().addAll(lost.keySet());
+      record(volume, Map.of(), lost.keySet());
+    }
+    return !lost.isEmpty();
+  }
+}

@@ -1,0 +1,204 @@
+package io.barnabas.broker.storage;
+
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.DirectorySurvey.Verdict;
+import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.protocol.primitive.Uuid;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Looks after the log directories that the start has not opened, until each has returned, is
+ * replaced or is given up. To be used on the home shard.
+ */
+@Internal
+public final class AbsentDirectories {
+  private static final Logger log = LoggerFactory.getLogger(AbsentDirectories.class);
+  private static final long LOOK_EVERY_MS = 1_000;
+
+  /** Time for a late mount, and for peers that start too, before replicas are fetched again. */
+  private static final int PATIENT_LOOKS = 10;
+
+  private final Shard home;
+  private final LogDirs logDirs;
+  private final LogDirsOpening opening;
+  private final Supplier<GivenPartitions> given;
+  private final Tasks tasks;
+  private final Set<String> logged = new HashSet<>();
+  private CompletionStage<Long> look = CompletableFuture.completedStage(Task.IDLE);
+  private int looks;
+
+  /** The running broker. */
+  public interface Host {
+    /** Hosts the partitions of a directory that has just been opened. */
+    void use(LogDirectory directory, Set<TopicPartition> found);
+
+    /** Hosts those of the offline partitions that need not wait any longer. */
+    void resume(Predicate<TopicPartition> isReady);
+  }
+
+  public AbsentDirectories(Shard home, LogDirs logDirs, Supplier<GivenPartitions> given) {
+    this.home = home;
+    this.logDirs = logDirs;
+    this.opening = logDirs.opening();
+    this.given = given;
+    this.tasks = new Tasks(home);
+  }
+
+  /** Decides what needs the metadata; to be called before any partition is hosted. */
+  public CompletionStage<Void> settle() {
+    DirectorySurvey first = opening.survey();
+    boolean isComplete = absent().isEmpty();
+    return opening
+        .record(
+            isComplete || first.hasRoster() ? Map.of() : unrecorded(first),
+            isComplete ? first.displaced() : Set.of())
+        .thenCompose(_ -> opening.openNew())
+        .thenRun(this::report);
+  }
+
+  /** Before the first roster, the last registration tells which directories there were. */
+  private Map<Uuid, String> unrecorded(DirectorySurvey survey) {
+    BrokerRegistration lastRun = given.get().image().brokers().get(given.get().nodeId());
+    ArrayDeque<Uuid> gone = new ArrayDeque<>(lastRun == null ? List.of() : lastRun.logDirs());
+    boolean isSameMachine = gone.removeAll(logDirs.directoryIds());
+    if (isSameMachine && gone.isEmpty() && absent().stream().allMatch(given.get()::mayBeNew)) {
+      return Map.of();
+    }
+    boolean hasData = logDirs.placement().additions() > 0;
+    Map<Uuid, String> found = new LinkedHashMap<>();
+    for (Path path : opening.unopened()) {
+      Optional<Uuid> own = survey.owner(path).flatMap(MetaProperties::directoryId);
+      if (own.isPresent() && (gone.remove(own.get()) || survey.verdict(path) == Verdict.OWN)) {
+        found.put(own.get(), DirectorySurvey.nameOf(path));
+      } else if (own.isEmpty() || isSameMachine || hasData) { // else formatted by a restore
+        found.put(gone.isEmpty() ? opening.uuid() : gone.remove(), DirectorySurvey.nameOf(path));
+      }
+    }
+    if (isSameMachine) {
+      gone.forEach(id -> found.put(id, id.toString()));
+    }
+    return found;
+  }
+
+  private List<TopicPartition> absent() {
+    return given.get().all().filter(it -> !logDirs.has(it)).toList();
+  }
+
+  private void report() {
+    for (OfflineDirectory directory : logDirs.offline()) {
+      if (logged.add(directory.cause())) {
+        log.error("Partitions may be offline. {}", directory.cause());
+      }
+    }
+  }
+
+  /** To be called once the broker is in service. */
+  public void start(Host host) {
+    if (!logDirs.offline().isEmpty()) {
+      tasks
+          .loop("absent log directories", Backoff.fixed(LOOK_EVERY_MS), () -> look(host))
+          .mayTake(Long.MAX_VALUE)
+          .runNow();
+    }
+  }
+
+  private CompletionStage<Long> look(Host host) {
+    looks++;
+    look =
+        opening
+            .record(Map.of(), absent().isEmpty() ? opening.removed() : Set.of())
+            .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
+            .thenApply(_ -> tasks.isClosed() ? Task.IDLE : resume(host));
+    return look;
+  }
+
+  private long resume(Host host) {
+    host.resume(it -> logDirs.whyOffline(it).isEmpty() || isFetchedAgain(it));
+    report();
+    return logDirs.offline().isEmpty() ? Task.IDLE : LOOK_EVERY_MS;
+  }
+
+  /** A directory that has only failed still has its replicas. */
+  private boolean isFetchedAgain(TopicPartition partition) {
+    return (looks > PATIENT_LOOKS || opening.unopened().isEmpty())
+        && !opening.hasFailures()
+        && !logDirs.has(partition)
+        && given.get().isSafeElsewhere(partition);
+  }
+
+  private CompletionStage<Void> attachIfDue(Path path, Host host) {
+    boolean isDue =
+        switch (opening.survey().verdict(path)) {
+          case OWN, NEW -> true;
+          // Taken for a replaced disk only where a mistake loses nothing.
+          case MISSING, UNDECIDED ->
+              !absent().isEmpty() && absent().stream().allMatch(this::isFetchedAgain);
+          case UNREADABLE, FOREIGN, GIVEN_UP -> false;
+        };
+    return !isDue || tasks.isClosed()
+        ? Stages.done()
+        : opening
+            .open(path, directory -> attach(directory, host))
+            .exceptionallyCompose(recovery(failure -> opening.noteFailure(path, failure)))
+            .thenCompose(_ -> opening.unopened().contains(path) ? Stages.done() : finishMoves());
+  }
+
+  private CompletionStage<Void> attach(OwnedDirectory directory, Host host) {
+    return logDirs
+        .losses()
+        .join(directory)
+        .thenCompose(_ -> opening.record(directory))
+        .thenCompose(_ -> adopt(directory, LogDirs.partitionsIn(directory.directory()), host));
+  }
+
+  /** Begins again if the metadata change meanwhile: no log of a deleted topic may be hosted. */
+  private CompletionStage<Void> adopt(OwnedDirectory owned, List<TopicPartition> found, Host host) {
+    StrayLogs strays = new StrayLogs(home, logDirs, given.get());
+    return strays
+        .keepAwaited(owned.directory(), found)
+        .thenCompose(
+            kept -> {
+              if (!new StrayLogs(home, logDirs, given.get()).awaited(kept.keySet()).equals(kept)) {
+                return adopt(owned, List.copyOf(kept.keySet()), host);
+              }
+              log.info("Log directory {} is online, with {} partitions", owned.path(), kept.size());
+              logDirs.add(owned, kept.keySet());
+              host.use(owned.directory(), kept.keySet());
+              return Stages.done();
+            });
+  }
+
+  private CompletionStage<Void> finishMoves() {
+    return new LeftFutureLogs(home, logDirs, given.get()).settle();
+  }
+
+  /** Completes when no directory is half open. */
+  public CompletionStage<Void> close() {
+    tasks.close();
+    return Stages.settled(look);
+  }
+}

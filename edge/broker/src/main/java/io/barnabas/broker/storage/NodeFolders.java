@@ -1,0 +1,20 @@
+package io.barnabas.broker.storage;
+
+import io.barnabas.environment.Internal;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Where a node's settings put its data, and whether other nodes may have copies.
+ *
+ * @param metadataDir empty with ZooKeeper
+ * @param hasPeers whether other controllers keep the metadata log
+ */
+@Internal
+public record NodeFolders(
+    int nodeId,
+    List<Path> logDirs,
+    Optional<Path> metadataDir,
+    boolean isController,
+    boolean hasPeers) {}

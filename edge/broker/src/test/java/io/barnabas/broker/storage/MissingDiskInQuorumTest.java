@@ -1,0 +1,192 @@
+package io.barnabas.broker.storage;
+
+import static io.barnabas.broker.storage.Mounts.A;
+import static io.barnabas.broker.storage.Mounts.B;
+import static io.barnabas.broker.storage.Mounts.BOTH;
+import static io.barnabas.broker.storage.Mounts.C;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.broker.simulated.SimulatedQuorum;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Node 1 of a quorum loses a disk. Each topic has partition 0 on A and partition 1 on B. */
+class MissingDiskInQuorumTest {
+  private final Map<String, String> settings = new HashMap<>(Map.of("log.dirs", BOTH));
+  private SimulatedQuorum quorum = SimulatedQuorum.ofVoters(3, 3);
+  private ClusterImage image;
+
+  private void start(int... nodes) {
+    IntStream.of(nodes).mapToObj(it -> quorum.begin(it, settings)).toList().stream()
+        .map(quorum::await)
+        .toList()
+        .getFirst()
+        .follow(it -> image = it);
+    runFor(3);
+  }
+
+  private void runFor(long seconds) {
+    quorum.world().runFor(seconds * 1_000_000_000);
+  }
+
+  private Mounts kill(int node) {
+    quorum.kill(node);
+    quorum.volume(node).restart();
+    return new Mounts(quorum.volume(node));
+  }
+
+  private void create(String name, Integer... replicas) {
+    CreatableTopic topic =
+        new CreatableTopic()
+            .name(name)
+            .numPartitions(-1)
+            .replicationFactor((short) -1)
+            .assignments(
+                IntStream.range(0, 2)
+                    .mapToObj(
+                        it ->
+                            new CreatableReplicaAssignment()
+                                .partitionIndex(it)
+                                .brokerIds(List.of(replicas)))
+                    .toList());
+    quorum.connect(1).ask(5, new CreateTopicsRequest().timeoutMs(10_000).topics(List.of(topic)));
+    runFor(3);
+    assertThat(List.of(produce(name, 0), produce(name, 1))).containsOnly(0L);
+  }
+
+  private PartitionImage partition(String topic, int number) {
+    return image.topics().findPartition(topic, number);
+  }
+
+  private long produce(String topic, int number) {
+    return new Topics(quorum.connect(Math.max(1, partition(topic, number).leader())))
+        .produce(topic, number, Topics.batch(10))
+        .baseOffset();
+  }
+
+  private void awaitFullIsr() {
+    quorum.await(
+        () -> partition("three", 0).isr().size() + partition("three", 1).isr().size() == 6);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1,mount", "1,restart", "1,give-up", "3,mount", "3,restart", "3,give-up"})
+  void anOnlyReplicaWaitsAndOthersAreFetchedAgain(int nodes, String end) throws IOException {
+    quorum = SimulatedQuorum.ofVoters(3, nodes);
+    start(IntStream.rangeClosed(1, nodes).toArray());
+    create("one", 1);
+    if (nodes == 3) {
+      create("three", 1, 2, 3);
+    }
+    Mounts mounts = kill(1);
+    mounts.unmount(B);
+    start(1);
+    if (nodes == 3) {
+      awaitFullIsr();
+    }
+    assertThat(produce("one", 0)).isEqualTo(1);
+    assertThat(produce("one", 1)).isNegative();
+    assertThat(quorum.volume(1).list(B)).isEmpty();
+
+    switch (end) {
+      case "mount" -> mounts.mount(B);
+      case "give-up" -> mounts.giveUp(B, A, A, B);
+      default -> {
+        kill(1).mount(B);
+        start(1);
+      }
+    }
+    runFor(5);
+    assertThat(produce("one", 1)).isEqualTo(end.equals("give-up") ? 0 : 1);
+    assertThat(quorum.volume(1).exists(B.resolve("three-1"))).isFalse();
+  }
+
+  @Test
+  void aReplacedDiskWithoutOnlyReplicasNeedsNoCommand() throws IOException {
+    start(1, 2, 3);
+    create("three", 1, 2, 3);
+    kill(1).unmount(B);
+    start(1);
+    awaitFullIsr();
+    assertThat(quorum.volume(1).exists(B.resolve("three-1"))).isTrue();
+
+    create("one", 1);
+    assertThat(produce("three", 1)).isEqualTo(1);
+    kill(1).mount(B); // it was only unmounted
+    start(1);
+    awaitFullIsr();
+    assertThat(List.of(produce("one", 0), produce("one", 1))).containsOnly(1L);
+  }
+
+  @Test
+  void replicasThatAreAllUnmountedDoNotBeginEmpty() throws IOException {
+    start(1, 2, 3);
+    create("three", 1, 2, 3);
+    for (int node = 1; node <= 3; node++) {
+      kill(node).unmount(B);
+    }
+    start(1, 2, 3);
+    runFor(60);
+    assertThat(produce("three", 1)).isNegative();
+
+    for (int node = 1; node <= 3; node++) {
+      new Mounts(quorum.volume(node)).mount(B);
+    }
+    awaitFullIsr();
+    assertThat(produce("three", 1)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aControllerWithoutItsMetadataLogRejoinsOnceFormatted(boolean isSeparate) throws IOException {
+    Path metadata = isSeparate ? C : A;
+    settings.put("metadata.log.dir", metadata.toString());
+    start(1, 2, 3);
+    create("one", 1);
+    create("three", 1, 2, 3);
+    kill(1).unmount(metadata);
+    assertThatThrownBy(() -> start(1)).hasMessageContaining("format --ignore-formatted");
+
+    kill(1).format(metadata, B);
+    start(1);
+    awaitFullIsr();
+    assertThat(produce("one", 0)).isEqualTo(isSeparate ? 1 : -1);
+    assertThat(produce("one", 1)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 3})
+  void aMetadataDiskThatIsUnmountedWhileRunningGetsNoNewLog(int nodes) throws IOException {
+    quorum = SimulatedQuorum.ofVoters(3, nodes);
+    start(IntStream.rangeClosed(1, nodes).toArray());
+    create("one", 1);
+    Mounts mounts = new Mounts(quorum.volume(1));
+    quorum.volume(1).setFaults(it -> it.path().startsWith(A) ? Fault.FAIL : Fault.NONE);
+    runFor(5);
+    quorum.volume(1).setFaults(FaultPlan.NONE);
+    mounts.unmount(A);
+    runFor(20);
+    assertThat(quorum.volume(1).list(A)).isEmpty();
+
+    mounts.mount(A);
+    runFor(40);
+    assertThat(List.of(produce("one", 0), produce("one", 1))).containsOnly(1L);
+  }
+}

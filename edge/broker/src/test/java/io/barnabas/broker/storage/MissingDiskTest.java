@@ -1,0 +1,231 @@
+package io.barnabas.broker.storage;
+
+import static io.barnabas.broker.storage.Mounts.A;
+import static io.barnabas.broker.storage.Mounts.B;
+import static io.barnabas.broker.storage.Mounts.BOTH;
+import static io.barnabas.broker.storage.Mounts.C;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The life of a single broker's disks. Partition 0 is on A, with the metadata log, and 1 on B. */
+class MissingDiskTest {
+  private static final long REFUSED = -1;
+
+  private final SimulatedBroker broker = new SimulatedBroker(2).set("log.dirs", BOTH);
+  private final Volume volume = broker.volume();
+  private final Mounts mounts = new Mounts(volume);
+
+  private Topics topics() {
+    return new Topics(broker.connect());
+  }
+
+  private long produce(int partition) {
+    return topics().produce("orders", partition, Topics.batch(10)).baseOffset();
+  }
+
+  private List<Path> offline() {
+    DescribeLogDirsResponse answer =
+        broker.connect().ask(4, new DescribeLogDirsRequest().topics(null));
+    return answer.results().stream()
+        .filter(it -> it.errorCode() != 0)
+        .map(it -> Path.of(it.logDir()))
+        .toList();
+  }
+
+  private void fill() {
+    broker.start();
+    topics().create("orders", 2);
+    assertThat(List.of(produce(0), produce(1))).containsOnly(0L);
+  }
+
+  private void fillAndStop() {
+    fill();
+    broker.stop();
+  }
+
+  private void restart() {
+    broker.stop();
+    broker.start();
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "empty,false",
+    "absent,false",
+    "lost+found,false",
+    "orders-1,false",
+    "formatted,false",
+    "empty,true",
+    "absent,true",
+    "formatted,true"
+  })
+  void partitionsWaitForAnUnmountedDisk(String mountPoint, boolean isUpgrade) throws IOException {
+    fillAndStop();
+    if (isUpgrade) {
+      mounts.dropRosters();
+    }
+    mounts.unmount(B);
+    switch (mountPoint) {
+      case "empty" -> {}
+      case "absent" -> volume.delete(B);
+      case "formatted" -> mounts.format(B, A);
+      default -> volume.createDirectories(B.resolve(mountPoint));
+    }
+    Object before = volume.exists(B) ? volume.list(B) : "absent";
+    broker.start();
+    restart();
+    topics().create("fresh", 4);
+    broker.runForMs(20_000);
+
+    assertThat(produce(0)).isEqualTo(1);
+    assertThat(produce(1)).isEqualTo(REFUSED);
+    assertThat(offline()).containsExactly(B);
+    assertThat(before).isEqualTo(volume.exists(B) ? volume.list(B) : "absent");
+
+    mounts.mount(B);
+    broker.runForMs(2_000);
+    assertThat(produce(1)).isEqualTo(1);
+    assertThat(offline()).isEmpty();
+    broker.crash();
+    broker.start();
+    assertThat(produce(1)).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"", ".lock", "1.journal"})
+  void aDirectoryThatFailsAtTheStartIsUsedWithItsJournalOnceItWorks(String file) {
+    fill();
+    broker.crash();
+    broker
+        .volume()
+        .setFaults(it -> it.path().startsWith(B.resolve(file)) ? Fault.FAIL : Fault.NONE);
+    broker.start();
+    broker.runForMs(20_000);
+    assertThat(produce(1)).isEqualTo(REFUSED);
+
+    broker.volume().setFaults(FaultPlan.NONE);
+    broker.runForMs(10_000);
+    assertThat(produce(1)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  void withoutItsMetadataLogItDoesNotStart(boolean isSeparate, boolean isUpgrade)
+      throws IOException {
+    Path metadata = isSeparate ? C : A;
+    broker.set("metadata.log.dir", metadata.toString());
+    fillAndStop();
+    if (isUpgrade) {
+      mounts.dropRosters();
+    }
+    mounts.unmount(metadata);
+
+    assertThat(broker.failedStart()).hasMessageContaining("no metadata log in " + metadata);
+    assertThat(volume.list(metadata)).isEmpty();
+    mounts.mount(metadata);
+    broker.start();
+    assertThat(List.of(produce(0), produce(1))).containsOnly(1L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void withOnlyItsMetadataLogItStartsOnceTheDiskIsGivenUp(boolean isUpgrade) throws IOException {
+    broker.set("log.dirs", B.toString()).set("metadata.log.dir", C.toString());
+    fillAndStop();
+    if (isUpgrade) {
+      mounts.dropRosters();
+    }
+    mounts.unmount(B);
+
+    assertThat(broker.failedStart()).hasMessageContaining("give-up");
+    mounts.giveUp(B, C, B);
+    broker.start();
+    assertThat(produce(1)).isZero();
+  }
+
+  @Test
+  void aDiskThatWasGivenUpIsReplacedAndOverrulesNothingLater() throws IOException {
+    fillAndStop();
+    mounts.unmount(B);
+    broker.start();
+    mounts.giveUp(B, A, A, B);
+    broker.runForMs(2_000);
+    assertThat(produce(1)).isZero();
+    assertThat(offline()).isEmpty();
+
+    broker.stop();
+    mounts.mount(B);
+    broker.start();
+    assertThat(produce(1)).isEqualTo(REFUSED);
+  }
+
+  @Test
+  void aTopicThatWasMadeAgainMeanwhileKeepsItsNewRecords() throws IOException {
+    fill();
+    produce(1);
+    broker.stop();
+    mounts.unmount(B);
+    broker.start();
+    topics().delete("orders");
+    topics().create("orders", 2);
+    assertThat(produce(1)).isZero();
+
+    mounts.mount(B);
+    broker.runForMs(2_000);
+    assertThat(volume.exists(B.resolve("orders-1"))).isFalse();
+    restart();
+    assertThat(produce(1)).isEqualTo(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"'',false", "'',true", "',/disk/c',false", "',/disk/c',true"})
+  void aMistakeInLogDirsLosesNothing(String rest, boolean isUpgrade) throws IOException {
+    fillAndStop();
+    if (isUpgrade) {
+      mounts.dropRosters();
+    }
+    broker.set("log.dirs", A + rest).start();
+    restart();
+    assertThat(produce(1)).isEqualTo(REFUSED);
+    assertThat(volume.exists(C)).isFalse();
+
+    broker.set("log.dirs", BOTH);
+    restart();
+    assertThat(produce(1)).isEqualTo(1);
+    assertThat(offline()).isEmpty();
+  }
+
+  @Test
+  void disksAreAddedRemovedMovedAndSwappedWithoutACommand() throws IOException {
+    fillAndStop();
+    broker.set("log.dirs", BOTH + "," + C).start();
+    assertThat(offline()).isEmpty();
+    broker.set("log.dirs", BOTH);
+    restart();
+    assertThat(offline()).isEmpty();
+
+    broker.stop();
+    volume.deleteRecursively(C);
+    volume.move(B, C);
+    volume.move(A, B);
+    broker.set("log.dirs", C + "," + BOTH);
+    assertThat(broker.failedStart()).hasMessageContaining("set metadata.log.dir=" + B);
+    broker.set("metadata.log.dir", B.toString()).start();
+    assertThat(List.of(produce(0), produce(1))).containsOnly(1L);
+    assertThat(offline()).isEmpty();
+  }
+}

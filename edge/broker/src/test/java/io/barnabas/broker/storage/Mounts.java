@@ -1,0 +1,55 @@
+package io.barnabas.broker.storage;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.environment.Volume;
+import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+
+/** What an operator does to the two disks of a simulated machine. */
+record Mounts(Volume volume) {
+  static final Path A = SimulatedBroker.LOG_DIR;
+  static final Path B = SimulatedBroker.ROOT.resolve("b");
+  static final Path C = SimulatedBroker.ROOT.resolve("c");
+  static final String BOTH = A + "," + B;
+
+  void unmount(Path path) throws IOException {
+    volume.move(path, Path.of(path + ".away"));
+    volume.createDirectoriesDurably(path);
+  }
+
+  void mount(Path path) throws IOException {
+    volume.deleteRecursively(path);
+    volume.move(Path.of(path + ".away"), path);
+    volume.syncDirectory(SimulatedBroker.ROOT);
+  }
+
+  /** As Kafka's tool does, which takes any empty folder. */
+  void format(Path path, Path like) throws IOException {
+    MetaProperties other = MetaProperties.read(volume, like).orElseThrow();
+    volume.replace(
+        path.resolve(MetaProperties.FILE_NAME),
+        new MetaProperties(other.clusterId(), other.nodeId(), Optional.of(new Uuid(7, 7)))
+            .encode());
+  }
+
+  /** As Kafka and 0.3.0 leave the directories. */
+  void dropRosters() throws IOException {
+    for (Path path : List.of(A, B, C)) {
+      volume.delete(path.resolve("log-directories"));
+    }
+  }
+
+  void giveUp(Path path, Path metadataDir, Path... logDirs) throws IOException {
+    DirectorySurvey survey =
+        DirectorySurvey.read(
+            volume, DirectorySurvey.ANY_NODE, List.of(logDirs), Optional.of(metadataDir));
+    assertThat(survey.giveUp(volume, path)).isTrue();
+  }
+}
