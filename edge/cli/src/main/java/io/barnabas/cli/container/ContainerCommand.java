@@ -138,12 +138,17 @@ public final class ContainerCommand implements Callable<Integer> {
             && (config.cluster().hasFixedVoters()
                 || !users.isEmpty()
                 || container.get("KAFKA_INITIAL_CONTROLLERS").isPresent());
-    if (isFormatted(config, id) || isSkipped || (id.isEmpty() && !needsId)) {
+    boolean isComplete = isFormatted(config, id) && !LogDirectories.hasLostMetadataLog(config);
+    if (isComplete || isSkipped || (id.isEmpty() && !needsId)) {
       return 0;
     }
     List<String> arguments =
         new ArrayList<>(
-            List.of("format", "--config=" + file, "--cluster-id=" + id.orElse(DEFAULT_CLUSTER_ID)));
+            List.of(
+                "format",
+                "--ignore-formatted",
+                "--config=" + file,
+                "--cluster-id=" + id.orElse(DEFAULT_CLUSTER_ID)));
     users.forEach(user -> arguments.add("--add-scram=" + user));
     container
         .get("KAFKA_INITIAL_CONTROLLERS")
@@ -152,8 +157,8 @@ public final class ContainerCommand implements Callable<Integer> {
   }
 
   /**
-   * One formatted directory is enough: an empty one beside it is a new disk, which the broker
-   * handles.
+   * One formatted directory is enough: an empty one beside it is a new or missing disk, which the
+   * broker handles.
    */
   private boolean isFormatted(BrokerConfig config, Optional<String> id) {
     List<Path> formatted =

@@ -44,8 +44,8 @@ final class MetadataFolder {
   }
 
   /**
-   * The directory that says whose the log is. Kafka formats the metadata's own too; a broker of
-   * ours does not.
+   * The directory that says whose the log is. The format tool formats the metadata's own too; a
+   * broker does not.
    */
   private Path formatted() {
     return LogDirectories.isFormatted(directory)
@@ -91,11 +91,17 @@ final class MetadataFolder {
 
   /** Takes the lock that a running node of either make has. */
   Closeable lock() throws IOException {
+    Path locked =
+        config.storage().logDirs().stream()
+            .map(Path::of)
+            .filter(LogDirectories::isFormatted)
+            .findFirst()
+            .orElseGet(this::formatted);
     try {
-      return volume.lock(formatted().resolve(".lock"));
+      return volume.lock(locked.resolve(".lock"));
     } catch (FileLockedException e) {
       throw new ClientException(
-          "a node runs on " + formatted() + ": stop all nodes of the cluster first", e);
+          "a node runs on " + locked + ": stop all nodes of the cluster first", e);
     }
   }
 

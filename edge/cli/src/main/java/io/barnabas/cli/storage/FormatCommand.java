@@ -6,6 +6,8 @@ import static io.barnabas.cli.OptionChecks.refuse;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.quorum.LevelOptions;
 import io.barnabas.client.ClientException;
+import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.DirectorySurvey.Verdict;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
 import io.barnabas.protocol.Message;
@@ -14,6 +16,7 @@ import io.barnabas.quorum.InitialVoters.Voter;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -90,10 +93,23 @@ final class FormatCommand implements Callable<Integer> {
         "choose one of --standalone, --initial-controllers and --no-initial-controllers");
     BrokerConfig server = ServerConfigFile.read(config);
     LogDirectories directories = new LogDirectories(server);
+    DirectorySurvey survey = LogDirectories.survey(server);
     List<Path> unformatted = unformatted(directories);
     if (unformatted.isEmpty()) {
       console.out().println("All of the log directories are already formatted.");
       return 0;
+    }
+    if (!survey.clusterId().orElse(clusterId).equals(clusterId)) {
+      throw new ClientException(
+          "The other directories belong to cluster %s, not to %s"
+              .formatted(survey.clusterId().orElseThrow(), clusterId));
+    }
+    for (Path path : List.copyOf(unformatted)) {
+      Optional<String> objection = objection(server, survey, path);
+      if (objection.isPresent()) {
+        console.err().println("Not formatting " + path + ". " + objection.get());
+        unformatted.remove(path);
+      }
     }
     List<Message> records = new ArrayList<>(levels.ofNewCluster());
     records.addAll(NewUsers.of(users));
@@ -109,11 +125,29 @@ final class FormatCommand implements Callable<Integer> {
             .orElse(metadataDirId);
     directories.format(
         unformatted, clusterId, path -> path.equals(metadataDir) ? ownId : RandomUuid.next());
-    if (unformatted.size() == directories.paths().size() || unformatted.contains(metadataDir)) {
+    // A node that has data must not begin another cluster, which would know none of its topics.
+    if (!survey.isAnyUsed() && unformatted.contains(metadataDir)) {
       beginMetadata(server, directories, voters, records);
     }
     unformatted.forEach(path -> console.out().println("Formatting log directory " + path + "."));
     return 0;
+  }
+
+  /** A missing directory is formatted only if the node needs it to rejoin its peers. */
+  private static Optional<String> objection(
+      BrokerConfig server, DirectorySurvey survey, Path path) {
+    if (survey.isIndispensable(path) && !InitialControllers.knowsNoOther(server)) {
+      return Optional.empty();
+    }
+    if (path.equals(Path.of(server.storage().metadataLogDir()))
+        && LogDirectories.hasLostMetadataLog(server)) {
+      return Optional.of(survey.metadataAdvice(false));
+    }
+    Verdict verdict = survey.verdict(path);
+    return verdict == Verdict.MISSING
+            || (verdict == Verdict.UNDECIDED && survey.isIndispensable(path))
+        ? Optional.of(DirectorySurvey.advice(DirectorySurvey.nameOf(path)))
+        : Optional.empty();
   }
 
   /** A node that joins others gets all from them. */
@@ -144,7 +178,8 @@ final class FormatCommand implements Callable<Integer> {
   }
 
   private List<Path> unformatted(LogDirectories directories) {
-    for (Path path : directories.paths()) {
+    List<Path> paths = directories.withMetadataDir();
+    for (Path path : paths) {
       if (!ignoreFormatted && LogDirectories.isFormatted(path)) {
         throw new ClientException(
             "Log directory "
@@ -153,6 +188,7 @@ final class FormatCommand implements Callable<Integer> {
                 + " the others.");
       }
     }
-    return directories.paths().stream().filter(path -> !LogDirectories.isFormatted(path)).toList();
+    paths.removeIf(LogDirectories::isFormatted);
+    return paths;
   }
 }

@@ -29,7 +29,7 @@ final class InfoCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    List<Path> paths = new LogDirectories(ServerConfigFile.read(config)).paths();
+    List<Path> paths = new LogDirectories(ServerConfigFile.read(config)).withMetadataDir();
     List<String> found = new ArrayList<>();
     List<String> problems = new ArrayList<>();
     Map<String, String> metadata = Map.of();

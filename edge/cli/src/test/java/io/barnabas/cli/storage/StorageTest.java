@@ -60,6 +60,54 @@ class StorageTest {
   }
 
   @Test
+  void a_missing_directory_is_formatted_only_after_it_is_given_up() throws IOException {
+    format("c1");
+    Files.createDirectory(first.resolve("__cluster_metadata-0"));
+    String id = LogDirectories.metadata(second).get("directory.id");
+    Files.writeString(first.resolve("log-directories"), id + " at " + second + "\n");
+    String[] giveUp = {"give-up", "-c", config.toString(), "--log-dir", second + "/"};
+    assertThat(storage(giveUp).exitCode()).isEqualTo(1);
+    Files.move(second, folder.resolve("away"));
+
+    ToolRun atBoot = format("c1", "-g");
+    assertThat(atBoot.exitCode()).isZero();
+    assertThat(atBoot.err()).contains("give-up");
+    assertThat(second).doesNotExist();
+
+    assertThat(storage(giveUp).exitCode()).isZero();
+    assertThat(format("c2", "-g").err()).contains("belong to cluster c1");
+    assertThat(format("c1", "-g").out()).contains("Formatting log directory " + second);
+  }
+
+  @Test
+  void a_lost_metadata_directory_is_formatted_only_to_rejoin_others() throws IOException {
+    String settings =
+        """
+        node.id=4
+        log.dirs=%s
+        metadata.log.dir=%s
+        process.roles=broker,controller
+        listeners=PLAINTEXT://127.0.0.1:9092,CONTROLLER://127.0.0.1:9093
+        controller.listener.names=CONTROLLER
+        controller.quorum.bootstrap.servers=127.0.0.1:9093"""
+            .formatted(first, second);
+    Files.writeString(config, settings);
+    format("c1", "--standalone");
+    Files.createDirectory(first.resolve("orders-0"));
+    Files.delete(second.resolve("meta.properties")); // as 0.3.0 leaves it
+    assertThat(format("c1", "-g", "--standalone").out()).contains("already formatted");
+    Files.move(second, folder.resolve("away"));
+
+    assertThat(format("c1", "-g", "--standalone").err()).contains("no metadata log");
+    assertThat(second).doesNotExist();
+
+    Files.writeString(config, settings + ",127.0.0.1:9094");
+    format("c1", "-g", "--standalone");
+    assertThat(second.resolve("meta.properties")).exists();
+    assertThat(second.resolve("__cluster_metadata-0")).doesNotExist();
+  }
+
+  @Test
   void what_belongs_to_a_cluster_is_formatted_only_around() throws IOException {
     format("c1");
     Files.delete(second.resolve("meta.properties"));
