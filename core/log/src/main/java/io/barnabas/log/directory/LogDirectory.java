@@ -2,6 +2,7 @@ package io.barnabas.log.directory;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -88,6 +89,12 @@ public final class LogDirectory {
   /** The folders of partitions, those that are being deleted or moved too. */
   public List<PartitionFolder> partitionFolders() {
     return content.folders();
+  }
+
+  /** The folders of partitions as they are now. */
+  @Internal
+  public CompletionStage<List<PartitionFolder>> listPartitionFolders() {
+    return lane.submit(volume -> DirectoryContent.listFolders(volume, path));
   }
 
   /** Which log a partition has here. */

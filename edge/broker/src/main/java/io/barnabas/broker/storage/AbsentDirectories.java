@@ -172,7 +172,12 @@ public final class AbsentDirectories {
         .losses()
         .join(directory)
         .thenCompose(_ -> opening.record(directory))
-        .thenCompose(_ -> adopt(directory, LogDirs.partitionsIn(directory.directory()), host));
+        .thenCompose(
+            _ ->
+                adopt(
+                    directory,
+                    LogDirs.partitionsIn(directory.directory().partitionFolders()),
+                    host));
   }
 
   /** Begins again if the metadata change meanwhile: no log of a deleted topic may be hosted. */

@@ -101,6 +101,7 @@ public final class LogDirMoves {
       LogDirectory directory, TopicPartition partition, TopicImage topic, String copyName) {
     LogIdentity target = directory.identity(partition, topic.id());
     LogIdentity copy = new LogIdentity(directory.path().resolve(copyName), partition, topic.id());
+    logDirs.placement().expect(partition, directory);
     partitions.order(partition, shard -> shard.move(new MoveOrder(copy, target)));
   }
 

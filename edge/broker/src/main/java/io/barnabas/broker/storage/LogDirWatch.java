@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
@@ -140,6 +141,12 @@ public final class LogDirWatch {
     return home.disk()
         .lane(path.hashCode())
         .submit(new DirectoryLook(path, directory.owner(), writes))
+        .thenCompose(
+            room ->
+                before.hasFailed() && !tasks.isClosed()
+                    ? StrayLogs.clearRecovered(home, logDirs, directory.directory())
+                        .thenApply(_ -> room)
+                    : CompletableFuture.completedStage(room))
         .handle(
             outcome(
                 (room, failure) -> tasks.isClosed() ? Task.IDLE : onLooked(before, room, failure)));

@@ -75,8 +75,8 @@ public final class LogDirs {
     partitions.forEach(it -> placement.add(it, directory.directory()));
   }
 
-  static List<TopicPartition> partitionsIn(LogDirectory directory) {
-    return directory.partitionFolders().stream()
+  static List<TopicPartition> partitionsIn(List<PartitionFolder> folders) {
+    return folders.stream()
         .filter(it -> it.kind() == PartitionFolder.Kind.CURRENT && !isMetadata(it))
         .map(PartitionFolder::topicPartition)
         .toList();
@@ -373,7 +373,7 @@ public final class LogDirs {
   /** A partition is deleted. */
   public void forget(TopicPartition partition) {
     undecided.remove(partition);
-    placement.directoriesOf(partition).forEach(directory -> placement.remove(partition, directory));
+    placement.forget(partition);
   }
 
   Placement placement() {

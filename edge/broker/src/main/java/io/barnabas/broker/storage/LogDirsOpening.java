@@ -148,7 +148,7 @@ final class LogDirsOpening {
   }
 
   private CompletionStage<Void> add(OwnedDirectory owned) {
-    logDirs.add(owned, LogDirs.partitionsIn(owned.directory()));
+    logDirs.add(owned, LogDirs.partitionsIn(owned.directory().partitionFolders()));
     return Stages.done();
   }
 

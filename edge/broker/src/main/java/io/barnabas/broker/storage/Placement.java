@@ -5,13 +5,18 @@ import io.barnabas.log.directory.LogDirectory;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /** Maps partitions to the directories that have a folder of them: one, if nothing went wrong. */
 final class Placement {
   private final Map<TopicPartition, List<LogDirectory>> directoriesOf = new HashMap<>();
   private final Map<LogDirectory, Integer> partitionCounts = new HashMap<>();
+
+  /** A move renames the folder before it is reported here. */
+  private final Map<TopicPartition, Set<LogDirectory>> moveTargets = new HashMap<>();
 
   private long additions;
 
@@ -47,6 +52,20 @@ final class Placement {
   /** In the order of {@code log.dirs}; empty for a partition that has no folder. */
   List<LogDirectory> directoriesOf(TopicPartition partition) {
     return directoriesOf.getOrDefault(partition, List.of());
+  }
+
+  void expect(TopicPartition partition, LogDirectory target) {
+    moveTargets.computeIfAbsent(partition, _ -> new HashSet<>()).add(target);
+  }
+
+  boolean mayBeIn(TopicPartition partition, LogDirectory directory) {
+    return directoriesOf(partition).contains(directory)
+        || moveTargets.getOrDefault(partition, Set.of()).contains(directory);
+  }
+
+  void forget(TopicPartition partition) {
+    moveTargets.remove(partition);
+    directoriesOf(partition).forEach(directory -> remove(partition, directory));
   }
 
   int count(LogDirectory directory) {

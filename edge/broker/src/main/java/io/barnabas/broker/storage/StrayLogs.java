@@ -58,6 +58,23 @@ public final class StrayLogs {
         .thenCompose(_ -> new LeftFutureLogs(shard, logDirs, given).settle());
   }
 
+  /**
+   * Puts aside the logs that could not be deleted while their directory was failed. They would be
+   * in the way when their partitions come back.
+   */
+  static CompletionStage<?> clearRecovered(Shard shard, LogDirs logDirs, LogDirectory directory) {
+    return directory
+        .listPartitionFolders()
+        .thenCompose(
+            folders -> {
+              Map<TopicPartition, Optional<Uuid>> stale = new LinkedHashMap<>();
+              LogDirs.partitionsIn(folders).stream()
+                  .filter(it -> !logDirs.placement().mayBeIn(it, directory))
+                  .forEach(it -> stale.put(it, Optional.empty()));
+              return putAside(shard, directory.path(), stale);
+            });
+  }
+
   /** The topic id of each partition that waits for its log; empty for the others. */
   Map<TopicPartition, Optional<Uuid>> awaited(Collection<TopicPartition> partitions) {
     Map<TopicPartition, Optional<Uuid>> awaited = new LinkedHashMap<>();

@@ -209,6 +209,22 @@ class MissingDiskTest {
     assertThat(offline()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2_000})
+  void aLogThatWasDeletedWhileItsDiskWasAwayLeavesItsPlace(int noticedForMs) throws IOException {
+    fill();
+    mounts.unmount(B);
+    broker.runForMs(noticedForMs);
+    topics().delete("orders");
+    broker.runForMs(2_000);
+    mounts.mount(B);
+    broker.runForMs(2_000);
+
+    assertThat(volume.exists(B.resolve("orders-1"))).isFalse();
+    topics().create("orders", 2);
+    assertThat(List.of(produce(0), produce(1))).containsOnly(0L);
+  }
+
   @Test
   void disksAreAddedRemovedMovedAndSwappedWithoutACommand() throws IOException {
     fillAndStop();
