@@ -95,7 +95,10 @@ public interface Volume {
     }
   }
 
-  /** Deletes a folder and all below it; false when there was none. */
+  /**
+   * Deletes a folder and all below it; false when there was none. Links in it are deleted, not
+   * followed. If the folder itself is a link, as a partition's may be, its target is emptied.
+   */
   default boolean deleteRecursively(Path folder) throws IOException {
     if (!exists(folder)) {
       return false;

@@ -144,8 +144,11 @@ public final class NioVolume implements Volume {
       boolean isFolder = attributes.isDirectory();
       long sizeBytes = isFolder ? 0 : attributes.size();
       entries.add(new Entry(path.getFileName().toString(), isFolder, sizeBytes));
-    } catch (NoSuchFileException goneMeanwhile) {
-      // Deleted between the listing and the look at it: as if listed a moment later.
+    } catch (NoSuchFileException gone) {
+      // A link may lead to a partition on an unmounted disk. Anything else was deleted just now.
+      if (Files.isSymbolicLink(path)) {
+        entries.add(new Entry(path.getFileName().toString(), true, 0));
+      }
     }
   }
 
@@ -169,6 +172,21 @@ public final class NioVolume implements Volume {
   @Override
   public boolean delete(Path path) throws IOException {
     return descriptors.unlink(path, () -> deletion.delete(path));
+  }
+
+  @Override
+  public boolean deleteRecursively(Path folder) throws IOException {
+    if (Files.isDirectory(folder)) {
+      for (Entry entry : list(folder)) {
+        Path child = folder.resolve(entry.name());
+        if (entry.isFolder() && !Files.isSymbolicLink(child)) {
+          deleteRecursively(child);
+        } else {
+          delete(child);
+        }
+      }
+    }
+    return delete(folder);
   }
 
   @Override

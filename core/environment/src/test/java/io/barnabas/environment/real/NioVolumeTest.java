@@ -1,8 +1,13 @@
 package io.barnabas.environment.real;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeContract;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class NioVolumeTest extends VolumeContract {
@@ -12,6 +17,23 @@ class NioVolumeTest extends VolumeContract {
   @Override
   protected Volume volume() {
     return volume;
+  }
+
+  @Test
+  void aLinkedFolderIsEmptiedButNoLinkInItIsFollowed() throws IOException {
+    Path outside = Files.createDirectory(root.resolve("outside"));
+    Path kept = Files.createFile(outside.resolve("kept"));
+    Path target = Files.createDirectory(root.resolve("target"));
+    Files.createFile(target.resolve("0.log"));
+    Files.createSymbolicLink(target.resolve("link"), outside);
+    Files.createSymbolicLink(target.resolve("dangling"), root.resolve("nowhere"));
+    Path partition = Files.createSymbolicLink(root.resolve("orders-0"), target);
+
+    assertThat(volume.deleteRecursively(partition)).isTrue();
+
+    assertThat(kept).exists();
+    assertThat(target).isEmptyDirectory();
+    assertThat(partition).doesNotExist();
   }
 
   @Override
