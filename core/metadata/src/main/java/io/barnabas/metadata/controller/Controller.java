@@ -13,6 +13,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.ImageDifference;
 import io.barnabas.metadata.image.KnownFeature;
+import io.barnabas.metadata.image.MetadataReplayException;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.ChangePolicy;
@@ -369,16 +370,25 @@ public final class Controller implements ControllerLink {
       }
     }
 
+    private void stopReplay(MetadataStoreException why) {
+      unreadable = why;
+      if (opened) {
+        LOG.error("This node gets no more metadata updates. {}", why.getMessage());
+        onLeaderChanged(NOT_LEADING, epoch);
+      }
+    }
+
     private boolean replay(List<Message> records, ImageDelta delta) {
       if (unreadable == null) {
         try {
           records.forEach(delta::replay);
         } catch (MetadataStoreException e) {
-          unreadable = e;
-          if (opened) {
-            LOG.error("This node gets no more metadata updates. {}", e.getMessage());
-            onLeaderChanged(NOT_LEADING, epoch);
-          }
+          stopReplay(e);
+        } catch (MetadataReplayException e) {
+          stopReplay(
+              new MetadataStoreException(
+                  "The metadata log contradicts itself: " + e.getMessage(), e));
+          throw e; // a defect of the controller that wrote it
         }
       }
       return unreadable == null;
