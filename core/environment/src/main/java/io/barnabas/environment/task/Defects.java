@@ -15,6 +15,7 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -92,13 +93,18 @@ public final class Defects {
 
   /** Reports the failure if it {@link #isDefect is a defect}, and returns its cause. */
   public static Throwable check(Throwable failure) {
+    return check(null, failure);
+  }
+
+  /** Counts the defect under a task's name; with null, under the method that threw it. */
+  static Throwable check(@Nullable String task, Throwable failure) {
     // A callback of whenComplete that throws on a failed stage is only added to that failure.
     Throwable cause = Stages.causeOf(failure);
     for (Throwable seen : List.of(failure, cause)) {
       Arrays.stream(seen.getSuppressed()).filter(Defects::isDefect).forEach(Defects::report);
     }
     if (isDefect(cause)) {
-      report(cause);
+      report(task == null ? originOf(cause) : task, cause);
     }
     return cause;
   }

@@ -135,7 +135,7 @@ public final class Task {
   }
 
   private long failed(Throwable failure) {
-    Throwable cause = Stages.causeOf(failure);
+    Throwable cause = Defects.check(name, failure);
     Streak before = streak;
     int failures = before == null ? 1 : before.failures() + 1;
     long nowNs = nowNs();
@@ -144,13 +144,10 @@ public final class Task {
     // Each partition may have a task of this name, and one warning speaks for all.
     boolean isNews = now.isLong() && !owner.supervisor.keepsFailing(name);
     streak = now;
-    if (Defects.isDefect(cause)) {
-      Defects.report(name, cause);
-    } else if (isNews && !owner.isClosed()) {
+    if (isNews && !Defects.isDefect(cause) && !owner.isClosed()) {
       LoggerFactory.getLogger(Task.class)
           .warn("Task '{}' has failed {} times in a row: {}", name, failures, cause.toString());
     }
-    Defects.check(failure); // for what a callback has added to it
     return backoff.pauseMs(failures, owner.randomness);
   }
 

@@ -46,6 +46,16 @@ class TasksTest {
   }
 
   @Test
+  void aDefectWithoutAStackIsCountedOnceForEachRun() {
+    RuntimeException shared = new NullPointerException();
+    shared.setStackTrace(new StackTraceElement[0]);
+    tasks.loop("stackless", BACKOFF, () -> failedStage(shared)).runNow();
+    shard.pass(10);
+    assertThat(Defects.drain()).containsExactly(shared, shared);
+    assertThat(Defects.counts()).containsEntry("stackless", 2L);
+  }
+
+  @Test
   void aLoopBacksOffAfterFailuresAndStartsOverAfterASuccess() {
     tasks.loop("loop", BACKOFF, () -> runs.size() == 4 ? succeed(5) : runAndFail()).runNow();
     shard.pass(125);
