@@ -2,6 +2,7 @@ package io.barnabas.environment.task;
 
 import io.barnabas.environment.Shard;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Iterator;
 import java.util.List;
@@ -126,6 +127,26 @@ public final class Stages {
   public static <T> CompletionStage<Void> all(
       Collection<T> items, Function<T, CompletionStage<?>> work) {
     return all(items.stream().map(work).toList());
+  }
+
+  /** Completes as {@link #all(List)} does, with the results in the order of the stages. */
+  public static <T> CompletionStage<List<T>> gather(
+      List<? extends CompletionStage<? extends T>> stages) {
+    List<CompletableFuture<? extends T>> futures = new ArrayList<>(stages.size());
+    stages.forEach(stage -> futures.add(stage.toCompletableFuture()));
+    return all(futures)
+        .thenApply(
+            done -> {
+              List<T> results = new ArrayList<>(futures.size());
+              futures.forEach(future -> results.add(future.join()));
+              return results;
+            });
+  }
+
+  /** Works on all items at once, and completes with the results in their order. */
+  public static <T, R> CompletionStage<List<R>> gather(
+      Collection<T> items, Function<T, CompletionStage<R>> work) {
+    return gather(items.stream().map(work).toList());
   }
 
   /** Works on so many items at a time, and on no further one after a failure. One shard. */

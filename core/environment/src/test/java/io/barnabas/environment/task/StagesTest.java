@@ -11,6 +11,7 @@ import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import org.junit.jupiter.api.Test;
@@ -64,6 +65,24 @@ class StagesTest {
     RuntimeException second = new NullPointerException();
     Stages.watch(failedStage(expected).whenComplete((_, _) -> fail(second)));
     assertThat(Defects.drain()).containsExactly(second);
+  }
+
+  @Test
+  void resultsAreGatheredInTheOrderOfTheirStages() {
+    CompletableFuture<String> slow = new CompletableFuture<>();
+    CompletionStage<List<String>> all =
+        Stages.gather(List.of(slow, CompletableFuture.completedStage("fast")));
+    assertThat(all).isNotDone();
+    slow.complete("slow");
+    assertThat(all).isCompletedWithValue(List.of("slow", "fast"));
+  }
+
+  @Test
+  void gatheringFailsAsItsFirstFailedStageAndHidesNoDefect() {
+    List<Throwable> seen = new ArrayList<>();
+    Stages.onFailure(Stages.gather(List.of(failedStage(expected), broken())), seen::add);
+    assertThat(seen).containsExactly(expected);
+    assertThat(Defects.drain()).containsExactly(defect);
   }
 
   @Test

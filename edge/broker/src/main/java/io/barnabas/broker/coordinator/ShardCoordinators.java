@@ -98,19 +98,14 @@ public final class ShardCoordinators<S extends StateMachine> implements Partitio
 
   /** Asks all coordinators here; fails if one of them does. */
   <T> CompletionStage<List<T>> askAll(Function<S, Decision<T>> question) {
-    List<CompletableFuture<T>> answers = new ArrayList<>();
+    List<CompletionStage<T>> answers = new ArrayList<>();
     for (int partition : unopened) {
-      answers.add(this.<T>ask(partition, runtime -> runtime.ask(question)).toCompletableFuture());
+      answers.add(ask(partition, runtime -> runtime.ask(question)));
     }
     for (CoordinatorRuntime<S> runtime : runtimes.values()) {
-      answers.add(
-          runtime
-              .ask(question)
-              .exceptionallyCompose(Stages.recovery(this::retryHere))
-              .toCompletableFuture());
+      answers.add(runtime.ask(question).exceptionallyCompose(Stages.recovery(this::retryHere)));
     }
-    return Stages.all(answers)
-        .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
+    return Stages.gather(answers);
   }
 
   /** A request for all coordinators of a broker has no other to go to: clients would give up. */

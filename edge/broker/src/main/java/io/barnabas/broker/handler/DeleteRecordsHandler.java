@@ -7,6 +7,7 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
@@ -50,14 +51,14 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
   @Override
   public void handle(Call<DeleteRecordsRequest> call) {
     call.answer(
-        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic))
+        Stages.gather(call.request().topics(), topic -> topicAnswer(call, topic))
             .thenApply(topics -> new DeleteRecordsResponse().topics(topics)));
   }
 
   private CompletionStage<DeleteRecordsTopicResult> topicAnswer(
       Call<DeleteRecordsRequest> call, DeleteRecordsTopic topic) {
     ErrorCode refusal = refusal(topic.name());
-    return TopicLeaders.each(
+    return Stages.gather(
             topic.partitions(), asked -> partitionAnswer(call, topic.name(), asked, refusal))
         .thenApply(
             partitions -> new DeleteRecordsTopicResult().name(topic.name()).partitions(partitions));

@@ -8,6 +8,7 @@ import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.producer.ActiveProducer;
@@ -45,13 +46,13 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
         new AtomicLong(
             call.shard().budget().of(ResourceBudget.Share.PRODUCER_STATE) / DESCRIBED_BYTES);
     call.answer(
-        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic, room))
+        Stages.gather(call.request().topics(), topic -> topicAnswer(call, topic, room))
             .thenApply(topics -> new DescribeProducersResponse().topics(topics)));
   }
 
   private CompletionStage<TopicResponse> topicAnswer(
       Call<DescribeProducersRequest> call, TopicRequest topic, AtomicLong room) {
-    return TopicLeaders.each(
+    return Stages.gather(
             topic.partitionIndexes(),
             index -> partitionAnswer(call, new TopicPartition(topic.name(), index), room))
         .thenApply(partitions -> new TopicResponse().name(topic.name()).partitions(partitions));

@@ -6,6 +6,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
@@ -40,7 +41,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
   @Override
   public void handle(Call<ListOffsetsRequest> call) {
     call.answer(
-        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic))
+        Stages.gather(call.request().topics(), topic -> topicAnswer(call, topic))
             .thenApply(topics -> new ListOffsetsResponse().topics(topics)));
   }
 
@@ -52,7 +53,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
             .collect(
                 Collectors.groupingBy(
                     ListOffsetsPartition::partitionIndex, LinkedHashMap::new, Collectors.toList()));
-    return TopicLeaders.each(
+    return Stages.gather(
             byIndex.values(),
             asked ->
                 asked.size() == 1

@@ -8,6 +8,7 @@ import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.OffsetForLeaderEpochRequest;
@@ -30,13 +31,13 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLe
   @Override
   public void handle(Call<OffsetForLeaderEpochRequest> call) {
     call.answer(
-        TopicLeaders.each(call.request().topics(), topic -> topicAnswer(call, topic))
+        Stages.gather(call.request().topics(), topic -> topicAnswer(call, topic))
             .thenApply(topics -> new OffsetForLeaderEpochResponse().topics(topics)));
   }
 
   private CompletionStage<OffsetForLeaderTopicResult> topicAnswer(
       Call<OffsetForLeaderEpochRequest> call, OffsetForLeaderTopic topic) {
-    return TopicLeaders.each(topic.partitions(), asked -> epochEnd(call, topic.topic(), asked))
+    return Stages.gather(topic.partitions(), asked -> epochEnd(call, topic.topic(), asked))
         .thenApply(ends -> new OffsetForLeaderTopicResult().topic(topic.topic()).partitions(ends));
   }
 

@@ -2,18 +2,15 @@ package io.barnabas.broker.handler;
 
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Asks the leaders of partitions that the cluster knows. */
@@ -39,27 +36,15 @@ public final class TopicLeaders {
         : partitions.ask(asker, partition, question);
   }
 
-  /** Completes with the results of all, in their order, when the last is there. */
+  /**
+   * Completes with the results of all, in their order, when the last is there.
+   *
+   * @deprecated the broker uses {@link Stages#gather(List)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static <T> CompletionStage<List<T>> all(
       List<? extends CompletionStage<? extends T>> stages) {
-    CompletionStage<List<T>> gathered =
-        CompletableFuture.completedStage(new ArrayList<>(stages.size()));
-    for (CompletionStage<? extends T> stage : stages) {
-      gathered =
-          gathered.thenCombine(
-              stage,
-              (results, result) -> {
-                results.add(result);
-                return results;
-              });
-    }
-    return gathered;
-  }
-
-  /** Asks about all items at once, and completes as {@link #all}. */
-  @Internal
-  public static <Q, R> CompletionStage<List<R>> each(
-      Collection<Q> items, Function<Q, CompletionStage<R>> question) {
-    return all(items.stream().map(question).toList());
+    return Stages.gather(stages);
   }
 }

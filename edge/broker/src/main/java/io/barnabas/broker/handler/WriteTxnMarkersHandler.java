@@ -8,6 +8,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Markers;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
@@ -38,7 +39,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
   @Override
   public void handle(Call<WriteTxnMarkersRequest> call) {
     call.answer(
-        TopicLeaders.each(call.request().markers(), one -> write(call, one))
+        Stages.gather(call.request().markers(), one -> write(call, one))
             .thenApply(results -> new WriteTxnMarkersResponse().markers(results)));
   }
 
@@ -51,7 +52,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
             wanted.transactionResult(),
             wanted.coordinatorEpoch(),
             raisesEpoch(wanted));
-    return TopicLeaders.each(wanted.topics(), topic -> write(call, topic, marker))
+    return Stages.gather(wanted.topics(), topic -> write(call, topic, marker))
         .thenApply(
             topics -> new WritableTxnMarkerResult().producerId(wanted.producerId()).topics(topics));
   }
@@ -64,7 +65,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
 
   private CompletionStage<WritableTxnMarkerTopicResult> write(
       Call<WriteTxnMarkersRequest> call, WritableTxnMarkerTopic topic, TransactionMarker marker) {
-    return TopicLeaders.each(
+    return Stages.gather(
             topic.partitionIndexes(),
             index -> write(call, new TopicPartition(topic.name(), index), marker))
         .thenApply(

@@ -6,11 +6,11 @@ import io.barnabas.broker.cluster.RemoteMetrics;
 import io.barnabas.broker.handler.LogDirReport;
 import io.barnabas.broker.handler.LogDirReport.LogDir;
 import io.barnabas.broker.handler.LogDirReport.LogSize;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
@@ -105,7 +105,7 @@ public final class LogDirSizes implements LogDirReport {
             .collect(
                 Collectors.groupingBy(
                     Placed::directory, Collectors.mapping(Placed::log, Collectors.toList())));
-    return TopicLeaders.each(
+    return Stages.gather(
         directories.get(), it -> measure(asker, it, inside.getOrDefault(it.path(), List.of())));
   }
 

@@ -5,12 +5,12 @@ import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupDescribeRequest;
 import io.barnabas.protocol.message.ConsumerGroupDescribeResponse;
@@ -40,7 +40,7 @@ public final class ConsumerGroupDescribeHandler
   public void handle(Call<ConsumerGroupDescribeRequest> call) {
     ConsumerGroupDescribeRequest request = call.request();
     call.answer(
-        TopicLeaders.each(request.groupIds(), groupId -> describe(call, groupId))
+        Stages.gather(request.groupIds(), groupId -> describe(call, groupId))
             .thenCompose(
                 call.rights()
                     .deciding(

@@ -4,13 +4,13 @@ import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.message.DeleteGroupsRequest;
 import io.barnabas.protocol.message.DeleteGroupsResponse;
 import io.barnabas.protocol.message.DeleteGroupsResponse.DeletableGroupResult;
@@ -28,7 +28,7 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
   @Override
   public void handle(Call<DeleteGroupsRequest> call) {
     call.answer(
-        TopicLeaders.each(
+        Stages.gather(
                 call.request().groupsNames().stream().distinct().toList(),
                 groupId -> delete(call, groupId))
             .thenApply(results -> new DeleteGroupsResponse().results(results)));

@@ -4,12 +4,12 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeGroupsRequest;
@@ -33,7 +33,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
   @Override
   public void handle(Call<DescribeGroupsRequest> call) {
     call.answer(
-        TopicLeaders.each(call.request().groups(), groupId -> describe(call, groupId))
+        Stages.gather(call.request().groups(), groupId -> describe(call, groupId))
             .thenApply(new DescribeGroupsResponse()::groups));
   }
 

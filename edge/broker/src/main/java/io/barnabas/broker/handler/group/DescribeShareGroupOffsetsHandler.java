@@ -8,7 +8,6 @@ import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.EndOffsets;
 import io.barnabas.broker.group.ProtocolGate;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -21,6 +20,7 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -58,7 +58,7 @@ public record DescribeShareGroupOffsetsHandler(
   @Override
   public void handle(Call<DescribeShareGroupOffsetsRequest> call) {
     call.answer(
-        TopicLeaders.each(call.request().groups(), group -> group(call, group))
+        Stages.gather(call.request().groups(), group -> group(call, group))
             .thenApply(groups -> new DescribeShareGroupOffsetsResponse().groups(groups)));
   }
 
@@ -66,7 +66,7 @@ public record DescribeShareGroupOffsetsHandler(
       Call<DescribeShareGroupOffsetsRequest> call, DescribeShareGroupOffsetsRequestGroup asked) {
     String groupId = asked.groupId();
     return gate.ifAllowed(call, DESCRIBE, groupId, () -> topicsOf(call, asked))
-        .thenCompose(topics -> TopicLeaders.each(topics, topic -> topic(call, groupId, topic)))
+        .thenCompose(topics -> Stages.gather(topics, topic -> topic(call, groupId, topic)))
         .thenApply(topics -> new DescribeShareGroupOffsetsResponseGroup().topics(topics))
         .exceptionally(
             Failure.explained(
@@ -131,7 +131,7 @@ public record DescribeShareGroupOffsetsHandler(
                       (code, message) -> none().errorCode(code).errorMessage(message)))
               .thenApply(it -> it.partitionIndex(index)));
     }
-    return TopicLeaders.all(partitions)
+    return Stages.gather(partitions)
         .thenApply(
             all ->
                 new DescribeShareGroupOffsetsResponseTopic()

@@ -6,11 +6,11 @@ import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
@@ -39,7 +39,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
   }
 
   private CompletionStage<OffsetFetchResponse> severalGroups(Call<OffsetFetchRequest> call) {
-    return TopicLeaders.each(call.request().groups(), group -> fetch(call, group))
+    return Stages.gather(call.request().groups(), group -> fetch(call, group))
         .thenApply(groups -> new OffsetFetchResponse().groups(groups));
   }
 

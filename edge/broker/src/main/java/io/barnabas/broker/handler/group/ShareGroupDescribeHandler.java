@@ -5,13 +5,13 @@ import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.message.ShareGroupDescribeRequest;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse.DescribedGroup;
@@ -25,7 +25,7 @@ public record ShareGroupDescribeHandler(
   @Override
   public void handle(Call<ShareGroupDescribeRequest> call) {
     call.answer(
-        TopicLeaders.each(
+        Stages.gather(
                 call.request().groupIds().stream().distinct().toList(), id -> describe(call, id))
             .thenApply(groups -> new ShareGroupDescribeResponse().groups(groups)));
   }

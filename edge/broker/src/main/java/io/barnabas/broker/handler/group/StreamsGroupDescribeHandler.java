@@ -5,13 +5,13 @@ import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.streams.StreamsGroups;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.message.StreamsGroupDescribeRequest;
 import io.barnabas.protocol.message.StreamsGroupDescribeResponse;
 import io.barnabas.protocol.message.StreamsGroupDescribeResponse.DescribedGroup;
@@ -32,7 +32,7 @@ public record StreamsGroupDescribeHandler(
   @Override
   public void handle(Call<StreamsGroupDescribeRequest> call) {
     call.answer(
-        TopicLeaders.each(
+        Stages.gather(
                 call.request().groupIds().stream().distinct().toList(), id -> describe(call, id))
             .thenApply(groups -> new StreamsGroupDescribeResponse().groups(groups)));
   }

@@ -1,12 +1,12 @@
 package io.barnabas.broker.handler.share;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
@@ -25,12 +25,12 @@ record ShareStateCall(
       Function<T, List<P>> partitions,
       BiFunction<T, P, CompletionStage<A>> ask,
       Function<T, Function<List<A>, R>> result) {
-    return TopicLeaders.each(
+    return Stages.gather(
         topics.stream()
             .filter(it -> !groupId.isEmpty() && !partitions.apply(it).isEmpty())
             .toList(),
         topic ->
-            TopicLeaders.each(partitions.apply(topic), it -> ask.apply(topic, it))
+            Stages.gather(partitions.apply(topic), it -> ask.apply(topic, it))
                 .thenApply(result.apply(topic)));
   }
 

@@ -8,7 +8,6 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -16,6 +15,7 @@ import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.transaction.Participant;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
@@ -65,7 +65,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
 
   private CompletionStage<AddPartitionsToTxnResponse> forBroker(
       Call<AddPartitionsToTxnRequest> call) {
-    return TopicLeaders.each(
+    return Stages.gather(
             call.request().transactions(), transaction -> results(call.shard(), transaction))
         .thenApply(results -> new AddPartitionsToTxnResponse().resultsByTransaction(results));
   }

@@ -6,11 +6,11 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.message.DescribeTransactionsRequest;
 import io.barnabas.protocol.message.DescribeTransactionsResponse;
 import io.barnabas.protocol.message.DescribeTransactionsResponse.TopicData;
@@ -29,7 +29,7 @@ public final class DescribeTransactionsHandler implements ApiHandler<DescribeTra
   @Override
   public void handle(Call<DescribeTransactionsRequest> call) {
     call.answer(
-        TopicLeaders.each(call.request().transactionalIds(), id -> describe(call, id))
+        Stages.gather(call.request().transactionalIds(), id -> describe(call, id))
             .thenApply(states -> new DescribeTransactionsResponse().transactionStates(states)));
   }
 
