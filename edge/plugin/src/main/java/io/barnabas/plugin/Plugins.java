@@ -1,5 +1,6 @@
 package io.barnabas.plugin;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
@@ -147,12 +148,11 @@ public final class Plugins implements AutoCloseable {
     }
     if (started == null) {
       started =
-          CompletableFuture.allOf(
+          Stages.all(
               Stream.concat(
                       authorizer.stream().map(it -> it.start(clusterId)),
                       telemetry.stream().map(it -> it.start(clusterId)))
-                  .map(CompletionStage::toCompletableFuture)
-                  .toArray(CompletableFuture[]::new));
+                  .toList());
     }
     return started.whenCompleteAsync((_, _) -> {}, back);
   }

@@ -2,6 +2,7 @@ package io.barnabas.plugin;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.Message;
@@ -11,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Executors;
@@ -136,20 +136,18 @@ public final class Telemetry {
     var labels =
         new KafkaMetricsContext(
             "kafka.server", Map.of("kafka.cluster.id", clusterId, "kafka.node.id", nodeId));
-    return CompletableFuture.allOf(
-        receivers.stream()
-            .map(
-                it ->
-                    it.plugin()
-                        .starting(
-                            () -> {
-                              it.reporter().contextChange(labels);
-                              if (it.reporter() instanceof ClusterResourceListener listener) {
-                                listener.onUpdate(new ClusterResource(clusterId));
-                              }
-                              return true;
-                            }))
-            .toArray(CompletableFuture[]::new));
+    return Stages.all(
+        receivers,
+        it ->
+            it.plugin()
+                .starting(
+                    () -> {
+                      it.reporter().contextChange(labels);
+                      if (it.reporter() instanceof ClusterResourceListener listener) {
+                        listener.onUpdate(new ClusterResource(clusterId));
+                      }
+                      return true;
+                    }));
   }
 
   /** Answers GetTelemetrySubscriptions or PushTelemetry. */

@@ -1,7 +1,7 @@
 package io.barnabas.simulator;
 
 import io.barnabas.environment.simulated.CrashedException;
-import java.util.concurrent.CompletionException;
+import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -16,7 +16,9 @@ public final class Watch {
   /** Calls back with the result, or with the failure as it was thrown. */
   public <T> void when(
       CompletionStage<T> stage, BiConsumer<@Nullable T, @Nullable Throwable> callback) {
-    stage.whenComplete((result, thrown) -> guard(() -> callback.accept(result, causeOf(thrown))));
+    stage.whenComplete(
+        (result, thrown) ->
+            guard(() -> callback.accept(result, thrown == null ? null : Stages.causeOf(thrown))));
   }
 
   /** Runs something and keeps what it throws, unless that is the planned end of the machine. */
@@ -40,11 +42,5 @@ public final class Watch {
       case Error e -> throw e;
       default -> throw new IllegalStateException(failure);
     }
-  }
-
-  private static @Nullable Throwable causeOf(@Nullable Throwable thrown) {
-    return thrown instanceof CompletionException && thrown.getCause() != null
-        ? thrown.getCause()
-        : thrown;
   }
 }
