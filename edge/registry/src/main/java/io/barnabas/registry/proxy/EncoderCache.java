@@ -5,18 +5,14 @@ import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.encode.PayloadEncoder;
+import io.barnabas.schema.limit.LruCache;
 import java.io.IOException;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
 import java.util.concurrent.locks.ReentrantLock;
-import org.jspecify.annotations.Nullable;
 
 /** Keeps the encoders that were used last, so that a device's schema is not parsed each time. */
 final class EncoderCache {
   private final SchemaCatalog catalog;
-  private final long maxBytes;
-  private final SequencedMap<SchemaText, Entry> entries = new LinkedHashMap<>(16, 0.75f, true);
-  private long bytes;
+  private final LruCache<SchemaText, Entry> entries;
 
   /** One at a time: a small request can name a schema that takes many megabytes. */
   private final ReentrantLock parsing = new ReentrantLock(true);
@@ -25,17 +21,17 @@ final class EncoderCache {
 
   EncoderCache(SchemaCatalog catalog, long maxBytes) {
     this.catalog = catalog;
-    this.maxBytes = maxBytes;
+    this.entries = new LruCache<>(maxBytes, Entry::bytes);
   }
 
   PayloadEncoder of(SchemaText text) throws IOException, InvalidSchemaException {
-    Entry known = find(text);
+    Entry known = entries.get(text);
     if (known != null) {
       return known.encoder();
     }
     parsing.lock();
     try {
-      known = find(text);
+      known = entries.get(text);
       return known == null ? parse(text) : known.encoder();
     } finally {
       parsing.unlock();
@@ -45,20 +41,7 @@ final class EncoderCache {
   private PayloadEncoder parse(SchemaText text) throws IOException, InvalidSchemaException {
     ParsedSchema schema = catalog.parse(text);
     PayloadEncoder encoder = new PayloadEncoder(schema);
-    keep(text, new Entry(encoder, schema.heapBytes() + 2L * text.schema().length()));
+    entries.put(text, new Entry(encoder, schema.heapBytes() + 2L * text.schema().length()));
     return encoder;
-  }
-
-  private synchronized @Nullable Entry find(SchemaText text) {
-    return entries.get(text);
-  }
-
-  private synchronized void keep(SchemaText text, Entry entry) {
-    if (entries.putIfAbsent(text, entry) == null) {
-      bytes += entry.bytes();
-    }
-    while (bytes > maxBytes && entries.size() > 1) {
-      bytes -= entries.pollFirstEntry().getValue().bytes();
-    }
   }
 }

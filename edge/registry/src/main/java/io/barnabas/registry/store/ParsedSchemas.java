@@ -5,15 +5,13 @@ import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.SchemaParser;
 import io.barnabas.schema.SchemaReference;
 import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.limit.LruCache;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.SequencedMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** Parses schemas, a few at a time, and keeps the most recently used. Any thread. */
 public final class ParsedSchemas {
@@ -28,14 +26,14 @@ public final class ParsedSchemas {
   private record Entry(
       ParsedSchema parsed, Map<SchemaReference, SchemaText> resolved, long bytes) {}
 
-  private final SequencedMap<SchemaText, Entry> cache = new LinkedHashMap<>(16, 0.75f, true);
+  private final LruCache<SchemaText, Entry> cache;
   private final long limitBytes;
   private final long maxCharacters;
   private final Semaphore turns;
-  private long bytes;
 
   public ParsedSchemas(StoreConfig config) {
     this.limitBytes = config.parsedCacheBytes();
+    this.cache = new LruCache<>(limitBytes, Entry::bytes);
     this.maxCharacters = config.parsedCharacters();
     this.turns = new Semaphore(config.concurrentParses(), true);
   }
@@ -80,7 +78,7 @@ public final class ParsedSchemas {
   }
 
   ParsedSchema parse(RegistryState state, SchemaText text) throws InvalidSchemaException {
-    Entry known = cached(text);
+    Entry known = cache.get(text);
     if (known != null
         && known.resolved().entrySet().stream()
             .allMatch(it -> resolve(state, it.getKey()).equals(Optional.of(it.getValue())))) {
@@ -90,7 +88,9 @@ public final class ParsedSchemas {
     ParsedSchema parsed = parseWithinHeap(state, text, resolved);
     long size =
         ENTRY_BYTES * (1L + resolved.size()) + 2L * text.schema().length() + parsed.heapBytes();
-    keep(text, new Entry(parsed, resolved, size));
+    if (size <= limitBytes) {
+      cache.put(text, new Entry(parsed, resolved, size));
+    }
     return parsed;
   }
 
@@ -136,20 +136,5 @@ public final class ParsedSchemas {
     return state
         .version(reference.subject(), reference.version())
         .map(StoredVersion::qualifiedText);
-  }
-
-  private synchronized @Nullable Entry cached(SchemaText text) {
-    return cache.get(text);
-  }
-
-  private synchronized void keep(SchemaText text, Entry entry) {
-    if (entry.bytes() > limitBytes) {
-      return;
-    }
-    Entry replaced = cache.put(text, entry);
-    bytes += entry.bytes() - (replaced == null ? 0 : replaced.bytes());
-    while (bytes > limitBytes) {
-      bytes -= cache.pollFirstEntry().getValue().bytes();
-    }
   }
 }
