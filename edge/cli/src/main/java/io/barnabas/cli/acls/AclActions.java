@@ -65,8 +65,10 @@ record AclActions(Console console, AclAdmin admin) {
           if (force || isConfirmed(question)) {
             admin.delete(
                 entries.isEmpty()
-                    ? List.of(filter(target, null))
-                    : entries.stream().map(entry -> filter(target, entry)).toList());
+                    ? List.of(anyEntryOf(target))
+                    : entries.stream()
+                        .map(entry -> AclAdmin.filterOf(creation(target, entry)))
+                        .toList());
           }
         });
   }
@@ -168,22 +170,14 @@ record AclActions(Console console, AclAdmin admin) {
         .permissionType(entry.allows() ? Acl.ALLOW_ID : Acl.DENY_ID);
   }
 
-  private static DeleteAclsFilter filter(Target target, @Nullable Entry entry) {
-    DeleteAclsFilter filter =
-        new DeleteAclsFilter()
-            .resourceTypeFilter(target.type().id())
-            .resourceNameFilter(target.name())
-            .patternTypeFilter(target.kind().id());
-    return entry == null
-        ? filter
-            .principalFilter(null)
-            .hostFilter(null)
-            .operation(AclFilter.ANY)
-            .permissionType(AclFilter.ANY)
-        : filter
-            .principalFilter(entry.principal())
-            .hostFilter(entry.host())
-            .operation(entry.operation().id())
-            .permissionType(entry.allows() ? Acl.ALLOW_ID : Acl.DENY_ID);
+  private static DeleteAclsFilter anyEntryOf(Target target) {
+    return new DeleteAclsFilter()
+        .resourceTypeFilter(target.type().id())
+        .resourceNameFilter(target.name())
+        .patternTypeFilter(target.kind().id())
+        .principalFilter(null)
+        .hostFilter(null)
+        .operation(AclFilter.ANY)
+        .permissionType(AclFilter.ANY);
   }
 }

@@ -9,7 +9,6 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
-import io.barnabas.protocol.message.DeleteAclsRequest.DeleteAclsFilter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
@@ -35,7 +34,7 @@ record DeclaredAcls(Cluster cluster, String principal) {
     }
     present.removeAll(wanted);
     if (!present.isEmpty()) {
-      admin.delete(present.stream().map(this::filter).toList());
+      admin.delete(present.stream().map(AclAdmin::filterOf).toList());
     }
   }
 
@@ -81,16 +80,5 @@ record DeclaredAcls(Cluster cluster, String principal) {
         .filter(it -> it.name().replace("_", "").equalsIgnoreCase(name.asText()))
         .findFirst()
         .orElseThrow(() -> new ClientException(name + " is none of " + List.of(all)));
-  }
-
-  private DeleteAclsFilter filter(AclCreation rule) {
-    return new DeleteAclsFilter()
-        .principalFilter(principal)
-        .resourceTypeFilter(rule.resourceType())
-        .resourceNameFilter(rule.resourceName())
-        .patternTypeFilter(rule.resourcePatternType())
-        .hostFilter(rule.host())
-        .operation(rule.operation())
-        .permissionType(rule.permissionType());
   }
 }

@@ -2,6 +2,7 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.CreateAclsResponse;
@@ -43,6 +44,19 @@ public final class AclAdmin {
         .askController(new DeleteAclsRequest().filters(filters), DeleteAclsResponse.class)
         .filterResults()
         .forEach(result -> ServerErrorException.check(result.errorCode(), result.errorMessage()));
+  }
+
+  /** The filter with all parts of an ACL. */
+  @Internal
+  public static DeleteAclsFilter filterOf(AclCreation acl) {
+    return new DeleteAclsFilter()
+        .resourceTypeFilter(acl.resourceType())
+        .resourceNameFilter(acl.resourceName())
+        .patternTypeFilter(acl.resourcePatternType())
+        .principalFilter(acl.principal())
+        .hostFilter(acl.host())
+        .operation(acl.operation())
+        .permissionType(acl.permissionType());
   }
 
   /** Every ACL, by what it is about. */

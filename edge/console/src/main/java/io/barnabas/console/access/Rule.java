@@ -1,5 +1,6 @@
 package io.barnabas.console.access;
 
+import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Acl;
@@ -68,22 +69,11 @@ public record Rule(
         .principal(principal)
         .host(host)
         .operation(operation.id())
-        .permissionType(permissionId());
+        .permissionType(denies ? Acl.DENY_ID : Acl.ALLOW_ID);
   }
 
   public DeleteAclsFilter deletion(String principal, String host) {
-    return new DeleteAclsFilter()
-        .resourceTypeFilter(type.id())
-        .resourceNameFilter(name)
-        .patternTypeFilter(pattern().kindId())
-        .principalFilter(principal)
-        .hostFilter(host)
-        .operation(operation.id())
-        .permissionType(permissionId());
-  }
-
-  private byte permissionId() {
-    return denies ? Acl.DENY_ID : Acl.ALLOW_ID;
+    return AclAdmin.filterOf(creation(principal, host));
   }
 
   private ResourcePattern pattern() {
