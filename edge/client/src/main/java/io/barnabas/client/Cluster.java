@@ -212,6 +212,12 @@ public final class Cluster implements AutoCloseable {
     return connection(view().node(nodeId).address(), brokers.connections());
   }
 
+  /** The shared connection to a broker, for requests with a timeout of their own. */
+  @Internal
+  public BrokerConnection connection(BrokerAddress address, int timeoutMs) {
+    return new BrokerConnection(loop, brokers.connections(), address, timeoutMs);
+  }
+
   /**
    * The connection to some broker that answers.
    *

@@ -4,8 +4,10 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.metadata.Node;
 import io.barnabas.client.metadata.TopicView;
-import io.barnabas.client.network.ClientLoop;
+import io.barnabas.client.network.Answer;
+import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
@@ -23,7 +25,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Changes and describes links. Throws {@link ServerErrorException} if the cluster refuses.
@@ -126,30 +127,17 @@ public final class MirrorAdmin {
 
   private Map<Integer, MirrorDescription> askAll(
       ClusterView view, DescribeConfigsRequest request, List<String> failures) {
-    Map<Integer, CompletableFuture<DescribeConfigsResponse>> asked = new TreeMap<>();
-    view.nodes()
-        .forEach(
-            (id, node) ->
-                asked.put(
-                    id,
-                    cluster
-                        .loop()
-                        .begin(
-                            () ->
-                                cluster
-                                    .brokers()
-                                    .connections()
-                                    .ask(
-                                        node.address(),
-                                        request,
-                                        request.highestVersion(),
-                                        DescribeConfigsResponse.class,
-                                        BROKER_TIMEOUT_MS))));
+    Map<Integer, Answer<DescribeConfigsResponse>> asked = new TreeMap<>();
+    for (Node node : view.nodes().values()) {
+      BrokerConnection broker = cluster.connection(node.address(), BROKER_TIMEOUT_MS);
+      asked.put(
+          node.id(), broker.send(request, DescribeConfigsResponse.class, request.highestVersion()));
+    }
     Map<Integer, MirrorDescription> responses = new TreeMap<>();
     asked.forEach(
         (id, response) -> {
           try {
-            responses.put(id, description(ClientLoop.await(response)));
+            responses.put(id, description(response.await()));
           } catch (ClientException e) {
             failures.add("broker " + id + " of this cluster does not report: " + e.getMessage());
           }

@@ -44,12 +44,7 @@ record QuorumPage(
 
   static QuorumPage of(Cluster cluster) {
     try {
-      BrokerConnection broker =
-          new BrokerConnection(
-              cluster.loop(),
-              cluster.brokers().connections(),
-              cluster.anyConnection().address(),
-              TIMEOUT_MS);
+      BrokerConnection broker = cluster.connection(cluster.anyConnection().address(), TIMEOUT_MS);
       return broker.serves(ApiKey.DESCRIBE_QUORUM)
           ? of(describe(broker))
           : new QuorumPage(false, "", -1, -1, -1, List.of());
