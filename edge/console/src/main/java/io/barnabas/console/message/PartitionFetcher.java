@@ -7,13 +7,12 @@ import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.consume.PendingRecords;
+import io.barnabas.client.consume.SingleFetch;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.ResponseTooLargeException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchRequest;
-import io.barnabas.protocol.message.FetchRequest.FetchPartition;
-import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import java.util.HashMap;
@@ -54,23 +53,11 @@ final class PartitionFetcher {
   private PartitionData ask(
       TopicPartition partition, long offset, Isolation isolation, int waitMs) {
     TopicView topic = topics.computeIfAbsent(partition.topic(), cluster::topic);
-    FetchPartition wanted =
-        new FetchPartition()
-            .partition(partition.partition())
-            .fetchOffset(offset)
-            .partitionMaxBytes(PIECE_BYTES);
     FetchRequest request =
-        new FetchRequest()
+        SingleFetch.request(topic, partition.partition(), offset, PIECE_BYTES)
             .minBytes(1)
             .maxWaitMs(waitMs)
-            .maxBytes(PIECE_BYTES)
-            .isolationLevel((byte) (isolation == Isolation.READ_COMMITTED ? 1 : 0))
-            .topics(
-                List.of(
-                    new FetchTopic()
-                        .topic(topic.name())
-                        .topicId(topic.id())
-                        .partitions(List.of(wanted))));
+            .isolationLevel((byte) (isolation == Isolation.READ_COMMITTED ? 1 : 0));
     try {
       return outcomeOf(
               cluster.ask(topic.leaderOf(partition.partition()), request, FetchResponse.class))

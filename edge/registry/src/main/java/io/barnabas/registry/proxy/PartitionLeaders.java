@@ -10,6 +10,7 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.PendingRecords;
+import io.barnabas.client.consume.SingleFetch;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
@@ -18,8 +19,6 @@ import io.barnabas.client.network.ResponseTooLargeException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;
-import io.barnabas.protocol.message.FetchRequest.FetchPartition;
-import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.registry.http.HttpError;
@@ -94,18 +93,9 @@ record PartitionLeaders(Cluster cluster) {
    */
   PartitionData fetch(
       TopicView topic, int partition, long offset, int maxBytes, boolean readCommitted) {
-    FetchPartition wanted =
-        new FetchPartition().partition(partition).fetchOffset(offset).partitionMaxBytes(maxBytes);
     FetchRequest request =
-        new FetchRequest()
-            .maxBytes(maxBytes)
-            .isolationLevel((byte) (readCommitted ? 1 : 0))
-            .topics(
-                List.of(
-                    new FetchTopic()
-                        .topic(topic.name())
-                        .topicId(topic.id())
-                        .partitions(List.of(wanted))));
+        SingleFetch.request(topic, partition, offset, maxBytes)
+            .isolationLevel((byte) (readCommitted ? 1 : 0));
     String place = "Offset %d of %s-%d".formatted(offset, topic.name(), partition);
     PartitionData data = dataOf(fetch(topic.leaderOf(partition), request, place));
     if (data.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()) {
