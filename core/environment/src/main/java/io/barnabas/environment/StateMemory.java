@@ -67,6 +67,16 @@ public final class StateMemory {
     return new StateMemory(ResourceBudget.DEFAULT).new Account(limitBytes, limitBytes);
   }
 
+  /** The heap of a string's characters: one beyond Latin-1 makes all take two bytes each. */
+  public static long bytesOf(String text) {
+    for (int i = 0; i < text.length(); i++) {
+      if (text.charAt(i) > 0xff) {
+        return 2L * text.length();
+      }
+    }
+    return text.length();
+  }
+
   public Account of(Kind kind) {
     return Objects.requireNonNull(accounts.get(kind));
   }

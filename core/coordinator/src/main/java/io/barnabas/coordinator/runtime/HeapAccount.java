@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.runtime;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.StateMemory;
 import java.util.Collection;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -23,15 +24,7 @@ public final class HeapAccount implements LongConsumer {
 
   /** A string takes two bytes for each character unless all are Latin-1. */
   public static long bytesOf(@Nullable String text) {
-    if (text == null) {
-      return 0;
-    }
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) > 0xff) {
-        return STRING_BYTES + 2L * text.length();
-      }
-    }
-    return STRING_BYTES + (long) text.length();
+    return text == null ? 0 : STRING_BYTES + StateMemory.bytesOf(text);
   }
 
   /**

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.image;
 
+import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.token.DelegationToken;
@@ -93,16 +94,7 @@ public final class TextSizes {
     return of(principal.type()) + of(principal.name());
   }
 
-  /** One character beyond Latin-1 makes all of a string take two bytes each. */
   private static long of(@Nullable String text) {
-    if (text == null) {
-      return 0;
-    }
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) > 0xff) {
-        return 2L * text.length();
-      }
-    }
-    return text.length();
+    return text == null ? 0 : StateMemory.bytesOf(text);
   }
 }

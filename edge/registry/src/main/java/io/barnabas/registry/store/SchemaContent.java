@@ -1,5 +1,6 @@
 package io.barnabas.registry.store;
 
+import static io.barnabas.environment.StateMemory.bytesOf;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.schema.SchemaReference;
@@ -89,15 +90,5 @@ public record SchemaContent(SchemaText text, String metadata, String ruleSet) {
       bytes += REFERENCE_BYTES + bytesOf(reference.name()) + bytesOf(reference.subject());
     }
     return bytes;
-  }
-
-  /** The JVM keeps a string in one byte a character, unless one character needs two. */
-  static long bytesOf(String text) {
-    for (int i = 0; i < text.length(); i++) {
-      if (text.charAt(i) > 0xff) {
-        return 2L * text.length();
-      }
-    }
-    return text.length();
   }
 }

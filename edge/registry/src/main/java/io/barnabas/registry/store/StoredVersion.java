@@ -1,6 +1,7 @@
 package io.barnabas.registry.store;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.StateMemory;
 import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaText;
 import io.barnabas.schema.SchemaType;
@@ -95,8 +96,8 @@ public record StoredVersion(
   long heapBytes() {
     return FIXED_BYTES
         + (content.hasContract() ? OTHER_GUIDS_BYTES : 0)
-        + SchemaContent.bytesOf(subject)
-        + SchemaContent.bytesOf(otherFields)
+        + StateMemory.bytesOf(subject)
+        + StateMemory.bytesOf(otherFields)
         + content.heapBytes();
   }
 }
