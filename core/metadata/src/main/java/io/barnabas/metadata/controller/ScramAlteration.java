@@ -81,13 +81,12 @@ final class ScramAlteration {
       throw new RefusedException(ErrorCode.UNACCEPTABLE_CREDENTIAL, "Too many iterations");
     }
     UserScramCredentialRecord record =
-        record(
-            upsertion.name(),
-            ScramCredential.ofSalted(
+        ScramCredential.ofSalted(
                 mechanism,
                 copy(upsertion.saltedPassword()),
                 copy(upsertion.salt()),
-                upsertion.iterations()));
+                upsertion.iterations())
+            .toRecord(upsertion.name());
     var known = image.users().credentials(upsertion.name());
     long growthBytes =
         TextSizes.ofCredential(record) - TextSizes.ofCredential(known.get(mechanism.id()));
@@ -97,16 +96,6 @@ final class ScramAlteration {
       limit.grow(TextSizes.Kind.USERS, growthBytes);
     }
     return record;
-  }
-
-  private static UserScramCredentialRecord record(String user, ScramCredential credential) {
-    return new UserScramCredentialRecord()
-        .name(user)
-        .mechanism(credential.mechanism().id())
-        .salt(ByteBuffer.wrap(credential.salt()))
-        .storedKey(ByteBuffer.wrap(credential.storedKey()))
-        .serverKey(ByteBuffer.wrap(credential.serverKey()))
-        .iterations(credential.iterations());
   }
 
   private static ScramMechanism check(String user, byte mechanism) {

@@ -1,5 +1,8 @@
 package io.barnabas.protocol.login;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.metadata.UserScramCredentialRecord;
+import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 
 /**
@@ -61,6 +64,18 @@ public final class ScramCredential {
         mechanism.hash(mechanism.sign(saltedPassword, "Client Key")),
         mechanism.sign(saltedPassword, "Server Key"),
         iterations);
+  }
+
+  /** The metadata record that gives it to a user. */
+  @Internal
+  public UserScramCredentialRecord toRecord(String user) {
+    return new UserScramCredentialRecord()
+        .name(user)
+        .mechanism(mechanism.id())
+        .salt(ByteBuffer.wrap(salt))
+        .storedKey(ByteBuffer.wrap(storedKey))
+        .serverKey(ByteBuffer.wrap(serverKey))
+        .iterations(iterations);
   }
 
   /** Whether it is of this password; takes milliseconds. */

@@ -5,8 +5,6 @@ import io.barnabas.network.login.Nonces;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.login.ScramCredential;
 import io.barnabas.protocol.login.ScramMechanism;
-import io.barnabas.protocol.metadata.UserScramCredentialRecord;
-import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.List;
@@ -50,7 +48,7 @@ final class NewUsers {
     if (name.isEmpty() || parts.containsKey("password") == parts.containsKey("saltedpassword")) {
       throw new UsageException("--add-scram needs a name, and a password or a saltedpassword");
     }
-    return record(name, credential(mechanism, parts));
+    return credential(mechanism, parts).toRecord(name);
   }
 
   private static Map<String, String> parts(String text) {
@@ -82,15 +80,5 @@ final class NewUsers {
     } catch (IllegalArgumentException e) {
       throw new UsageException("--add-scram has a number or a Base64 text that can't be read");
     }
-  }
-
-  private static Message record(String name, ScramCredential credential) {
-    return new UserScramCredentialRecord()
-        .name(name)
-        .mechanism(credential.mechanism().id())
-        .salt(ByteBuffer.wrap(credential.salt()))
-        .storedKey(ByteBuffer.wrap(credential.storedKey()))
-        .serverKey(ByteBuffer.wrap(credential.serverKey()))
-        .iterations(credential.iterations());
   }
 }
