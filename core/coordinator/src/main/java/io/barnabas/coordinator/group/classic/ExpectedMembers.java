@@ -40,10 +40,6 @@ final class ExpectedMembers {
     return deadlines.isEmpty();
   }
 
-  int size() {
-    return deadlines.size();
-  }
-
   /** Returns whether it was expected. */
   boolean remove(String memberId) {
     Deadline deadline = deadlines.remove(memberId);
