@@ -29,6 +29,26 @@ public interface Disk {
     return this;
   }
 
+  /** The disk of a file in a partition's folder. */
+  @Internal
+  default Disk of(VolumeFile segment) {
+    return of(segment.path().resolveSibling("").resolveSibling(""));
+  }
+
+  /** A shard's lane for appends. Where threads suffice, it waits for no other lane's syncs. */
+  @Internal
+  default Lane writeLane(int shardIndex) {
+    return lane(shardIndex);
+  }
+
+  /**
+   * Whether this is one of several disks, and a call to it has lasted {@link DiskWait#STALL_MS}.
+   */
+  @Internal
+  default boolean isStalled() {
+    return false;
+  }
+
   /**
    * For how long the oldest call to the device that is under way has lasted; 0 without one. A disk
    * that can't tell says {@link Long#MAX_VALUE}.

@@ -37,4 +37,10 @@ public interface Exchange {
    * memory back.
    */
   void complete();
+
+  /** Keeps the frame's memory beyond the response, until the result is run on this shard. */
+  @Internal
+  default Runnable retain() {
+    return () -> {};
+  }
 }

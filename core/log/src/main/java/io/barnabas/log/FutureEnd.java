@@ -33,7 +33,7 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     return source
         .close()
         .thenCompose(_ -> copy.close())
-        .thenCompose(_ -> LogLanes.of(shard, copy.topicPartition()).flush().submit(end))
+        .thenCompose(_ -> LogLanes.of(shard, copy.identity()).flush().submit(end))
         .thenApply(
             _ ->
                 new StartPoint(

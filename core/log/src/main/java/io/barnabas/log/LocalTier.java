@@ -87,11 +87,15 @@ public record LocalTier(PartitionLog log) {
 
   /** For work that no append must wait for. */
   public Lane coldLane() {
-    return log.state().shard().disk().coldLane(log.topicPartition().hashCode());
+    return log.state()
+        .shard()
+        .disk()
+        .of(log.identity().directory())
+        .coldLane(log.topicPartition().hashCode());
   }
 
   private LogLanes lanes() {
-    return LogLanes.of(log.state().shard(), log.topicPartition());
+    return LogLanes.of(log.state().shard(), log.identity());
   }
 
   private <T> CompletionStage<T> ifAvailable(Supplier<CompletionStage<T>> work) {

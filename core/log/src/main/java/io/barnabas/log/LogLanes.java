@@ -7,13 +7,13 @@ import io.barnabas.environment.Shard;
 /** The lanes of one log: neither cold reads nor syncs hold up its writes. */
 public record LogLanes(Lane write, Lane read, Lane flush) {
   /**
-   * All logs of a shard write on one lane, so that a turn in which many of them were appended to
-   * wakes one disk thread, and not one for each.
+   * All logs of a shard and directory write on one lane, so that a turn in which many of them were
+   * appended to wakes one disk thread, and not one for each.
    */
-  static LogLanes of(Shard shard, TopicPartition topicPartition) {
-    Disk disk = shard.disk();
-    int key = 2 * topicPartition.hashCode();
-    return new LogLanes(disk.lane(shard.index()), disk.lane(key), disk.lane(key + 1));
+  static LogLanes of(Shard shard, LogIdentity identity) {
+    Disk disk = shard.disk().of(identity.directory());
+    int key = 2 * identity.topicPartition().hashCode();
+    return new LogLanes(disk.writeLane(shard.index()), disk.lane(key), disk.lane(key + 1));
   }
 
   /**
@@ -21,6 +21,10 @@ public record LogLanes(Lane write, Lane read, Lane flush) {
    * at once: on the shard's lane each would wait for all before it.
    */
   static Lane forChanges(LogState state) {
-    return state.shard().disk().lane(~state.identity().topicPartition().hashCode());
+    return state
+        .shard()
+        .disk()
+        .of(state.identity().directory())
+        .lane(~state.identity().topicPartition().hashCode());
   }
 }

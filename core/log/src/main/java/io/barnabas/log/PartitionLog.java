@@ -62,8 +62,7 @@ public final class PartitionLog {
     this.listener = listener;
     LifeOwner owner = new LifeOwner();
     LogState state = new LogState(shard, identity, config, loaded, owner::integrityOf);
-    this.life =
-        new LogLife(LogLanes.of(shard, identity.topicPartition()), state, start, journal, owner);
+    this.life = new LogLife(LogLanes.of(shard, identity), state, start, journal, owner);
   }
 
   /**
@@ -92,7 +91,7 @@ public final class PartitionLog {
       StartPoint known,
       LogListener listener,
       @Nullable ShardJournal journal) {
-    LogLanes lanes = LogLanes.of(shard, identity.topicPartition());
+    LogLanes lanes = LogLanes.of(shard, identity);
     RecoveredLog content = ShardJournal.recovered(journal, identity, known);
     StartPoint start = known.withRecoveryPoint(content.recoveryPoint());
     // All logs of a shard are opened at a start; on its lane each would wait for those before it.
@@ -122,7 +121,7 @@ public final class PartitionLog {
     CompletionStage<Void> forgotten =
         journal == null ? CompletableFuture.completedStage(null) : journal.forgetFound(identity);
     return forgotten.thenCompose(
-        _ -> LogDeletion.run(shard, LogLanes.of(shard, identity.topicPartition()), identity));
+        _ -> LogDeletion.run(shard, LogLanes.of(shard, identity), identity));
   }
 
   private final class LifeOwner implements LogLife.Owner {

@@ -406,7 +406,8 @@ public final class Replica {
   /** Lets all of the local log go, and begins it anew behind records in remote storage. */
   CompletionStage<Void> beginAt(RemoteSeed seed) {
     LogIdentity identity = log.identity();
-    Lane lane = world.shard().disk().lane(identity.topicPartition().hashCode());
+    Lane lane =
+        world.shard().disk().of(identity.directory()).lane(identity.topicPartition().hashCode());
     return beginAt(
         seed.offset(),
         () -> lane.submit(FileChange.work(it -> seed.write(it, identity))).thenAccept(_ -> {}));

@@ -18,6 +18,7 @@ import io.barnabas.network.NettyShards;
 import io.barnabas.network.ProcessResources;
 import io.barnabas.observability.http.ListenerAccess;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 
 /** A broker on the real world: this machine's threads, files and sockets. */
@@ -49,9 +50,12 @@ public final class BrokerProcess {
     BrokerConfig.checkStart(config);
     ResourceBudget budget = fitted.resources();
     DiskThreads diskThreads =
-        new DiskThreads(
+        DiskThreads.of(
             new NioVolume(budget.of(Share.OPEN_FILES), budget.of(Share.DIRECT_IO)),
-            config.numIoThreads());
+            config.numIoThreads(),
+            budget.shards(),
+            config.storage().logDirs().stream().map(Path::of).toList(),
+            Path.of(config.storage().metadataLogDir()));
     NettyShards shards =
         NettyShards.start(
             budget, new SystemClock(), _ -> new SystemRandomness(), diskThreads::diskOf);

@@ -88,7 +88,8 @@ final class ColdReads {
 
   private CompletionStage<?> read(FileSlice piece) {
     VolumeFile file = piece.file();
-    return disk.coldLane(laneKey)
+    return disk.of(file)
+        .coldLane(laneKey)
         .submit(
             _ -> {
               boolean isCold = !file.isInMemory(piece.position(), piece.sizeBytes());

@@ -111,6 +111,15 @@ final class NettyExchange implements Exchange {
   }
 
   @Override
+  public Runnable retain() {
+    released = true;
+    return () -> {
+      giveBack();
+      connection.atTurnEnd();
+    };
+  }
+
+  @Override
   public void release() {
     if (ended || released) {
       throw new IllegalStateException("The memory was given back before");

@@ -3,17 +3,24 @@ package io.barnabas.environment.real;
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.CommitWork;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.DiskWait;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * The threads that wait for the disk so that shards need not. Lanes are striped over the threads; a
- * lane stays on one thread, which is what keeps its order.
+ * lane stays on one thread, which is what keeps its order. Of several directories each has its own
+ * threads.
  */
 public final class DiskThreads implements AutoCloseable {
   /** A second reader goes on while the first waits; more would only crowd the device. */
@@ -25,17 +32,53 @@ public final class DiskThreads implements AutoCloseable {
   private final AtomicInteger commitThreads = new AtomicInteger();
   private final List<CallClock> clocks = new CopyOnWriteArrayList<>();
 
+  private final Map<Path, DiskThreads> directories = new HashMap<>();
+  private final String suffix;
+
+  /**
+   * The first threads, which only have the write lane of one shard each; 0 if there are too few.
+   */
+  private final int writeThreads;
+
   /** Starts {@code count} threads that work on a volume, and those for cold reads. */
   public DiskThreads(Volume volume, int count) {
+    this(volume, count, 0, "");
+  }
+
+  /** Starts {@code count} threads for each log directory. */
+  @Internal
+  public static DiskThreads of(
+      Volume volume, int count, int shards, List<Path> logDirs, Path metadataDir) {
+    Map<Path, Integer> counts = new LinkedHashMap<>();
+    logDirs.forEach(it -> counts.put(keyOf(it), count));
+    counts.putIfAbsent(keyOf(metadataDir), 1);
+    if (counts.size() == 1) {
+      return new DiskThreads(volume, count, shards, "");
+    }
+    DiskThreads common = new DiskThreads(volume, 1);
+    counts.forEach(
+        (path, own) ->
+            common.directories.put(
+                path, new DiskThreads(volume, own, shards, "-dir" + common.directories.size())));
+    return common;
+  }
+
+  private static Path keyOf(Path directory) {
+    return directory.toAbsolutePath().normalize();
+  }
+
+  private DiskThreads(Volume volume, int count, int shards, String suffix) {
     if (count < 1) {
       throw new IllegalArgumentException("At least one disk thread is needed, not " + count);
     }
     this.volume = volume;
+    this.suffix = suffix;
+    writeThreads = shards <= count / 2 ? shards : 0;
     for (int index = 0; index < count; index++) {
-      threads.add(new DiskThread("disk-" + index, volume, newClock()));
+      threads.add(new DiskThread("disk-" + index + suffix, volume, newClock()));
     }
     for (int index = 0; index < COLD_THREADS; index++) {
-      coldThreads.add(new DiskThread("cold-" + index, volume, newClock()));
+      coldThreads.add(new DiskThread("cold-" + index + suffix, volume, newClock()));
     }
     threads.forEach(DiskThread::start);
     coldThreads.forEach(DiskThread::start);
@@ -49,7 +92,14 @@ public final class DiskThreads implements AutoCloseable {
 
   /** The disk of a shard: its work is done here and completed there. */
   public Disk diskOf(Shard shard) {
-    return new ThreadedDisk(lanes(shard, threads), lanes(shard, coldThreads), this);
+    Map<Path, Disk> disks = new HashMap<>();
+    directories.forEach((path, own) -> disks.put(path, own.diskOf(shard)));
+    return new ThreadedDisk(
+        lanes(shard, threads.subList(0, writeThreads)),
+        lanes(shard, threads.subList(writeThreads, threads.size())),
+        lanes(shard, coldThreads),
+        disks,
+        this);
   }
 
   private static List<ShardLane> lanes(Shard shard, List<DiskThread> threads) {
@@ -66,14 +116,38 @@ public final class DiskThreads implements AutoCloseable {
     coldThreads.forEach(DiskThread::finish);
     threads.forEach(DiskThread::awaitEnd);
     coldThreads.forEach(DiskThread::awaitEnd);
+    directories.values().forEach(DiskThreads::close);
   }
 
-  private record ThreadedDisk(List<ShardLane> lanes, List<ShardLane> coldLanes, DiskThreads owner)
+  private record ThreadedDisk(
+      List<ShardLane> writeLanes,
+      List<ShardLane> lanes,
+      List<ShardLane> coldLanes,
+      Map<Path, Disk> directories,
+      DiskThreads owner)
       implements Disk {
+    @Override
+    public Disk of(Path directory) {
+      return directories.isEmpty() ? this : directories.getOrDefault(keyOf(directory), this);
+    }
+
+    @Override
+    public boolean isStalled() {
+      return !owner.suffix.isEmpty() && longestCallMs() >= DiskWait.STALL_MS;
+    }
+
+    @Override
+    public Lane writeLane(int shardIndex) {
+      return writeLanes.isEmpty() ? lane(shardIndex) : writeLanes.get(shardIndex);
+    }
+
     @Override
     public <E, R> CommitLane<E, R> commitLane(CommitWork<E, R> work) {
       return CommitThread.start(
-          "commit-" + owner.commitThreads.incrementAndGet(), owner.volume, work, owner.newClock());
+          "commit-" + owner.commitThreads.incrementAndGet() + owner.suffix,
+          owner.volume,
+          work,
+          owner.newClock());
     }
 
     @Override

@@ -4,9 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.CommitLane;
+import io.barnabas.environment.Disk;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.task.Defects;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -50,6 +52,31 @@ class DiskThreadsTest {
     List<Integer> expected = IntStream.range(0, count).boxed().toList();
     assertThat(done).isEqualTo(expected);
     assertThat(completed).isEqualTo(expected);
+  }
+
+  @Test
+  void blockedLanesHoldNeitherAnotherDirectoryNorTheWriteLane() throws Exception {
+    Path bad = Path.of("bad");
+    Path good = Path.of("good");
+    Path metadata = Path.of("metadata");
+    CompletableFuture<Void> device = new CompletableFuture<>();
+    try (DiskThreads own = DiskThreads.of(new NioVolume(), 2, 1, List.of(bad, good), metadata)) {
+      Disk disk = own.diskOf(first);
+      try {
+        for (int key = 0; key < 16; key++) {
+          var _ = disk.of(bad).lane(key).submit(_ -> device.join());
+          var _ = disk.of(bad.toAbsolutePath()).coldLane(key).submit(_ -> device.join());
+        }
+        for (Disk other : List.of(disk, disk.of(good), disk.of(metadata))) {
+          assertThat(other.longestCallMs()).isZero();
+          other.lane(0).submit(_ -> true).toCompletableFuture().get();
+          other.coldLane(0).submit(_ -> true).toCompletableFuture().get();
+        }
+        disk.of(bad).writeLane(0).submit(_ -> true).toCompletableFuture().get();
+      } finally {
+        device.complete(null);
+      }
+    }
   }
 
   /** Work that waits behind others, however long, makes no call look slow. */

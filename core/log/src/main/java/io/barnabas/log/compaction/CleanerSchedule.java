@@ -1,5 +1,7 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.environment.DiskWait;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -7,21 +9,29 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.PartitionLog;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Compacts the logs of one shard, one at a time, the dirtiest first. To be used on the shard. */
 public final class CleanerSchedule {
   private final Shard shard;
-  private final Lane lane;
+  private final Function<Path, Lane> lanes;
   private final CleanerPool pool;
   private final Supplier<Collection<PartitionLog>> logs;
   private final Task rounds;
+
+  /** A cleaning on a stalled disk outlasts its turn. */
+  private final Set<PartitionLog> cleaning = new HashSet<>();
 
   /**
    * @param lane for the disk work, in slices; shards that share a disk thread by it take turns
@@ -35,8 +45,18 @@ public final class CleanerSchedule {
   /** A schedule that takes turns with those of other shards. */
   public CleanerSchedule(
       Shard shard, Lane lane, CleanerPool pool, Supplier<Collection<PartitionLog>> logs) {
+    this(shard, pool, logs, _ -> lane);
+  }
+
+  /** A schedule with a lane for each log directory. */
+  @Internal
+  public CleanerSchedule(
+      Shard shard,
+      CleanerPool pool,
+      Supplier<Collection<PartitionLog>> logs,
+      Function<Path, Lane> lanes) {
     this.shard = shard;
-    this.lane = lane;
+    this.lanes = lanes;
     this.pool = pool;
     this.logs = logs;
     rounds = new Tasks(shard).loop("log compaction", new Backoff(1_000, 30_000), this::inTurn);
@@ -71,7 +91,9 @@ public final class CleanerSchedule {
 
   private CompletionStage<Boolean> round() {
     List<PartitionLog> compacted =
-        logs.get().stream().filter(log -> log.config().retention().compact()).toList();
+        logs.get().stream()
+            .filter(log -> log.config().retention().compact() && !cleaning.contains(log))
+            .toList();
     List<Job> jobs = new ArrayList<>();
     return Stages.all(compacted, log -> plan(log, jobs)).thenCompose(_ -> cleanMostUrgent(jobs));
   }
@@ -79,14 +101,27 @@ public final class CleanerSchedule {
   /** A log whose files can't be looked into has nothing to do for now. */
   private CompletionStage<Void> plan(PartitionLog log, List<Job> jobs) {
     return Stages.settled(
-        Stages.attempt(() -> log.planCleaning(lane))
+        onDiskOf(log, Optional.<CleaningPlan>empty(), log::planCleaning)
             .thenAccept(plan -> plan.ifPresent(found -> jobs.add(new Job(log, found)))));
   }
 
   private CompletionStage<Boolean> cleanMostUrgent(List<Job> jobs) {
     return jobs.stream()
         .max(Comparator.comparingDouble(Job::urgency))
-        .map(job -> job.log().clean(job.plan(), lane, pool::limits))
+        .map(job -> onDiskOf(job.log(), false, lane -> clean(job, lane)))
         .orElseGet(() -> CompletableFuture.completedStage(false));
+  }
+
+  private CompletionStage<Boolean> clean(Job job, Lane lane) {
+    CompletionStage<Boolean> cleaned = job.log().clean(job.plan(), lane, pool::limits);
+    cleaning.add(job.log());
+    return cleaned.whenComplete((_, _) -> cleaning.remove(job.log()));
+  }
+
+  private <T> CompletionStage<T> onDiskOf(
+      PartitionLog log, T ifStalled, Function<Lane, CompletionStage<T>> work) {
+    Path directory = log.identity().directory();
+    return new DiskWait(shard, directory)
+        .orElse(ifStalled, () -> work.apply(lanes.apply(directory)));
   }
 }

@@ -1,10 +1,13 @@
 package io.barnabas.log.integrity;
 
+import io.barnabas.environment.DiskWait;
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.PartitionLog;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,6 +36,7 @@ public final class Scrubber {
   private static final long FIRST_REST_MS = 2_000;
   private static final long MIN_REST_MS = 15_000;
   private static final int REST_FACTOR = 20;
+  private static final long STALLED = -1;
 
   private final Shard shard;
   private final long bytesPerSecond;
@@ -92,13 +96,16 @@ public final class Scrubber {
     if (current == null || current.scrub().isDone() || current.log().unavailable().isPresent()) {
       return CompletableFuture.completedStage(nextLog());
     }
+    Path directory = current.log().identity().directory();
+    Lane lane = shard.disk().of(directory).coldLane(shard.index());
     CompletionStage<Long> read =
-        current.scrub().step(shard.disk().coldLane(shard.index()), STEP_BYTES);
+        new DiskWait(shard, directory)
+            .orElse(STALLED, () -> current.scrub().step(lane, STEP_BYTES));
     return read.thenApply(
         bytes -> {
           long pauseMs = Math.ceilDiv(1_000 * Math.max(bytes, MIN_STEP_BYTES), bytesPerSecond);
           passMs += pauseMs;
-          job = current;
+          job = bytes == STALLED ? null : current;
           return Math.max(minPauseMs, pauseMs);
         });
   }

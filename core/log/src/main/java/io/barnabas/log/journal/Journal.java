@@ -1,6 +1,7 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.environment.CommitLane;
+import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -33,12 +34,12 @@ public final class Journal {
   /** The logs that were found and deleted since. Their partitions may come back with new logs. */
   private final Set<JournalKey> forgotten = ConcurrentHashMap.newKeySet();
 
-  private Journal(Shard shard, JournalTerms terms, JournalRecovery found) {
+  private Journal(Disk disk, JournalTerms terms, JournalRecovery found) {
     this.terms = terms;
     this.recovered = found.entries();
     this.foundSequence = found.files().lastSequence();
     this.loss = found.loss();
-    this.lane = shard.disk().commitLane(new JournalCommits(terms, found.files()));
+    this.lane = disk.commitLane(new JournalCommits(terms, found.files()));
   }
 
   /**
@@ -65,9 +66,10 @@ public final class Journal {
       Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded) {
     return shard
         .disk()
+        .of(folder)
         .lane(folder.hashCode())
         .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume)))
-        .thenApply(found -> new Journal(shard, terms, found));
+        .thenApply(found -> new Journal(shard.disk().of(folder), terms, found));
   }
 
   /** Whether records that earlier runs have acknowledged may be missing. */

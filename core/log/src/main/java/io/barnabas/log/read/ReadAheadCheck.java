@@ -64,7 +64,7 @@ final class ReadAheadCheck {
   }
 
   private Lane laneFor(FileSlice slice) {
-    Disk disk = state.shard().disk();
+    Disk disk = state.shard().disk().of(state.identity().directory());
     int key = state.identity().topicPartition().partition();
     return slice.file().isInMemory(slice.position(), slice.sizeBytes())
         ? disk.lane(key)

@@ -132,6 +132,7 @@ public final class ShardJournal {
     }
     return shard
         .disk()
+        .of(identity.directory())
         .lane(identity.topicPartition().hashCode())
         .submit(FileChange.work(volume -> new JournalSpill(volume, identity.folder()).write(found)))
         .thenRun(() -> settle(identity))

@@ -46,7 +46,7 @@ public final class LocalMetadataStore implements MetadataStore {
   public LocalMetadataStore(Shard shard, Path logDir, int nodeId) {
     this.shard = shard;
     this.folder = logDir.resolve(FileNames.FOLDER);
-    this.lane = shard.disk().lane(FileNames.FOLDER.hashCode());
+    this.lane = shard.disk().of(logDir).lane(FileNames.FOLDER.hashCode());
     this.nodeId = nodeId;
     this.log = new MetadataLog(folder);
     this.reserve = new ReserveFile(logDir);

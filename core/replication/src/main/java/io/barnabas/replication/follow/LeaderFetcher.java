@@ -20,6 +20,7 @@ import io.barnabas.replication.Brokers;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.follow.FollowerWrites.Write;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -32,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Fetches from one leader for all partitions of a shard that follow it, one request after the
- * other: the next one goes out when what the last one brought is durable. One shard.
+ * other: the next one goes out when what the last one brought is durable, or late. One shard.
  */
 final class LeaderFetcher {
   private static final int RETRY_MS = 50;
@@ -48,6 +49,7 @@ final class LeaderFetcher {
   private final Map<FetchKey, PartitionFollower> followers = new LinkedHashMap<>();
   private final FollowerSession session = new FollowerSession();
   private final Task fetches;
+  private final FollowerWrites writes;
   private @Nullable RequestChannel channel;
 
   /** Whether a fetch waits at the leader, and nothing behind it. */
@@ -60,11 +62,16 @@ final class LeaderFetcher {
     this.brokers = brokers;
     this.settings = settings;
     this.leader = leader;
+    writes = new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon);
     fetches = new Tasks(shard).loop("replica fetch", Backoff.fixed(RETRY_MS), () -> fetch(nowNs()));
   }
 
   void add(PartitionFollower follower) {
     followers.put(follower.key(), follower);
+    fetchSoon();
+  }
+
+  private void fetchSoon() {
     if (awaitsAnswer && channel != null) {
       // The leader answers what waits there when another request comes.
       awaitsAnswer = false;
@@ -78,6 +85,7 @@ final class LeaderFetcher {
 
   void remove(PartitionFollower follower) {
     followers.remove(follower.key(), follower);
+    writes.forget(follower);
     if (followers.isEmpty() && channel != null) {
       channel.close();
       channel = null;
@@ -94,7 +102,8 @@ final class LeaderFetcher {
     }
     List<FetchPartition> wanted = new ArrayList<>();
     for (PartitionFollower follower : followers.values()) {
-      FetchPartition next = follower.next(settings.partitionMaxBytes());
+      FetchPartition next =
+          writes.mayFetch(follower) ? follower.next(settings.partitionMaxBytes()) : null;
       if (next != null) {
         wanted.add(next);
       }
@@ -108,8 +117,7 @@ final class LeaderFetcher {
     awaitsAnswer = true;
     return open.borrow(request(wanted), FetchResponse.class, settings.timeoutMs())
         .whenComplete(this::onAnswer)
-        .thenCompose(
-            answer -> workIn(answer.message()).whenComplete((_, _) -> answer.release().run()))
+        .thenCompose(this::workIn)
         .thenCompose(_ -> fetch(runBeganNs));
   }
 
@@ -165,18 +173,21 @@ final class LeaderFetcher {
     }
   }
 
-  private CompletionStage<Void> workIn(FetchResponse response) {
-    List<CompletableFuture<Void>> works = new ArrayList<>();
-    for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
+  private CompletionStage<Void> workIn(LentAnswer<FetchResponse> answer) {
+    List<Write> works = new ArrayList<>();
+    long bytes = 0;
+    for (FetchResponse.FetchableTopicResponse topic : answer.message().responses()) {
       for (PartitionData partition : topic.partitions()) {
         PartitionFollower follower =
             followers.get(new FetchKey(topic.topicId(), "", partition.partitionIndex()));
         if (follower != null) {
-          works.add(workIn(follower, partition).toCompletableFuture());
+          bytes += partition.records() == null ? 0 : partition.records().sizeBytes();
+          works.add(new Write(follower, workIn(follower, partition).toCompletableFuture()));
         }
       }
     }
-    return CompletableFuture.allOf(works.toArray(CompletableFuture[]::new));
+    Stages.whenDone(FollowerWrites.all(works), (_, _) -> answer.release().run());
+    return writes.await(works, bytes);
   }
 
   private CompletionStage<Void> workIn(PartitionFollower follower, PartitionData partition) {

@@ -149,6 +149,6 @@ public final class LogDownload {
   }
 
   private Lane lane() {
-    return remote.shard().disk().coldLane(log.topicPartition().hashCode());
+    return remote.shard().disk().of(log.directory()).coldLane(log.topicPartition().hashCode());
   }
 }

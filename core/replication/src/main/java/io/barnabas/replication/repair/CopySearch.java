@@ -84,7 +84,12 @@ final class CopySearch {
     this.assignment = assignment;
     this.own = own;
     this.isWanted = isWanted;
-    this.lane = world.shard().disk().lane(own.identity().topicPartition().hashCode());
+    this.lane =
+        world
+            .shard()
+            .disk()
+            .of(own.identity().directory())
+            .lane(own.identity().topicPartition().hashCode());
   }
 
   /** Never fails. */

@@ -150,7 +150,8 @@ final class Failback {
 
   private CompletionStage<Void> finish(TailCut tail) {
     StartPoint before = life.stored().start();
-    Lane lane = world.shard().disk().coldLane(life.partition().hashCode());
+    Lane lane =
+        world.shard().disk().of(life.identity().directory()).coldLane(life.partition().hashCode());
     return life.forgetJournal(true)
         .thenCompose(_ -> lane.submit(volume -> tail.run(volume, before)))
         .thenAccept(result -> onTailCut(tail, result))

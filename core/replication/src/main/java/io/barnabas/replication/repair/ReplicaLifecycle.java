@@ -767,7 +767,7 @@ public final class ReplicaLifecycle {
   }
 
   <T> CompletionStage<T> onLane(DiskWork<T> work) {
-    return shard.disk().lane(partition().hashCode()).submit(work);
+    return shard.disk().of(identity().directory()).lane(partition().hashCode()).submit(work);
   }
 
   private CompletionStage<StartPoint> confirmedStart() {
@@ -1132,7 +1132,8 @@ public final class ReplicaLifecycle {
         };
     return shard
         .disk()
-        .lane(shard.index())
+        .of(identity().directory())
+        .writeLane(shard.index())
         .submit(FileChange.work(move))
         .thenRun(() -> store(StartPoint.UNKNOWN, 0))
         .thenCompose(_ -> host.checkpoint());

@@ -8,21 +8,25 @@ import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Collectors;
 
 /**
  * Writes the checkpoint files from time to time, when something must be remembered, and a last time
- * at the end. To be used on the home shard.
+ * at the end. No directory waits for another. To be used on the home shard.
  */
 final class CheckpointKeeper {
 
@@ -33,6 +37,8 @@ final class CheckpointKeeper {
   private final OffsetCheckpoints files;
   private final Supplier<GivenPartitions> given;
   private final List<Wait> waiting = new ArrayList<>();
+  private final Set<Path> due = new LinkedHashSet<>();
+  private final Set<Path> busy = new HashSet<>();
   private final Tasks tasks;
   private final Task writes;
   private boolean isShuttingDown;
@@ -71,6 +77,7 @@ final class CheckpointKeeper {
   private void writeIfChanged(List<Long> changes) {
     if (!changes.equals(writtenChanges)) {
       writtenChanges = changes;
+      due.addAll(files.directories());
       writes.runNow();
     }
   }
@@ -78,17 +85,34 @@ final class CheckpointKeeper {
   /** Writes what has changed, once for all that is asked for meanwhile. */
   void writeNow() {
     writtenChanges = List.of();
+    due.addAll(files.directories());
     writes.runNow();
   }
 
   private CompletionStage<Long> write() {
-    List<Wait> served = List.copyOf(waiting);
-    waiting.clear();
-    return partitions
-        .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
-        .thenCompose(this::writeAll)
-        .whenComplete((notWritten, _) -> onWritten(served, notWritten))
-        .thenApply(_ -> waiting.isEmpty() ? Task.IDLE : RETRY_MS);
+    List<Path> directories = due.stream().filter(it -> !busy.contains(it)).toList();
+    if (directories.isEmpty()) {
+      return CompletableFuture.completedStage(Task.IDLE);
+    }
+    CompletionStage<Map<Path, List<CheckpointedOffsets>>> offsets =
+        partitions
+            .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
+            .thenApply(
+                all ->
+                    all.stream()
+                        .flatMap(List::stream)
+                        .collect(Collectors.groupingBy(it -> it.identity().directory())));
+    for (Path directory : directories) {
+      due.remove(directory);
+      busy.add(directory);
+      List<Wait> served = waiting.stream().filter(it -> it.directory().equals(directory)).toList();
+      waiting.removeIf(it -> it.directory().equals(directory));
+      Stages.whenDone(
+          offsets.thenCompose(all -> writeIn(directory, all.getOrDefault(directory, List.of()))),
+          (notWritten, failure) ->
+              onWritten(directory, served, failure == null && notWritten.isEmpty()));
+    }
+    return offsets.thenApply(_ -> Task.IDLE);
   }
 
   /** One who waits until what is to be said of a directory's logs is in its files. */
@@ -105,6 +129,7 @@ final class CheckpointKeeper {
         () -> {
           Wait wait = new Wait(directory, new CompletableFuture<>());
           waiting.add(wait);
+          due.add(directory);
           writeNow();
           return wait.done();
         });
@@ -115,12 +140,13 @@ final class CheckpointKeeper {
     isShuttingDown = true;
   }
 
-  private void onWritten(List<Wait> served, @Nullable Set<Path> notWritten) {
-    if (notWritten == null || !notWritten.isEmpty()) {
+  private void onWritten(Path directory, List<Wait> served, boolean isWritten) {
+    busy.remove(directory);
+    if (!isWritten) {
       writtenChanges = List.of();
     }
     for (Wait wait : served) {
-      if (notWritten != null && !notWritten.contains(wait.directory())) {
+      if (isWritten) {
         wait.done().complete(null);
       } else if (isShuttingDown) {
         wait.done()
@@ -130,12 +156,18 @@ final class CheckpointKeeper {
         waiting.add(wait);
       }
     }
+    if (due.contains(directory)) {
+      writes.runWithin(0);
+    } else if (!isWritten && !served.isEmpty()) {
+      due.add(directory);
+      writes.runWithin(RETRY_MS);
+    }
   }
 
-  private CompletionStage<Set<Path>> writeAll(List<List<CheckpointedOffsets>> byShard) {
+  private CompletionStage<Set<Path>> writeIn(Path directory, List<CheckpointedOffsets> offsets) {
     return tasks.isClosed()
         ? CompletableFuture.completedStage(Set.of())
-        : writeCurrent(byShard.stream().flatMap(List::stream).toList());
+        : files.writeIn(List.of(directory), current(offsets));
   }
 
   /**
@@ -144,12 +176,12 @@ final class CheckpointKeeper {
    */
   CompletionStage<Set<Path>> writeLast(List<CheckpointedOffsets> all) {
     tasks.close();
-    return writeCurrent(all);
+    return files.write(current(all));
   }
 
   /** Leaves out what was deleted, or given to others, since it was asked. */
-  private CompletionStage<Set<Path>> writeCurrent(List<CheckpointedOffsets> all) {
+  private List<CheckpointedOffsets> current(List<CheckpointedOffsets> all) {
     GivenPartitions current = given.get();
-    return files.write(all.stream().filter(known -> current.has(known.identity())).toList());
+    return all.stream().filter(known -> current.has(known.identity())).toList();
   }
 }

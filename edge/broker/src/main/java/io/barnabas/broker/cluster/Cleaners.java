@@ -2,7 +2,6 @@ package io.barnabas.broker.cluster;
 
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
-import io.barnabas.environment.Lane;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -43,8 +42,13 @@ final class Cleaners {
   }
 
   private CompletionStage<CleanerSchedule> start(ShardPartitions owner) {
-    Lane lane = owner.shard().disk().lane(FIRST_LANE + owner.shard().index());
-    CleanerSchedule schedule = new CleanerSchedule(owner.shard(), lane, pool, owner::compactedLogs);
+    Shard shard = owner.shard();
+    CleanerSchedule schedule =
+        new CleanerSchedule(
+            shard,
+            pool,
+            owner::compactedLogs,
+            directory -> shard.disk().of(directory).lane(FIRST_LANE + shard.index()));
     schedule.start();
     return CompletableFuture.completedStage(schedule);
   }

@@ -145,7 +145,10 @@ public final class LocalPartitions {
 
   ImageListener host(ClusterImage loaded, Optional<RemoteStorage> remote) {
     Journals opened = logDirs.journals();
-    long tailBytes = config.storage().tailCacheBytes() / partitions.shards().size();
+    long tailBytes =
+        config.storage().tailCacheBytes()
+            / partitions.shards().size()
+            / config.storage().logDirs().size();
     partitions.orderAll(shard -> shard.useJournals(opened.byDirectory(), tailBytes));
     partitions.orderAll(
         shard ->

@@ -42,6 +42,7 @@ public final class Fetch {
   private final FetchSessions sessions;
   private final ClusterImage image;
   private final Partitions partitions;
+  private final LateReads lateReads;
   private final int maxBytes;
 
   /**
@@ -58,10 +59,11 @@ public final class Fetch {
     List<ConversionQueue> conversions =
         partitions.shards().stream().map(ConversionQueue::new).toList();
     List<FetchQueue> queues = partitions.shards().stream().map(FetchQueue::new).toList();
+    List<LateReads> late = partitions.shards().stream().map(LateReads::new).toList();
     return call -> {
       FetchSessions sessions = sessionsByShard.get(call.shard().index());
       call.metrics().watch(sessions);
-      new Fetch(call, sessions, image.get(), partitions, maxBytes)
+      new Fetch(call, sessions, image.get(), partitions, late.get(call.shard().index()), maxBytes)
           .start(queues.get(call.shard().index()), conversions.get(call.shard().index()));
     };
   }
@@ -71,7 +73,9 @@ public final class Fetch {
       FetchSessions sessions,
       ClusterImage image,
       Partitions partitions,
+      LateReads lateReads,
       int maxBytes) {
+    this.lateReads = lateReads;
     this.call = call;
     this.sessions = sessions;
     this.image = image;
@@ -136,6 +140,9 @@ public final class Fetch {
                         ? FetchTarget.unknown(it, ErrorCode.NOT_LEADER_OR_FOLLOWER)
                         : target(it.upTo(limits.maxBytes()), highWatermarks, isAllowed))
             .toList();
+    if (targets.size() > 1 && partitions.hasSeveralDirectories(call.shard())) {
+      targets.forEach(it -> it.limitBy(lateReads));
+    }
     FetchAnswer answer =
         new FetchAnswer(context, format, readCommitted, call.metrics(), reader, image);
     Supplier<CompletionStage<FetchResponse>> response =

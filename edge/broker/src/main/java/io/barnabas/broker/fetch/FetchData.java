@@ -1,7 +1,6 @@
 package io.barnabas.broker.fetch;
 
 import io.barnabas.broker.partition.Failure;
-import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
@@ -52,8 +51,8 @@ final class FetchData {
     CompletionStage<Void> loaded = CompletableFuture.completedStage(null);
     for (FetchTarget target : targets) {
       if (target.data() != null) {
-        Lane lane = shard.disk().coldLane(target.wanted().key().partition());
-        loaded = loaded.thenCompose(_ -> target.load(lane));
+
+        loaded = loaded.thenCompose(_ -> target.load(shard));
       }
     }
     return loaded;

@@ -1,6 +1,5 @@
 package io.barnabas.broker.fetch;
 
-import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -18,12 +17,15 @@ import org.jspecify.annotations.Nullable;
  * reading more than will be sent costs nothing. To be used on the connection's shard.
  */
 final class FetchExecution {
+  /** Only the next fetch tries a late partition again. */
+  private static final long LATE_WAIT_NS = 500_000_000;
+
   private final Partitions partitions;
   private final Shard shard;
   private final FetchLimits limits;
   private final List<FetchTarget> targets;
   private final Runnable onDone;
-  private final long deadlineNs;
+  private long deadlineNs;
   private int readsUnderWay;
   private @Nullable DataWait wait;
   private boolean stopped;
@@ -70,12 +72,16 @@ final class FetchExecution {
 
   private void read(FetchTarget target, FetchPartition wanted) {
     TopicPartition partition = target.partition();
-    if (partition == null) {
+    if (partition == null || target.isLate()) {
       readsUnderWay--;
     } else {
       Stages.whenDone(
-          partitions.<ReplicaRead>ask(
-              shard, partition, new ReadQuestion(wanted, target.followersHighWatermark(), limits)),
+          target.inTime(
+              partitions.<ReplicaRead>ask(
+                  shard,
+                  partition,
+                  new ReadQuestion(wanted, target.followersHighWatermark(), limits)),
+              it -> it.data().data()),
           (result, failure) -> onRead(target, result, failure));
     }
   }
@@ -84,7 +90,7 @@ final class FetchExecution {
     if (failure == null) {
       target.succeed(result);
     } else {
-      target.fail(Failure.of(failure));
+      target.fail(failure);
     }
     // Old formats have no markers, so their consumer would ask for the same offset forever.
     FetchPartition behind = limits.isConverted() ? target.behindMarkers() : null;
@@ -111,6 +117,9 @@ final class FetchExecution {
     for (FetchTarget target : targets) {
       bytes += target.readBytes();
       urgent |= target.isUrgent();
+      if (target.isLate()) {
+        deadlineNs = Math.min(deadlineNs, shard.clock().monotonicNs() + LATE_WAIT_NS);
+      }
     }
     long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - shard.clock().monotonicNs());
     if (urgent || bytes >= limits.minBytes() || remainingMs <= 0) {

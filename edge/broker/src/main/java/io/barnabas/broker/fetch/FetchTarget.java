@@ -3,6 +3,7 @@ package io.barnabas.broker.fetch;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.environment.Disk;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.MemoryFile;
@@ -18,6 +19,8 @@ import io.barnabas.replication.fetch.FetchPartition;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,11 +32,15 @@ import org.slf4j.LoggerFactory;
 final class FetchTarget {
   private static final Logger log = LoggerFactory.getLogger(FetchTarget.class);
 
+  private static final Failure LATE =
+      new Failure(ErrorCode.KAFKA_STORAGE_ERROR, "the read is late");
+
   private final FetchPartition wanted;
   private final long followersHighWatermark;
   private final @Nullable TopicPartition partition;
   private @Nullable Failure failure;
   private @Nullable ReplicaRead read;
+  private @Nullable LateReads lateReads;
 
   /** What of the data read is to be sent; a file in it is to be closed. */
   private Outbound.@Nullable Piece data;
@@ -91,7 +98,9 @@ final class FetchTarget {
 
   /** Whether there is something to tell that does not get better by waiting. */
   boolean isUrgent() {
-    return failure != null || (read != null && read.isUrgent()) || remoteBlock() != null;
+    return (failure != null && !isLate())
+        || (read != null && read.isUrgent())
+        || remoteBlock() != null;
   }
 
   /** Whether there are records that remote storage has yet to deliver. No append tells of them. */
@@ -133,6 +142,23 @@ final class FetchTarget {
             && memory.isCached()
         ? memory
         : null;
+  }
+
+  /** From now on the fetch goes on without this partition if its disk is late. */
+  void limitBy(LateReads limit) {
+    lateReads = limit;
+    if (failure == null && limit.contains(wanted)) {
+      failure = LATE;
+    }
+  }
+
+  boolean isLate() {
+    return LATE.equals(failure);
+  }
+
+  /** Limits the wait for disk work; {@code dataOf} names what a late result holds open. */
+  <T> CompletionStage<T> inTime(CompletionStage<T> work, Function<T, Outbound.Piece> dataOf) {
+    return lateReads == null ? work : lateReads.limit(wanted, work, it -> close(dataOf.apply(it)));
   }
 
   void succeed(ReplicaRead newRead) {
@@ -181,8 +207,10 @@ final class FetchTarget {
     data = null;
     int key = wanted.key().partition();
     boolean isWarm = slice.file().isInMemory(slice.position(), slice.sizeBytes());
-    return check
-        .verify(isWarm ? shard.disk().lane(key) : shard.disk().coldLane(key), slice)
+    Disk disk = shard.disk().of(slice.file());
+    return inTime(
+            check.verify(isWarm ? disk.lane(key) : disk.coldLane(key), slice),
+            Outbound.FileBytes::new)
         .handle(
             outcome(
                 (intact, failure) ->
@@ -190,13 +218,14 @@ final class FetchTarget {
   }
 
   /** Brings the data into memory; what can't be read fails the partition. */
-  CompletionStage<Void> load(Lane lane) {
+  CompletionStage<Void> load(Shard shard) {
     if (!(data instanceof Outbound.FileBytes(FileSlice slice))) {
       return CompletableFuture.completedStage(null);
     }
     // From here on the file is closed by who reads it.
     data = null;
-    return lane.submit(_ -> slice.load())
+    Lane lane = shard.disk().of(slice.file()).coldLane(wanted.key().partition());
+    return inTime(lane.submit(_ -> slice.load()), Outbound.Bytes::new)
         .handle(
             outcome(
                 (bytes, failure) ->
@@ -206,9 +235,13 @@ final class FetchTarget {
   private @Nullable Void take(Outbound.@Nullable Piece loaded, @Nullable Throwable cause) {
     data = loaded;
     if (cause != null) {
-      fail(Failure.of(cause));
+      fail(cause);
     }
     return null;
+  }
+
+  void fail(Throwable cause) {
+    fail(cause instanceof TimeoutException ? LATE : Failure.of(cause));
   }
 
   void fail(Failure newFailure) {
@@ -223,6 +256,11 @@ final class FetchTarget {
 
   /** Gives back what was read and will not be sent. */
   private void releaseData() {
+    close(data);
+    data = null;
+  }
+
+  private static void close(Outbound.@Nullable Piece data) {
     if (data instanceof Outbound.FileBytes(FileSlice slice)) {
       try {
         slice.file().close();
@@ -230,6 +268,5 @@ final class FetchTarget {
         log.warn("A segment file did not close: {}", String.valueOf(e));
       }
     }
-    data = null;
   }
 }

@@ -67,6 +67,10 @@ public final class ActivePartitions {
       offsetChanges++;
     }
 
+    boolean isRemoved() {
+      return isRemoved;
+    }
+
     void remove() {
       isRemoved = true;
       offsetChanges++;

@@ -17,6 +17,7 @@ import io.barnabas.replication.Role;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.ReplicaLifecycle;
+import io.barnabas.replication.repair.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -34,6 +35,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   private final ReplicaLifecycle life;
   private final ActivePartitions.Entry activity;
   private ShardAllowance room;
+  private PendingWrites writes;
   private @Nullable PartitionMover mover;
 
   /** A move that waits for the log to open. */
@@ -42,6 +44,8 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   private long checkedOffset;
   private int stalledChecks;
   private boolean hasFault;
+  private boolean hasSteppedBack;
+  private boolean isHung;
 
   // Copies from the terms, so that a walk over all partitions reads no other object.
   private boolean isCompacted;
@@ -52,6 +56,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     this.owner = owner;
     this.activity = owner.active().new Entry(this);
     this.room = owner.roomIn(place.identity().directory());
+    this.writes = owner.writesIn(place.identity().directory());
     this.life = new ReplicaLifecycle(world, place.stored(), place.loss(), terms, this);
     note(terms);
   }
@@ -127,7 +132,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   /** Asks for what a producer wants to append, if there is room for it. */
   <R> CompletionStage<R> askToAppend(long bytes, PartitionQuestion<R> question) {
     return life.takeRoom(bytes)
-        ? question.putTo(life)
+        ? writes.append(this, bytes, question)
         : CompletableFuture.failedStage(
             new RefusedException(
                 ErrorCode.KAFKA_STORAGE_ERROR,
@@ -165,6 +170,20 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     checkedOffset = log == null ? -1 : log.writtenOffset();
     stalledChecks = isStalled ? stalledChecks + 1 : 0;
     return stalledChecks;
+  }
+
+  void check(boolean hangs) {
+    isHung = hangs;
+    life.check(hangs);
+  }
+
+  boolean isHung() {
+    return isHung;
+  }
+
+  /** Whether producers are to look for another leader. */
+  boolean isHandedOver() {
+    return hasSteppedBack || !life.isElected() || activity.isRemoved();
   }
 
   /** The directory of the log can't be used any more. */
@@ -251,6 +270,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   @Override
   public void onFault(Optional<ReplicaFault> fault) {
     hasFault = fault.isPresent();
+    hasSteppedBack = fault.filter(it -> it.standing() != Standing.ONLINE).isPresent();
     activity.onUse();
     owner.faults().set(topicPartition(), fault);
   }
@@ -308,6 +328,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     life.onMoved(place.stored());
     activity.onMoved();
     room = owner.roomIn(place.identity().directory());
+    writes = owner.writesIn(place.identity().directory());
     owner.onMoved(from, place.identity());
   }
 

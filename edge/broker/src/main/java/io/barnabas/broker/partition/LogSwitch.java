@@ -1,5 +1,6 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Backoff;
@@ -85,9 +86,12 @@ final class LogSwitch {
             start.logStartOffset(),
             replica.log().highWatermark(),
             start.cleanedOffset());
-    return listener
-        .beforeMove(offsets)
-        .thenCompose(_ -> shard.disk().lane(target.directory().hashCode()).submit(replacement));
+    return listener.beforeMove(offsets).thenCompose(_ -> commonLane().submit(replacement));
+  }
+
+  /** For work in both directories: if one hangs, it must hold no thread of the other. */
+  private Lane commonLane() {
+    return shard.disk().lane(target.directory().hashCode());
   }
 
   /** Tries no more if it can't be opened: the broker stops. */
@@ -96,11 +100,7 @@ final class LogSwitch {
   }
 
   private CompletionStage<PartitionPlace> settle() {
-    return shard
-        .disk()
-        .lane(target.directory().hashCode())
-        .submit(this::isInNewPlace)
-        .thenCompose(this::open);
+    return commonLane().submit(this::isInNewPlace).thenCompose(this::open);
   }
 
   /**
@@ -149,6 +149,7 @@ final class LogSwitch {
     Stages.watch(
         shard
             .disk()
+            .of((moved ? old : target).directory())
             .lane(old.hashCode())
             .submit(
                 volume ->

@@ -1,5 +1,6 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Disk;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
@@ -106,7 +107,9 @@ final class PartitionMover implements FutureReplica.Mover {
 
   private void addIfWanted(Move next) {
     if (next.equals(move)) {
-      queue.add(next.future());
+      Disk from = shard.disk().of(replica.log().identity().directory());
+      Disk to = shard.disk().of(next.directory());
+      queue.add(next.future(), () -> from.isStalled() || to.isStalled());
     }
   }
 

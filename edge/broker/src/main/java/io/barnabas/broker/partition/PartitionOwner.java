@@ -35,6 +35,8 @@ interface PartitionOwner {
 
   ShardAllowance roomIn(Path directory);
 
+  PendingWrites writesIn(Path directory);
+
   /** The journal of a log directory, null where there is none. */
   @Nullable ShardJournal journalIn(Path directory);
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.partition;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.Role;
@@ -77,6 +78,11 @@ public final class Partitions {
   public void order(TopicPartition partition, Consumer<ShardPartitions> message) {
     ShardPartitions owner = ownerOf(partition);
     owner.shard().execute(() -> message.accept(owner));
+  }
+
+  @Internal
+  public boolean hasSeveralDirectories(Shard asker) {
+    return shards.get(asker.index()).directoryCount() > 1;
   }
 
   /** All shards, in the order of their indexes. */

@@ -26,10 +26,12 @@ final class ShardHealth {
   private final Shard shard;
   private final ActivePartitions partitions;
   private final long diskTimeoutMs;
+  private final Runnable onChecked;
   private Set<Path> hung = Set.of();
   private long sinceFullCheckMs;
 
-  ShardHealth(Shard shard, ActivePartitions partitions, long diskTimeoutMs) {
+  ShardHealth(Shard shard, ActivePartitions partitions, long diskTimeoutMs, Runnable onChecked) {
+    this.onChecked = onChecked;
     this.shard = shard;
     this.partitions = partitions;
     this.diskTimeoutMs = diskTimeoutMs;
@@ -47,14 +49,13 @@ final class ShardHealth {
   private CompletionStage<Long> check() {
     CheckPeriod period = CheckPeriod.of(partitions.hostedCount());
     long maxStalledChecks = period.checksFor(diskTimeoutMs);
-    // Work that only waits in our queues says nothing about the device.
-    boolean isDeviceStuck = shard.disk().longestCallMs() >= diskTimeoutMs / 2;
+
     Set<HostedPartition> stalled = new HashSet<>();
     Set<Path> directories = new TreeSet<>();
     boolean hasFault = false;
     for (HostedPartition partition : partitions.list()) {
       hasFault |= partition.hasFault();
-      if (partition.countCheck() >= maxStalledChecks && isDeviceStuck) {
+      if (partition.countCheck() >= maxStalledChecks && isDeviceStuck(partition)) {
         stalled.add(partition);
         partition.log().ifPresent(log -> directories.add(log.identity().directory()));
       }
@@ -68,10 +69,15 @@ final class ShardHealth {
     }
     Predicate<HostedPartition> isHung =
         it -> stalled.contains(it) || hung.contains(it.identity().directory());
-    Defects.guardEach(
-        partitions.list(), it -> it.life().check(!stalled.isEmpty() && isHung.test(it)));
+    Defects.guardEach(partitions.list(), it -> it.check(!stalled.isEmpty() && isHung.test(it)));
+    onChecked.run();
     partitions.deactivateIdle();
     return CompletableFuture.completedStage(period.ms());
+  }
+
+  /** Work that only waits in our queues says nothing about the device. */
+  private boolean isDeviceStuck(HostedPartition partition) {
+    return shard.disk().of(partition.identity().directory()).longestCallMs() >= diskTimeoutMs / 2;
   }
 
   private void report(Set<Path> directories) {

@@ -59,6 +59,7 @@ public final class ShardPartitions {
   private final Map<TopicPartition, RefusedException> lost = new HashMap<>();
 
   private final Map<Path, ShardAllowance> roomIn = new HashMap<>();
+  private final Map<Path, PendingWrites> writesIn = new HashMap<>();
   private final ReplicatedBytes replicatedIn = new ReplicatedBytes();
   private final MoveQueue moves = new MoveQueue();
   private MoveListener moveListener = MoveListener.NONE;
@@ -98,11 +99,13 @@ public final class ShardPartitions {
   /**
    * Partitions that come from now on use the journals of their log directories.
    *
-   * @param tailBytes memory for the ends of the logs here
+   * @param tailBytes memory for the ends of the logs here, in each directory
    */
   public void useJournals(Map<Path, Journal> opened, long tailBytes) {
-    TailMemory memory = new TailMemory(tailBytes);
-    opened.forEach((path, journal) -> journals.put(path, ShardJournal.of(shard, journal, memory)));
+
+    opened.forEach(
+        (path, journal) ->
+            journals.put(path, ShardJournal.of(shard, journal, new TailMemory(tailBytes))));
   }
 
   /** Partitions that come from now on can use the bucket. */
@@ -163,7 +166,16 @@ public final class ShardPartitions {
 
   /** From now on has replicas step back whose disks are full or hang. */
   public void watchDisks(long timeoutMs) {
-    new ShardHealth(shard, active, timeoutMs).start(tasks);
+    new ShardHealth(shard, active, timeoutMs, this::onChecked).start(tasks);
+  }
+
+  private void onChecked() {
+    List.copyOf(writesIn.values()).forEach(PendingWrites::abandonStuck);
+    moves.startNext();
+  }
+
+  int directoryCount() {
+    return journals.size();
   }
 
   /** A log directory has become full, or has room again. */
@@ -318,6 +330,11 @@ public final class ShardPartitions {
     @Override
     public void onMoved(LogIdentity from, LogIdentity to) {
       moveListener.onMoved(from, to);
+    }
+
+    @Override
+    public PendingWrites writesIn(Path directory) {
+      return writesIn.computeIfAbsent(directory, _ -> new PendingWrites(shard, journals::size));
     }
 
     @Override

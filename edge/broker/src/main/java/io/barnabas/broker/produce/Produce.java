@@ -7,7 +7,9 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.partition.PendingWrites;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Enrollment;
@@ -30,10 +32,12 @@ import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.Acknowledgement;
+import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.RequiredAcks;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -63,6 +67,9 @@ public final class Produce {
 
   /** Those of them whose batches are still to be written, and one more likewise. */
   private int unwritten = 1;
+
+  /** Frees the request's memory, if a write may outlast the response. */
+  private @Nullable Runnable retained;
 
   private record ShardQueues(RecompressionQueue recompression, VerificationQueues verification) {}
 
@@ -119,20 +126,15 @@ public final class Produce {
       partitionAnswers.add(answer);
       unfinished++;
       unwritten++;
-      LentBatch lent = new LentBatch();
+
       long sizeBytes = data.records() == null ? 0 : data.records().sizeBytes();
+      LentBatch lent = new LentBatch(topic, sizeBytes, answer);
       Stages.whenDone(
           (isAllowed
               ? append(acks, byId, topic, data, lent)
               : CompletableFuture.<AppendResult>failedStage(Rights.refusal(TOPIC))),
           (result, failure) -> {
-            if (topic != null) {
-              count(topic.name(), sizeBytes, failure == null ? result : null);
-            }
-            if (failure != null) {
-              call.metrics().onRejected(failure, sizeBytes);
-            }
-            onAppended(answer, result, failure);
+            lent.answer(result, failure);
             lent.onWritten();
           });
     }
@@ -165,11 +167,8 @@ public final class Produce {
           new Acknowledgement(acks, call.request().timeoutMs(), lent::tellWritten);
       ShardQueues own = queues.get(partitions.shardOf(partition).index());
       RecompressionQueue.Append append = appendOf(partition, batches, own.verification());
-      return partitions.askToAppend(
-          call.shard(),
-          partition,
-          batches.remaining(),
-          leader -> own.recompression().append(leader, batches, wanted, append));
+      lent.append = leader -> own.recompression().append(leader, batches, wanted, append);
+      return partitions.askToAppend(call.shard(), partition, batches.remaining(), lent);
     } catch (RefusedException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -209,11 +208,55 @@ public final class Produce {
   }
 
   /** Notes when one partition's log needs the request's memory no more. */
-  private final class LentBatch {
+  private final class LentBatch extends PendingWrites.Producer
+      implements PartitionQuestion<AppendResult> {
+    private final @Nullable TopicImage topic;
+    private final long sizeBytes;
+    private final PartitionProduceResponse response;
+    private @Nullable PartitionQuestion<AppendResult> append;
     private boolean written;
+    private boolean isAnswered;
+
+    LentBatch(@Nullable TopicImage topic, long sizeBytes, PartitionProduceResponse response) {
+      this.topic = topic;
+      this.sizeBytes = sizeBytes;
+      this.response = response;
+    }
+
+    @Override
+    public CompletionStage<AppendResult> ask(PartitionLeader leader) {
+      return Objects.requireNonNull(append).ask(leader);
+    }
+
+    @Override
+    protected void abandon(RefusedException why) {
+      call.shard()
+          .execute(
+              () -> {
+                if (!written && retained == null) {
+                  retained = call.retainRequest();
+                }
+                answer(null, why);
+              });
+    }
+
+    void answer(@Nullable AppendResult result, @Nullable Throwable failure) {
+      if (isAnswered) {
+        return;
+      }
+      isAnswered = true;
+      if (topic != null) {
+        count(topic.name(), sizeBytes, result);
+      }
+      if (failure != null) {
+        call.metrics().onRejected(failure, sizeBytes);
+      }
+      onAppended(response, result, failure);
+    }
 
     /** On the partition's shard, if other replicas have to be waited for. */
     void tellWritten() {
+      leaveDisk();
       call.shard().execute(this::onWritten);
     }
 
@@ -231,7 +274,9 @@ public final class Produce {
    */
   private void releaseIfWritten() {
     unwritten--;
-    if (unwritten == 0 && unfinished > 0) {
+    if (unwritten == 0 && retained != null) {
+      retained.run();
+    } else if (unwritten == 0 && unfinished > 0) {
       call.releaseRequest();
     }
   }
@@ -253,10 +298,10 @@ public final class Produce {
   }
 
   private void onAppended(
-      PartitionProduceResponse answer, AppendResult result, @Nullable Throwable failure) {
+      PartitionProduceResponse answer, @Nullable AppendResult result, @Nullable Throwable failure) {
     if (failure == null) {
       answer
-          .baseOffset(result.baseOffset())
+          .baseOffset(Objects.requireNonNull(result).baseOffset())
           .logAppendTimeMs(result.logAppendTimeMs())
           .logStartOffset(result.logStartOffset());
     } else {

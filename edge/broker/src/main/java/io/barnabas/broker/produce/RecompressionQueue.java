@@ -13,6 +13,7 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.Acknowledgement;
 import io.barnabas.replication.PartitionLeader;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashMap;
 import java.util.Map;
@@ -29,10 +30,8 @@ final class RecompressionQueue {
   private final Shard shard;
   private final Partitions partitions;
   private final long maxBytes;
-  private final Queue<Turn> waiting = new ArrayDeque<>();
-  private final Map<TopicPartition, Integer> waitingAt = new HashMap<>();
-  private long usedBytes;
-  private boolean isAdvancing;
+  private final Map<Path, Line> lines = new HashMap<>();
+  private final Map<TopicPartition, Turn> lastWaiting = new HashMap<>();
 
   /** Hands a batch to its log. */
   interface Append {
@@ -49,15 +48,20 @@ final class RecompressionQueue {
       PartitionLeader leader, ByteBuffer batches, Acknowledgement acks, Append append) {
     PartitionLog log = leader.log();
     if (!isRecompressed(log, batches)
-        && (waiting.isEmpty() || !waitingAt.containsKey(log.topicPartition()))) {
+        && (lastWaiting.isEmpty() || !lastWaiting.containsKey(log.topicPartition()))) {
       return append.to(leader, acks);
     }
-    Turn turn = new Turn(log.topicPartition(), acks, append);
-    if (waiting.isEmpty() && usedBytes < maxBytes) {
+    Turn before = lastWaiting.get(log.topicPartition());
+    Line line =
+        before != null
+            ? before.line
+            : lines.computeIfAbsent(log.identity().directory(), _ -> new Line());
+    Turn turn = new Turn(line, log.topicPartition(), acks, append);
+    if (line.waiting.isEmpty() && line.hasRoom()) {
       return turn.appendTo(leader);
     }
-    waiting.add(turn);
-    waitingAt.merge(turn.partition, 1, Integer::sum);
+    line.waiting.add(turn);
+    lastWaiting.put(turn.partition, turn);
     return turn.result;
   }
 
@@ -68,22 +72,35 @@ final class RecompressionQueue {
         && (RecordBatch.at(batches, batches.position()).attributes() & 0x07) != codec.id();
   }
 
-  /** One batch a turn of the event loop, for each may take milliseconds. */
-  private void advance() {
-    if (!isAdvancing && !waiting.isEmpty() && usedBytes < maxBytes) {
-      isAdvancing = true;
-      shard.execute(waiting.element()::ask);
+  /** The batches of one log directory, which has its share of the bound. */
+  private final class Line {
+    final Queue<Turn> waiting = new ArrayDeque<>();
+    long usedBytes;
+    boolean isAdvancing;
+
+    boolean hasRoom() {
+      return usedBytes * lines.size() < maxBytes;
+    }
+
+    /** One batch a turn of the event loop, for each may take milliseconds. */
+    private void advance() {
+      if (!isAdvancing && !waiting.isEmpty() && hasRoom()) {
+        isAdvancing = true;
+        shard.execute(waiting.element()::ask);
+      }
     }
   }
 
   private final class Turn {
+    final Line line;
     final TopicPartition partition;
     final CompletableFuture<AppendResult> result = new CompletableFuture<>();
     private final Acknowledgement acks;
     private final Append append;
     private long heldBytes;
 
-    Turn(TopicPartition partition, Acknowledgement acks, Append append) {
+    Turn(Line line, TopicPartition partition, Acknowledgement acks, Append append) {
+      this.line = line;
       this.partition = partition;
       this.acks = acks;
       this.append = append;
@@ -102,11 +119,11 @@ final class RecompressionQueue {
     }
 
     private void leaveQueue() {
-      if (waiting.peek() == this) {
-        waiting.remove();
-        waitingAt.computeIfPresent(partition, (_, count) -> count == 1 ? null : count - 1);
-        isAdvancing = false;
-        advance();
+      if (line.waiting.peek() == this) {
+        line.waiting.remove();
+        lastWaiting.remove(partition, this);
+        line.isAdvancing = false;
+        line.advance();
       }
     }
 
@@ -119,7 +136,7 @@ final class RecompressionQueue {
       long grownBytes = leader.log().sizeBytes() - sizeBefore;
       // The size of a batch that waits for its transaction's verification is not known yet.
       heldBytes = grownBytes > 0 ? grownBytes : leader.log().config().messages().maxBytes();
-      usedBytes += heldBytes;
+      line.usedBytes += heldBytes;
       Stages.whenDone(appended, (_, _) -> release());
       return appended;
     }
@@ -130,9 +147,9 @@ final class RecompressionQueue {
     }
 
     private void release() {
-      usedBytes -= heldBytes;
+      line.usedBytes -= heldBytes;
       heldBytes = 0;
-      advance();
+      line.advance();
     }
   }
 }

@@ -270,6 +270,12 @@ public final class Call<Q extends Message> {
     exchange.release();
   }
 
+  /** See {@link Exchange#retain}. */
+  @Internal
+  public Runnable retainRequest() {
+    return exchange.retain();
+  }
+
   /** Has something done when the call ends, in whatever way. */
   void onEnd(Runnable action) {
     endAction = action;

@@ -136,7 +136,10 @@ final class LeaderShareLog implements ShareLog {
     }
     int key = leader.log().topicPartition().partition();
     boolean isWarm = slice.file().isInMemory(slice.position(), slice.sizeBytes());
-    Lane lane = isWarm ? shard.disk().lane(key) : shard.disk().coldLane(key);
+    Lane lane =
+        isWarm
+            ? shard.disk().of(slice.file()).lane(key)
+            : shard.disk().of(slice.file()).coldLane(key);
     ReadCheck check = read.check();
     return (check == null ? CompletableFuture.completedStage(slice) : check.verify(lane, slice))
         .thenCompose(intact -> lane.submit(_ -> load(intact)));

@@ -152,6 +152,6 @@ public final class DirectoryLosses {
   }
 
   private Lane lane(Path path) {
-    return home.disk().lane(path.hashCode());
+    return home.disk().of(path).lane(path.hashCode());
   }
 }

@@ -43,6 +43,7 @@ record DuplicateLogs(Shard shard, LogDirs logDirs) {
               _ ->
                   shard
                       .disk()
+                      .of(directory.path())
                       .lane(directory.path().hashCode())
                       .submit(volume -> FolderEnd.of(volume, folder))
                       .thenAccept(end -> found.add(new Found(directory, end))));
@@ -74,6 +75,7 @@ record DuplicateLogs(Shard shard, LogDirs logDirs) {
     Path stray = directory.path().resolve(partition + StrayLogs.suffix(shard));
     return shard
         .disk()
+        .of(directory.path())
         .lane(directory.path().hashCode())
         .submit(volume -> move(volume, folder, stray))
         .thenAccept(_ -> logDirs.placement().remove(partition, directory));

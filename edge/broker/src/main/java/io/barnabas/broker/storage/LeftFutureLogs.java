@@ -60,6 +60,7 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
     Path target = directory.path().resolve(partition.toString());
     return shard
         .disk()
+        .of(directory.path())
         .lane(directory.path().hashCode())
         .submit(volume -> promote(volume, copy, target, topicId))
         .thenAccept(

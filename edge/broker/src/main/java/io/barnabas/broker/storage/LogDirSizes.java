@@ -9,16 +9,20 @@ import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.handler.TopicLeaders;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
+import io.barnabas.environment.DiskWait;
+import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.log.directory.DiskSpace;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.FutureReplica;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -117,17 +121,13 @@ public final class LogDirSizes implements LogDirReport {
     if (state.hasFailed()) {
       return CompletableFuture.completedStage(failed);
     }
-    return asker
-        .disk()
-        .lane(directory.hashCode())
-        .submit(
-            volume ->
-                new LogDir(
-                    path,
-                    ErrorCode.NONE,
-                    volume.totalBytes(directory),
-                    volume.usableBytes(directory),
-                    inside))
+    DiskSpace known = Objects.requireNonNullElse(state.room(), new DiskSpace(UNKNOWN, UNKNOWN));
+    DiskWork<DiskSpace> measure =
+        volume -> new DiskSpace(volume.totalBytes(directory), volume.usableBytes(directory));
+    return new DiskWait(asker, directory)
+        .orElse(known, () -> asker.disk().of(directory).lane(directory.hashCode()).submit(measure))
+        .thenApply(
+            it -> new LogDir(path, ErrorCode.NONE, it.totalBytes(), it.usableBytes(), inside))
         .exceptionally(recovery(_ -> failed));
   }
 }

@@ -121,6 +121,7 @@ public final class LogDirWatch {
     DirectoryState before = states.getOrDefault(path, DirectoryState.unknown(path));
     boolean writes = suspects.remove(path) || before.hasFailed();
     return home.disk()
+        .of(path)
         .lane(path.hashCode())
         .submit(new DirectoryLook(path, directory.owner(), writes))
         .handle(

@@ -151,7 +151,7 @@ public final class LogDirs {
         || offline.stream().anyMatch(it -> it.path().equals(path))) {
       return CompletableFuture.completedStage(this);
     }
-    Lane lane = shard.disk().lane(path.hashCode());
+    Lane lane = shard.disk().of(path).lane(path.hashCode());
 
     return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
@@ -325,7 +325,8 @@ public final class LogDirs {
   }
 
   private boolean hasFailed(LogDirectory directory) {
-    return usableBytes.apply(directory.path()).isEmpty();
+    return usableBytes.apply(directory.path()).isEmpty()
+        || journals.shard().disk().of(directory.path()).isStalled();
   }
 
   private long room(LogDirectory directory) {

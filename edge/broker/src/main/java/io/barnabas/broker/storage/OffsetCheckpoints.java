@@ -3,6 +3,7 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.CheckpointedOffsets;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
@@ -64,11 +65,23 @@ public final class OffsetCheckpoints {
    * with the directories in which that failed.
    */
   public CompletionStage<Set<Path>> write(Collection<CheckpointedOffsets> offsets) {
+    return writeIn(directories(), offsets);
+  }
+
+  @Internal
+  public List<Path> directories() {
+    return List.copyOf(kept.keySet());
+  }
+
+  /** As {@link #write(Collection)}, in some of the directories. */
+  @Internal
+  public CompletionStage<Set<Path>> writeIn(
+      List<Path> directories, Collection<CheckpointedOffsets> offsets) {
     Map<Path, List<CheckpointedOffsets>> byDirectory =
         offsets.stream().collect(Collectors.groupingBy(known -> known.identity().directory()));
     Set<Path> failed = new HashSet<>();
     List<CompletionStage<Void>> writes = new ArrayList<>();
-    for (Path directory : kept.keySet()) {
+    for (Path directory : directories) {
       writes.add(
           write(directory, byDirectory.getOrDefault(directory, List.of()))
               .exceptionally(recovery(cause -> noteFailure(directory, cause, failed))));

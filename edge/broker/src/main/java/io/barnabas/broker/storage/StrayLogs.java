@@ -71,6 +71,7 @@ public final class StrayLogs {
     String suffix = suffix(shard);
     return shard
         .disk()
+        .of(path)
         .lane(path.hashCode())
         .submit(volume -> putAside(volume, path, expected, suffix))
         .thenCompose(
@@ -102,6 +103,7 @@ public final class StrayLogs {
                 _ ->
                     shard
                         .disk()
+                        .of(directory.path())
                         .lane(directory.path().hashCode())
                         .submit(volume -> rename(volume, doomed)))
             .thenAccept(renamed -> renamed.forEach(it -> Stages.watch(directory.delete(it))));

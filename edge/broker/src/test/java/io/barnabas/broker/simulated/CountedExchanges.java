@@ -84,6 +84,11 @@ final class CountedExchanges implements Transport {
     }
 
     @Override
+    public Runnable retain() {
+      return exchange.retain();
+    }
+
+    @Override
     public void release() {
       exchange.release();
     }

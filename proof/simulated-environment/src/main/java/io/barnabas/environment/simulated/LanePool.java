@@ -1,5 +1,6 @@
 package io.barnabas.environment.simulated;
 
+import io.barnabas.environment.DiskWait;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -16,14 +17,23 @@ final class LanePool {
   private final Map<Integer, LaneThread> threads = new HashMap<>();
   private final List<Runnable> held = new ArrayList<>();
   private boolean isStuck;
+  private long stuckNs;
 
   LanePool(SimulatedProcess process) {
     this.process = process;
   }
 
-  LaneThread thread(int key) {
-    return threads.computeIfAbsent(
-        ((key * 0x9e3779b9) >>> 8) % THREADS, _ -> new LaneThread(process, this));
+  /** The thread that a key shares with others. */
+  static int threadOf(int key) {
+    return ((key * 0x9e3779b9) >>> 8) % THREADS;
+  }
+
+  LaneThread thread(int index) {
+    return threads.computeIfAbsent(index, _ -> new LaneThread(process, this));
+  }
+
+  boolean isStalled() {
+    return isStuck && process.world().nowNs() - stuckNs >= DiskWait.STALL_MS * 1_000_000;
   }
 
   /** Runs a step now, or when no work here waits for a hung folder any more. */
@@ -42,6 +52,7 @@ final class LanePool {
   /** Work has touched a hung folder. Returns what is to be run when that responds again. */
   Runnable stick() {
     isStuck = true;
+    stuckNs = process.world().nowNs();
     return () -> process.world().add(process.world().nowNs(), process, "thawed", this::resume);
   }
 

@@ -41,15 +41,15 @@ final class SimulatedDisk implements Disk {
     return process.nowNs() < backloggedUntilNs ? 0 : Long.MAX_VALUE;
   }
 
-  private record LaneKey(String pool, int key) {}
+  private record LaneKey(String pool, int thread, int key) {}
 
   private Lane laneIn(String pool, int key) {
-    return lanes.computeIfAbsent(new LaneKey(pool, key), this::newLane);
+    return lanes.computeIfAbsent(new LaneKey(pool, LanePool.threadOf(key), key), this::newLane);
   }
 
   private SimulatedLane newLane(LaneKey of) {
     SimulatedLane lane =
-        new SimulatedLane(process, shard, process.pool(of.pool()).thread(of.key()));
+        new SimulatedLane(process, shard, process.pool(of.pool()).thread(of.thread()));
     lane.stallUntil(stalledUntilNs);
     return lane;
   }
@@ -86,8 +86,15 @@ final class SimulatedDisk implements Disk {
     }
 
     @Override
-    public Disk of(Path other) {
-      return disk.of(other);
+    public Lane writeLane(int shardIndex) {
+      return disk.lanes.computeIfAbsent(
+          new LaneKey("disk " + directory, ~shardIndex, 0), disk::newLane);
+    }
+
+    @Override
+    public boolean isStalled() {
+      return disk.process.pool("disk " + directory).isStalled()
+          || disk.process.pool("cold " + directory).isStalled();
     }
 
     @Override

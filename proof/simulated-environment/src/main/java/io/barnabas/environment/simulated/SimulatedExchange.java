@@ -20,6 +20,7 @@ final class SimulatedExchange implements Exchange {
   private final long receivedNs;
   private @Nullable Outbound answer;
   private boolean over;
+  private boolean retained;
   private boolean abandoned;
 
   SimulatedExchange(SimulatedConnection connection, byte[] bytes) {
@@ -77,7 +78,15 @@ final class SimulatedExchange implements Exchange {
       throw new IllegalStateException("An exchange must be answered on its connection's shard");
     }
     over = true;
-    Arrays.fill(bytes, SPOILED);
+    if (!retained) {
+      Arrays.fill(bytes, SPOILED);
+    }
+  }
+
+  @Override
+  public Runnable retain() {
+    retained = true;
+    return () -> Arrays.fill(bytes, SPOILED);
   }
 
   boolean isOver() {

@@ -1,0 +1,46 @@
+package io.barnabas.environment;
+
+import io.barnabas.environment.task.Stages;
+import java.nio.file.Path;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Keeps work that visits all log directories from waiting for a stalled one. */
+@Internal
+public record DiskWait(Shard shard, Path directory) {
+  public static final long STALL_MS = 3_000;
+  private static final long CHECK_MS = 1_000;
+
+  /** The work's result, or the fallback once the disk is stalled. Work that has begun goes on. */
+  public <T> CompletionStage<T> orElse(T fallback, Supplier<CompletionStage<T>> work) {
+    if (isStalled()) {
+      return CompletableFuture.completedStage(fallback);
+    }
+    CompletableFuture<T> result = new CompletableFuture<>();
+    Stages.forward(Stages.attempt(work), result);
+    watch(result, fallback);
+    return result;
+  }
+
+  public boolean isStalled() {
+    return shard.disk().of(directory).isStalled();
+  }
+
+  private <T> void watch(CompletableFuture<T> result, T fallback) {
+    if (!result.isDone()) {
+      Timers.Timer timer =
+          shard
+              .timers()
+              .schedule(
+                  CHECK_MS,
+                  () -> {
+                    if (isStalled()) {
+                      result.complete(fallback);
+                    }
+                    watch(result, fallback);
+                  });
+      Stages.whenDone(result, (_, _) -> timer.cancel());
+    }
+  }
+}

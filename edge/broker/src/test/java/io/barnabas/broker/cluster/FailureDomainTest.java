@@ -1,0 +1,269 @@
+package io.barnabas.broker.cluster;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchPartition;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.ProduceResponse;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.RecordBatches;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Broker 1 has two disks. Partition 0 is on the good one, and partition 1 on the bad one. */
+class FailureDomainTest {
+  private static final long SECOND_NS = 1_000_000_000;
+  private static final Path GOOD = SimulatedBroker.LOG_DIR;
+  private static final Path BAD = SimulatedBroker.ROOT.resolve("second");
+  private static final Map<String, String> TWO_DISKS =
+      Map.of(
+          "log.dirs",
+          GOOD + "," + BAD,
+          "log.tail.cache.bytes",
+          "2097152",
+          "log.segment.bytes",
+          "1048576",
+          "log.cleaner.backoff.ms",
+          "500");
+
+  private final SimulatedCluster cluster = new SimulatedCluster(5);
+  private Topics topics;
+
+  private void start(Integer... replicas) {
+    start(TWO_DISKS, replicas);
+  }
+
+  private void start(Map<String, String> settings, Integer... replicas) {
+    cluster.await(cluster.begin(1, settings));
+    if (replicas.length > 1) {
+      cluster.start(2);
+    }
+    topics = new Topics(cluster.connect(replicas[0]));
+    CreatableTopic topic =
+        new CreatableTopic()
+            .name("t")
+            .numPartitions(-1)
+            .replicationFactor((short) -1)
+            .assignments(
+                Stream.of(0, 1)
+                    .map(
+                        it ->
+                            new CreatableReplicaAssignment()
+                                .partitionIndex(it)
+                                .brokerIds(List.of(replicas)))
+                    .toList());
+    topics.client().ask(7, new CreateTopicsRequest().topics(List.of(topic)));
+    pass(3);
+    write("t", 0, 10);
+    write("t", 1, 10);
+  }
+
+  private void pass(int seconds) {
+    cluster.world().runFor(seconds * SECOND_NS);
+  }
+
+  private void hang(boolean isHung) {
+    cluster.volume(1).setHung(BAD, isHung);
+  }
+
+  private <T> T within(int seconds, Supplier<T> work) {
+    long startNs = cluster.world().nowNs();
+    T result = work.get();
+    assertThat(cluster.world().nowNs() - startNs).isLessThan(seconds * SECOND_NS);
+    return result;
+  }
+
+  private void write(String topic, int partition, int bytes) {
+    ByteBuffer batch =
+        new RecordBatchBuilder().add(0, ByteBuffer.allocate(1), ByteBuffer.allocate(bytes)).build();
+    assertThat(within(2, () -> topics.produce(topic, partition, batch)).errorCode()).isZero();
+  }
+
+  private WireClient sendToBadDisk(int leader, String topic, ByteBuffer batch) {
+    WireClient client = cluster.connect(leader);
+    client.send(9, Topics.request(-1, topic, Map.of(1, batch)));
+    return client;
+  }
+
+  private static ErrorCode errorOf(WireClient client) {
+    ProduceResponse response = client.receive(9, new ProduceRequest());
+    return Topics.error(response.responses().getFirst().partitionResponses().getFirst());
+  }
+
+  private void keepsWriting(int leader) {
+    for (int i = 0; i < 15; i++) {
+      sendToBadDisk(leader, "t", Topics.batch(200_000));
+      pass(1);
+      write("t", 0, 200_000);
+    }
+  }
+
+  private List<PartitionData> fetch(long offset) {
+    FetchTopic topic =
+        new FetchTopic()
+            .topic("t")
+            .partitions(
+                Stream.of(0, 1)
+                    .map(
+                        it ->
+                            new FetchPartition()
+                                .partition(it)
+                                .fetchOffset(offset)
+                                .partitionMaxBytes(1_000))
+                    .toList());
+    FetchResponse response =
+        topics
+            .client()
+            .ask(12, new FetchRequest().maxWaitMs(500).minBytes(1).topics(List.of(topic)));
+    return response.responses().getFirst().partitions();
+  }
+
+  @Test
+  void theGoodDiskTakesWritesAndIsNotSaidToHang() {
+    start(1);
+    try (Warnings warnings = new Warnings()) {
+      hang(true);
+      keepsWriting(1);
+      assertThat(warnings.with(" hangs")).singleElement().asString().contains(BAD.toString());
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"1, 2, true", "2, 1, true", "1, 2, false", "2, 1, false"})
+  void replicationGoesOnBesideABadDisk(int leader, int follower, boolean hangs) {
+    start(leader, follower);
+    hang(hangs);
+    cluster.volume(1).slowSyncsBy(BAD, 4 * SECOND_NS);
+    keepsWriting(leader);
+  }
+
+  @Test
+  void aWriteIsRefusedWhenLeadershipMoves() {
+    start(1, 2);
+    hang(true);
+    assertThat(within(13, () -> errorOf(sendToBadDisk(1, "t", Topics.batch(10)))))
+        .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+  }
+
+  @Test
+  void anOnlyLeaderFreesTheConnectionAndStillWritesTheBatchIntact() {
+    start(1);
+    hang(true);
+    List<WireClient> clients = new ArrayList<>();
+    for (int sequence = 0; sequence < 6; sequence++) {
+      clients.add(sendToBadDisk(1, "t", Topics.batch(7, sequence)));
+      pass(1);
+    }
+    clients.forEach(
+        it -> assertThat(within(7, () -> errorOf(it))).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR));
+    assertThat(within(1, () -> topics.produce("t", 1, Topics.batch(10))).errorCode()).isNotZero();
+    hang(false);
+    pass(3);
+    assertThat(topics.produce("t", 1, Topics.batch(7, 5)).baseOffset()).isEqualTo(6);
+    assertThat(RecordBatches.whole(fetch(1).get(1).records().bytes()))
+        .hasSize(6)
+        .allMatch(RecordBatch::isCrcValid);
+  }
+
+  @Test
+  void anOnlyLeaderWaitsForItsOnlyDisk() {
+    start(Map.of("log.dirs", BAD.toString(), "metadata.log.dir", GOOD.toString()), 1);
+    hang(true);
+    WireClient client = sendToBadDisk(1, "t", Topics.batch(10));
+    pass(15);
+    hang(false);
+    assertThat(errorOf(client)).isEqualTo(ErrorCode.NONE);
+  }
+
+  @Test
+  void aLateDiskKeepsToItsSharesOfMemory() {
+    cluster.world().useBudget(new ResourceBudget(32 << 20, 32 << 20, 65_536, 1));
+    start(1);
+    topics.create("plain", 2, Map.of("compression.type", "gzip"));
+    pass(2);
+    hang(true);
+    byte[] noise = new byte[900_000];
+    new Random(1).nextBytes(noise);
+    for (int i = 0; i < 6; i++) {
+      sendToBadDisk(
+          1, "plain", new RecordBatchBuilder().add(0, null, ByteBuffer.wrap(noise)).build());
+    }
+    pass(2);
+    assertThat(within(1, () -> errorOf(sendToBadDisk(1, "t", Topics.batch(10)))))
+        .isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+    write("plain", 0, 10);
+  }
+
+  @Test
+  void aFetchOverBothDisksGetsWhatTheGoodOneHas() {
+    start(1);
+    keepsWriting(1);
+    hang(true);
+    for (int seconds : List.of(2, 1)) {
+      List<PartitionData> read = within(seconds, () -> fetch(0));
+      assertThat(read.get(0).records().sizeBytes()).isPositive();
+      assertThat(read.get(1).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    }
+    hang(false);
+    pass(1);
+    assertThat(fetch(0).get(1).records().sizeBytes()).isPositive();
+  }
+
+  @Test
+  void newPartitionsAndDescribeLogDirsAvoidAnIdleHungDisk() {
+    start(1);
+    hang(true);
+    DescribeLogDirsResponse described =
+        within(5, () -> topics.client().ask(4, new DescribeLogDirsRequest().topics(null)));
+    assertThat(described.results()).hasSize(2);
+    topics.create("new", 2);
+    pass(1);
+    write("new", 0, 10);
+    write("new", 1, 10);
+  }
+
+  @Test
+  void compactionAndCheckpointsGoOn() throws IOException {
+    start(1);
+    topics.create("table", 2, Map.of("cleanup.policy", "compact"));
+    pass(1);
+    for (int partition : List.of(1, 0)) {
+      for (int i = 0; i < 3; i++) {
+        write("table", partition, 600_000);
+      }
+      hang(true);
+      pass(15);
+    }
+    assertThat(cluster.volume(1).content(GOOD.resolve("cleaner-offset-checkpoint")))
+        .asString(StandardCharsets.UTF_8)
+        .contains("table 0 2");
+  }
+}
