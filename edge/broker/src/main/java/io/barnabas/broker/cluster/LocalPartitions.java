@@ -196,7 +196,10 @@ public final class LocalPartitions {
   }
 
   private void useJournals(Map<Path, Journal> journals) {
-    long tailBytes = config.storage().tailCacheBytes() / partitions.shards().size();
+    long tailBytes =
+        config.storage().tailCacheBytes()
+            / partitions.shards().size()
+            / config.storage().logDirs().size();
     partitions.orderAll(shard -> shard.useJournals(journals, tailBytes));
   }
 

@@ -45,6 +45,7 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
               _ ->
                   shard
                       .disk()
+                      .of(directory.path())
                       .lane(directory.path().hashCode())
                       .submit(volume -> FolderEnd.of(volume, folder))
                       .thenAccept(end -> found.add(new Found(directory, end))));
@@ -84,6 +85,7 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
     Path stray = directory.path().resolve(partition + StrayLogs.suffix(shard));
     return shard
         .disk()
+        .of(directory.path())
         .lane(directory.path().hashCode())
         .submit(volume -> move(volume, folder, stray))
         .thenAccept(_ -> logDirs.placement().remove(partition, directory));

@@ -179,7 +179,7 @@ public final class LogDirs {
         || opening.unopened().contains(path)) {
       return CompletableFuture.completedStage(this);
     }
-    Lane lane = shard.disk().lane(path.hashCode());
+    Lane lane = shard.disk().of(path).lane(path.hashCode());
 
     return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
@@ -363,7 +363,8 @@ public final class LogDirs {
   }
 
   private boolean hasFailed(LogDirectory directory) {
-    return usableBytes.apply(directory.path()).isEmpty();
+    return usableBytes.apply(directory.path()).isEmpty()
+        || journals.shard().disk().of(directory.path()).isStalled();
   }
 
   private long room(LogDirectory directory) {

@@ -80,7 +80,7 @@ final class LogDirsOpening {
   }
 
   private static Lane lane(Shard shard, Path path) {
-    return shard.disk().lane(path.hashCode());
+    return shard.disk().of(path).lane(path.hashCode());
   }
 
   private static DirectorySurvey read(Volume volume, NodeFolders node) {
