@@ -2,6 +2,7 @@ package io.barnabas.log.directory;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -43,7 +44,7 @@ public final class LogDirectory {
    * used; the message is for the operator.
    */
   public static CompletionStage<LogDirectory> open(Shard shard, Path path) {
-    Lane lane = shard.disk().lane(path.hashCode());
+    Lane lane = shard.disk().of(path).lane(path.hashCode());
     return lane.submit(volume -> DirectoryContent.open(volume, path))
         .thenApply(content -> new LogDirectory(path, lane, content))
         .exceptionallyCompose(recovery(e -> CompletableFuture.failedFuture(failure(path, e))));
@@ -88,6 +89,12 @@ public final class LogDirectory {
   /** The folders of partitions, those that are being deleted or moved too. */
   public List<PartitionFolder> partitionFolders() {
     return content.folders();
+  }
+
+  /** The folders of partitions as they are now. */
+  @Internal
+  public CompletionStage<List<PartitionFolder>> listPartitionFolders() {
+    return lane.submit(volume -> DirectoryContent.listFolders(volume, path));
   }
 
   /** Which log a partition has here. */

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -53,8 +54,43 @@ public final class StrayLogs {
   /** Completes when all are put aside; what is to be deleted goes after that. */
   public CompletionStage<Void> clear() {
     return Stages.all(logDirs.directories(), this::clear)
-        .thenCompose(_ -> new DuplicateLogs(shard, logDirs).resolve())
+        .thenCompose(_ -> new DuplicateLogs(shard, logDirs, given).resolve())
         .thenCompose(_ -> new LeftFutureLogs(shard, logDirs, given).settle());
+  }
+
+  /**
+   * Puts aside the logs that could not be deleted while their directory was failed. They would be
+   * in the way when their partitions come back.
+   */
+  static CompletionStage<?> clearRecovered(Shard shard, LogDirs logDirs, LogDirectory directory) {
+    return directory
+        .listPartitionFolders()
+        .thenCompose(
+            folders -> {
+              Map<TopicPartition, Optional<Uuid>> stale = new LinkedHashMap<>();
+              LogDirs.partitionsIn(folders).stream()
+                  .filter(it -> !logDirs.placement().mayBeIn(it, directory))
+                  .forEach(it -> stale.put(it, Optional.empty()));
+              return putAside(shard, directory.path(), stale);
+            });
+  }
+
+  /** The topic id of each partition that waits for its log; empty for the others. */
+  Map<TopicPartition, Optional<Uuid>> awaited(Collection<TopicPartition> partitions) {
+    Map<TopicPartition, Optional<Uuid>> awaited = new LinkedHashMap<>();
+    partitions.forEach(
+        it ->
+            awaited.put(it, given.topicId(it).filter(_ -> given.contains(it) && !logDirs.has(it))));
+    return awaited;
+  }
+
+  /** Puts aside the other logs of a directory that is opened late; completes with what is left. */
+  CompletionStage<Map<TopicPartition, Optional<Uuid>>> keepAwaited(
+      LogDirectory directory, List<TopicPartition> found) {
+    Map<TopicPartition, Optional<Uuid>> expected = awaited(found);
+    return putAside(shard, directory.path(), expected)
+        .thenAccept(strays -> strays.forEach(expected::remove))
+        .thenApply(_ -> expected);
   }
 
   private CompletionStage<Void> clear(LogDirectory directory) {
@@ -67,12 +103,7 @@ public final class StrayLogs {
     for (TopicPartition partition : logDirs.placement().in(directory)) {
       expected.put(partition, given.topicId(partition));
     }
-    Path path = directory.path();
-    String suffix = suffix(shard);
-    return shard
-        .disk()
-        .lane(path.hashCode())
-        .submit(volume -> putAside(volume, path, expected, suffix))
+    return putAside(shard, directory.path(), expected)
         .thenCompose(
             strays -> {
               strays.forEach(stray -> logDirs.placement().remove(stray, directory));
@@ -102,6 +133,7 @@ public final class StrayLogs {
                 _ ->
                     shard
                         .disk()
+                        .of(directory.path())
                         .lane(directory.path().hashCode())
                         .submit(volume -> rename(volume, doomed)))
             .thenAccept(renamed -> renamed.forEach(it -> Stages.watch(directory.delete(it))));
@@ -136,6 +168,16 @@ public final class StrayLogs {
   /** Makes a folder's name that of one that is put aside. */
   static String suffix(Shard shard) {
     return "." + shard.randomness().nextUuid().toString().replace("-", "") + "-stray";
+  }
+
+  private static CompletionStage<List<TopicPartition>> putAside(
+      Shard shard, Path path, Map<TopicPartition, Optional<Uuid>> expected) {
+    String suffix = suffix(shard);
+    return shard
+        .disk()
+        .of(path)
+        .lane(path.hashCode())
+        .submit(volume -> putAside(volume, path, expected, suffix));
   }
 
   private static List<TopicPartition> putAside(
