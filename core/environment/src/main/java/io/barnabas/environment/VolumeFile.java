@@ -96,6 +96,15 @@ public interface VolumeFile extends Closeable {
   /** Makes all that was written durable (data and size). */
   void sync() throws IOException;
 
+  /**
+   * False once its descriptor was closed for another file's sake. Linux may forget a failed
+   * write-back of a file that nobody has open, and {@link #sync} then succeeds.
+   */
+  @Internal
+  default boolean hasStayedOpen() {
+    return true;
+  }
+
   /** Cuts the file to a size not above its own. */
   void truncate(long sizeBytes) throws IOException;
 

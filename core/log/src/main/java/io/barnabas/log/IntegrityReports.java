@@ -1,7 +1,9 @@
 package io.barnabas.log;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.LogIntegrity;
+import io.barnabas.log.segment.DamagedSegmentException;
 
 /**
  * Tells a log's listener what is wrong with its files, as long as a state is the log's: a read that
@@ -9,8 +11,22 @@ import io.barnabas.log.integrity.LogIntegrity;
  */
 record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
     implements LogIntegrity {
+  /**
+   * Bad bytes that are not synced yet may be a failed write-back. Then the flush fails, and the log
+   * reopens from the journal.
+   */
   @Override
   public void report(Throwable failure) {
+    if (failure instanceof DamagedSegmentException
+        && isCurrent()
+        && state.segments().active().unsynced() != null) {
+      Stages.whenDone(log.flush(), (_, _) -> tell(failure));
+    } else {
+      tell(failure);
+    }
+  }
+
+  private void tell(Throwable failure) {
     if (isCurrent()) {
       Corruption.in(failure)
           .ifPresentOrElse(

@@ -108,6 +108,7 @@ final class LogLife {
   /** Notes what was found of the log in the journal, which is in its segments now. */
   void noteRecovered(RecoveredLog content) {
     if (journaled != null && (content.isCut() || !content.appends().isEmpty())) {
+      parts.flusher().noteRecovered();
       journaled.noteRecovered(parts.state().logEndOffset());
     }
   }
@@ -217,6 +218,7 @@ final class LogLife {
             .thenCompose(_ -> changesEnded())
             .thenCompose(_ -> makeRoom())
             .thenCompose(_ -> parts.queue().settle())
+            .thenCompose(_ -> parts.flusher().idle())
             .thenCompose(_ -> reload(loader -> volume -> loader.renew(volume, endOffset)))
             .whenComplete((_, _) -> reopening = null);
     reopening = renewal;
@@ -275,6 +277,9 @@ final class LogLife {
         new LogState(known.shard(), identity, known.config(), loaded.log(), owner::integrityOf);
     state.raiseHighWatermark(known.highWatermark());
     parts = partsOf(state, before.flusher().recoveryPoint());
+    if (reopening != null) {
+      parts.flusher().noteRecovered();
+    }
     if (journaled != null) {
       journaled.limitTo(state.logEndOffset());
     }

@@ -62,7 +62,7 @@ record LogParts(
     WriteQueue queue = new WriteQueue(state.shard(), writer, changes, owner);
     late.queue = queue;
     LogAppender appender =
-        new LogAppender(state, queue, changes, () -> Stages.watch(flusher.flush()));
+        new LogAppender(state, queue, changes, lanes.flush(), () -> Stages.watch(flusher.flush()));
     DelayedDeletion deletion = new DelayedDeletion(state, lanes.flush());
     LogTrimmer trimmer = new LogTrimmer(state, queue, appender, deletion);
     late.trimmer = trimmer;
@@ -144,8 +144,9 @@ record LogParts(
         .thenCompose(
             _ -> {
               flusher.cancel();
-              return flushLane.submit(_ -> true);
+              return flusher.idle();
             })
+        .thenCompose(_ -> flushLane.submit(_ -> true))
         .thenAccept(_ -> {});
   }
 

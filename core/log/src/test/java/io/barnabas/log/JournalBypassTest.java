@@ -34,6 +34,7 @@ class JournalBypassTest {
     log = fixture.open(config, StartPoint.UNKNOWN);
     acknowledged.clear();
     append("first");
+    fixture.await(log.flush()); // until then, large groups take the journal too
   }
 
   private void append(String... values) {

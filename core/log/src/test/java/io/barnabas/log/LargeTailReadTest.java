@@ -28,6 +28,7 @@ class LargeTailReadTest {
   @BeforeEach
   void openTheSegment() throws IOException {
     fixture.append(log, LogFixture.batch("first"));
+    fixture.await(log.flush()); // so that a large batch bypasses the journal
     Segment active = log.segments().active();
     try (VolumeFile file = fixture.volume.open(active.paths().log(), OpenMode.READ)) {
       active.adopt(withCache(file));

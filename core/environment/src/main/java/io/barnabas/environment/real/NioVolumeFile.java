@@ -351,6 +351,11 @@ public final class NioVolumeFile implements VolumeFile {
   }
 
   @Override
+  public boolean hasStayedOpen() {
+    return firstChannel.isOpen();
+  }
+
+  @Override
   public void truncate(long sizeBytes) throws IOException {
     if (sizeBytes < 0 || sizeBytes > size()) {
       throw new IllegalArgumentException(

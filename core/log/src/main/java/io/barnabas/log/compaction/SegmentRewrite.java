@@ -53,11 +53,6 @@ final class SegmentRewrite implements CleaningStep {
     return sizeBytes;
   }
 
-  /** The largest timestamp in it, -1 if there is none. */
-  long largestTimestampMs() {
-    return index.largestTimestampMs();
-  }
-
   @Override
   public long slice(Volume volume, int aboutBytes) throws IOException {
     if (finished) {

@@ -27,14 +27,16 @@ public final class ReadCheck {
 
   private final Shard owner;
   private final LogIntegrity integrity;
-  private final boolean isReplaceable;
+  private final boolean isRetriable;
   private final SegmentCheck check;
   private @Nullable Runnable onIntact;
 
   public ReadCheck(LogState state, Segment segment) {
     this.owner = state.shard();
     this.integrity = state.integrity();
-    this.isReplaceable = integrity.isReplaceable();
+    boolean isReplaceable = integrity.isReplaceable();
+    this.isRetriable = isReplaceable || segment.unsynced() != null; // the journal has a copy
+
     this.check =
         SegmentCheck.of(
             state, segment, isReplaceable ? state.epochs().forChecks() : new LeaderEpochs());
@@ -109,7 +111,7 @@ public final class ReadCheck {
     owner.execute(() -> integrity.report(failure));
     if (intactBytes == 0) {
       Segment.close(slice.file());
-      throw LogIntegrity.refusal(failure, isReplaceable);
+      throw LogIntegrity.refusal(failure, isRetriable);
     }
     return new FileSlice(
         slice.file(), slice.position(), (int) Math.min(intactBytes, slice.sizeBytes()));

@@ -2,6 +2,7 @@ package io.barnabas.log.journal;
 
 import io.barnabas.environment.CommitLane;
 import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
@@ -86,6 +87,12 @@ public final class Journal {
     return isThere ? recovered.of(key) : RecoveredLog.NOTHING;
   }
 
+  /** Whether the start has found anything of a log. */
+  @Internal
+  public boolean wasFound(JournalKey key) {
+    return recovered.keys().contains(key);
+  }
+
   /** The last file that was found, 0 if there was none. */
   public long foundSequence() {
     return foundSequence;
@@ -117,7 +124,7 @@ public final class Journal {
    * found after a crash, and taken for those of a log of the same partition that came later.
    */
   public CompletionStage<Long> forget(Shard caller, JournalKey key) {
-    if (recovered.keys().contains(key)) {
+    if (wasFound(key)) {
       forgotten.add(key);
     }
     return cut(caller, key, 0).thenCompose(sequence -> release(caller, key, sequence));

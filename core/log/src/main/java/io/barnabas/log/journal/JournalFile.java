@@ -72,10 +72,6 @@ final class JournalFile {
     buffer.position(start);
   }
 
-  Path path() {
-    return file.path();
-  }
-
   long sequence() {
     return sequence;
   }

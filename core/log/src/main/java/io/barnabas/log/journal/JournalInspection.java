@@ -1,5 +1,6 @@
 package io.barnabas.log.journal;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
 import io.barnabas.environment.Volume.OpenMode;
@@ -63,9 +64,16 @@ public final class JournalInspection {
    * this returns is in the segments.
    */
   public List<RecoveredAppend> appendsOf(Path directory, JournalKey key) throws IOException {
+    return logOf(directory, key).appends();
+  }
+
+  /** What {@link #appendsOf} finds, in the form that a recovery takes. */
+  @Internal
+  public RecoveredLog logOf(Path directory, JournalKey key) throws IOException {
     RecoveredEntries entries = new RecoveredEntries();
+    entries.noteGapsAreCovered();
     new JournalScan(volume, directory, entries).run();
-    return entries.of(key).appends();
+    return entries.of(key);
   }
 
   /**

@@ -251,15 +251,19 @@ public final class LogReader {
   private CompletionStage<ReadResult> onError(
       Segment segment, ReadRequest request, @Nullable Throwable error) {
     boolean isOutdated = !state.segments().holds(segment) || state.segments().replacement() != null;
-    return isOutdated ? readAgain(request) : CompletableFuture.failedFuture(failure(error));
+    return isOutdated
+        ? readAgain(request)
+        : CompletableFuture.failedFuture(failure(segment, error));
   }
 
-  private LogException failure(@Nullable Throwable error) {
+  private LogException failure(Segment segment, @Nullable Throwable error) {
     if (!state.integrity().isCurrent()) {
       return new LogException.Unavailable(
           state.identity().topicPartition() + " was truncated, closed or deleted during the read");
     }
-    LogException refusal = LogIntegrity.refusal(error, state.integrity().isReplaceable());
+    LogException refusal =
+        LogIntegrity.refusal(
+            error, state.integrity().isReplaceable() || segment.unsynced() != null);
     if (error instanceof IOException) {
       state.integrity().report(error);
     }
@@ -334,7 +338,7 @@ public final class LogReader {
                           && !asked.stream().allMatch(state.segments()::holds);
                   return deletedMeanwhile
                       ? lookUp(question)
-                      : CompletableFuture.failedFuture(failure(error));
+                      : CompletableFuture.failedFuture(failure(state.segments().active(), error));
                 }));
   }
 

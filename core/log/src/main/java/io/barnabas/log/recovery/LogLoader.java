@@ -1,6 +1,7 @@
 package io.barnabas.log.recovery;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.ReserveFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -9,14 +10,18 @@ import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.StartPoint;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.EpochCheckpoint;
 import io.barnabas.log.integrity.MissingSegments;
+import io.barnabas.log.journal.JournalInspection;
+import io.barnabas.log.journal.JournalKey;
 import io.barnabas.log.journal.JournalSpan;
 import io.barnabas.log.journal.RecoveredLog;
 import io.barnabas.log.producer.ProducerStates;
 import io.barnabas.log.segment.DamagedSegmentException;
+import io.barnabas.log.segment.FileCopy;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentContent;
@@ -26,6 +31,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.NavigableSet;
 import java.util.Optional;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -80,9 +86,72 @@ public final class LogLoader {
     return load(volume, endOffset, false);
   }
 
-  /** As {@link #cutTo}, but also writes anew what no sync has confirmed. */
+  /**
+   * As {@link #cutTo}, but also writes anew what no sync has confirmed. What a failed write-back
+   * has lost comes from the journal.
+   */
   public LoadedLog renew(Volume volume, long endOffset) throws IOException {
+    collectErrors(volume);
+    try {
+      LoadedLog loaded = load(volume, endOffset, true);
+      if (loaded.logEndOffset() >= endOffset || !replayJournal(volume)) {
+        return loaded;
+      }
+    } catch (DamagedSegmentException e) {
+      if (!replayJournal(volume)) {
+        throw e;
+      }
+    }
     return load(volume, endOffset, true);
+  }
+
+  /**
+   * Recovers as after a crash; false if the journal has nothing to give. Reads the whole journal,
+   * which keeps the log's entries until its next flush.
+   */
+  private boolean replayJournal(Volume volume) throws IOException {
+    TopicPartition name = identity.topicPartition();
+    JournalKey key = new JournalKey(identity.topicId(), name.topic(), name.partition());
+    RecoveredLog found = new JournalInspection(volume).logOf(identity.directory(), key);
+    if (found.endOffset() <= start.recoveryPoint()) {
+      return false;
+    }
+    new ReserveFile(identity.directory())
+        .retryForLog(volume, new LogLoader(identity, start, config, found)::open);
+    return true;
+  }
+
+  /**
+   * Each file reports its failed write-back once, which would cost an attempt each. Loading writes
+   * the files again, but a transaction index only where it reads wrong.
+   */
+  private void collectErrors(Volume volume) throws IOException {
+    List<String> names = volume.list(identity.folder()).stream().map(Volume.Entry::name).toList();
+    NavigableSet<Long> bases = MissingSegments.bases(names, SegmentPaths.LOG);
+    Long first = bases.floor(start.recoveryPoint());
+    for (long base : bases.tailSet(first == null ? 0 : first)) {
+      SegmentPaths paths = new SegmentPaths(identity.folder(), base);
+      for (Path path :
+          List.of(
+              paths.log(),
+              paths.offsetIndex(),
+              paths.timeIndex(),
+              paths.transactionIndex(),
+              paths.transactionChecksum())) {
+        try {
+          Flusher.sync(volume, path);
+        } catch (IOException e) {
+          LOG.warn("{} is written again: {}", path, e.toString());
+        }
+      }
+      for (Path path : List.of(paths.transactionIndex(), paths.transactionChecksum())) {
+        if (volume.exists(path)) {
+          try (VolumeFile file = volume.open(path, OpenMode.WRITE)) {
+            FileCopy.copy(file, 0, file.size(), file, 0);
+          }
+        }
+      }
+    }
   }
 
   private LoadedLog load(Volume volume, long endOffset, boolean rewrites) throws IOException {

@@ -20,6 +20,7 @@ public final class Segment {
   private @Nullable SegmentIndex index;
   private @Nullable VolumeFile file;
   private @Nullable VolumeFile indexFile;
+  private @Nullable VolumeFile unsynced;
   private @Nullable SegmentTail tail;
   private IntConsumer tailWatcher = _ -> {};
   private boolean retired;
@@ -138,6 +139,32 @@ public final class Segment {
     }
   }
 
+  /** The log file as it was opened for the first write that no flush has taken on; else null. */
+  @Internal
+  public @Nullable VolumeFile unsynced() {
+    return unsynced;
+  }
+
+  /**
+   * Takes over a file that was written to. The first stays open, to hear of a failed write-back.
+   */
+  @Internal
+  public void keepUnsynced(VolumeFile written) {
+    if (unsynced == null && !retired) {
+      unsynced = written;
+    } else {
+      close(written);
+    }
+  }
+
+  /** Hands {@link #unsynced} over to a flush. */
+  @Internal
+  public @Nullable VolumeFile takeUnsynced() {
+    VolumeFile taken = unsynced;
+    unsynced = null;
+    return taken;
+  }
+
   /** Closes the files; slices that are on their way stay good. */
   void release() {
     VolumeFile opened = file;
@@ -150,6 +177,7 @@ public final class Segment {
   /** Closes the file for good: the segment is not part of the log any more. */
   void retire() {
     retired = true;
+    close(takeUnsynced());
     release();
     if (tail != null) {
       tail.free();

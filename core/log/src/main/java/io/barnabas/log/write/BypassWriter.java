@@ -1,7 +1,7 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
-import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.TailMemory;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * are durable.
  *
  * <p>A mark speaks for the whole log. So older segments and the names of files are synced before a
- * segment's first bypassed group.
+ * segment's first bypassed group. Nobody waits for that: until then, groups go through the journal.
  */
 public final class BypassWriter implements LogWriter {
   private static final int SMALLEST_PART = 16;
@@ -29,7 +29,7 @@ public final class BypassWriter implements LogWriter {
   private final Flusher flusher;
   private final TailMemory memory;
 
-  private @Nullable Segment prepared;
+  private boolean isPreparing;
   private @Nullable CompletionStage<Void> room;
   private boolean isWaiting;
   private boolean isClosed;
@@ -51,11 +51,24 @@ public final class BypassWriter implements LogWriter {
     this.memory = journaled.memory();
   }
 
-  /** A segment's first group is left to the journal: a flush syncs no name of an empty file. */
   boolean takes(WriteStep.Group group) {
+    return isLarge(group) && flusher.isDurableBefore(group.segment());
+  }
+
+  /** Begins the syncs that a large group finds missing. A flush syncs no name of an empty file. */
+  void prepareFor(WriteStep.Group group) {
+    if (!isPreparing
+        && group.position() > 0
+        && isLarge(group)
+        && !flusher.isDurableBefore(group.segment())) {
+      isPreparing = true;
+      Stages.whenDone(flusher.sync(), (_, _) -> isPreparing = false);
+    }
+  }
+
+  private boolean isLarge(WriteStep.Group group) {
     long minBytes = journaled.bypassBytes();
-    return group.position() > 0
-        && group.sizeBytes() >= minBytes / SMALLEST_PART
+    return group.sizeBytes() >= minBytes / SMALLEST_PART
         && group.sizeBytes() >= minBytes - creditLeft();
   }
 
@@ -69,15 +82,14 @@ public final class BypassWriter implements LogWriter {
     creditBytes =
         Math.clamp(creditLeft() + group.sizeBytes() - journaled.bypassBytes(), 0, MAX_CREDIT_BYTES);
     busyAtNs = journaled.nowNs();
-    return prepare(group.segment())
+    return tails
+        .settle()
         .thenCompose(_ -> roomFor(group))
         .thenCompose(_ -> writeAndSync(group))
         .thenCompose(_ -> mark(group))
-        .thenAccept(sequence -> onMarked(group, sequence));
-  }
-
-  private CompletionStage<Void> prepare(Segment segment) {
-    return segment == prepared ? tails.settle() : flusher.sync().thenRun(() -> prepared = segment);
+        .thenAccept(sequence -> journaled.note(sequence, group.endOffset()))
+        .thenCompose(_ -> group.sideWrites())
+        .thenRun(() -> onMarked(group));
   }
 
   private CompletionStage<Void> roomFor(WriteStep.Group group) {
@@ -108,10 +120,9 @@ public final class BypassWriter implements LogWriter {
     return CompletableFuture.failedStage(new LogException.Unavailable("The log is closed"));
   }
 
-  private void onMarked(WriteStep.Group group, long sequence) {
+  private void onMarked(WriteStep.Group group) {
     busyAtNs = journaled.nowNs();
     group.segment().noteWritten(group.endPosition());
-    journaled.note(sequence, group.endOffset());
     tails.noteInFile(group.segment(), group.endPosition());
     journaled.noteBypassed(group.sizeBytes());
   }
@@ -122,10 +133,7 @@ public final class BypassWriter implements LogWriter {
    */
   @Override
   public boolean mayFollow(WriteStep.Group group) {
-    return !isWaiting
-        && group.segment() == prepared
-        && !memory.isShort()
-        && group.sizeBytes() >= journaled.bypassBytes();
+    return !isWaiting && !memory.isShort() && group.sizeBytes() >= journaled.bypassBytes();
   }
 
   @Override

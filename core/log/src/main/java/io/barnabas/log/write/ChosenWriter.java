@@ -52,6 +52,9 @@ public final class ChosenWriter implements LogWriter {
     last = writerOf(group);
     if (last != pagecache) {
       pagecache.release();
+      if (bypass != null && journal.isJoined()) {
+        bypass.prepareFor(group);
+      }
       return last.write(group);
     }
     return journal

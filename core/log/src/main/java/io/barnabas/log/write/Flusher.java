@@ -2,6 +2,7 @@ package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Volume;
@@ -11,14 +12,15 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogState;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.segment.Segment;
-import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -37,6 +39,8 @@ public final class Flusher {
   private long recoveryPoint;
   private long flushedOffset;
   private long namesSyncedTo = -1;
+  private long recoveredOffset;
+  private CompletionStage<Void> lastFlush = Stages.done();
   private Timers.@Nullable Timer timer;
   private @Nullable Throwable failure;
 
@@ -70,9 +74,6 @@ public final class Flusher {
     /** All below an offset is durable. */
     void onFlushed(long offset);
   }
-
-  /** One segment that is to be synced; the file is lent to the work with a reference of its own. */
-  private record Target(SegmentPaths paths, @Nullable VolumeFile file, boolean hasAborted) {}
 
   /** All segments that end at or below it are durable with their indexes. */
   public long recoveryPoint() {
@@ -125,19 +126,82 @@ public final class Flusher {
       source.onFlushed(flushedOffset);
       return CompletableFuture.completedFuture(null);
     }
-    List<Target> targets = new ArrayList<>();
+    List<SegmentSync> targets = new ArrayList<>();
     long nextRecoveryPoint = collect(first, targets, written);
     long youngestFile = youngestFile(targets.getLast());
     boolean syncsNames = youngestFile > namesSyncedTo || first.index() == null;
-    Path folder = state.identity().folder();
-    return syncBy(volume -> sync(volume, folder, targets, syncsNames))
-        .thenAccept(
-            _ -> {
-              flushedOffset = Math.max(flushedOffset, written);
-              recoveryPoint = Math.max(recoveryPoint, nextRecoveryPoint);
-              namesSyncedTo = Math.max(namesSyncedTo, youngestFile);
-              source.onFlushed(flushedOffset);
-            });
+    CompletionStage<Void> flush =
+        idle()
+            .thenCompose(_ -> syncInTurn(steps(targets, written, syncsNames).iterator()))
+            .whenComplete((_, _) -> targets.forEach(SegmentSync::close))
+            .thenAccept(
+                _ -> {
+                  flushedOffset = Math.max(flushedOffset, written);
+                  recoveryPoint = Math.max(recoveryPoint, nextRecoveryPoint);
+                  namesSyncedTo = Math.max(namesSyncedTo, youngestFile);
+                  source.onFlushed(flushedOffset);
+                });
+    lastFlush = flush;
+    return flush;
+  }
+
+  /** Completes when the flushes that have come to their syncs have ended. Never fails. */
+  @Internal
+  public CompletionStage<Void> idle() {
+    return Stages.settled(lastFlush);
+  }
+
+  /** Has the next flush read back what a recovery has written: its files were closed since. */
+  @Internal
+  public void noteRecovered() {
+    recoveredOffset = state.writtenOffset();
+  }
+
+  /** Whether a sync of this segment's log file alone would make the whole log durable. */
+  boolean isDurableBefore(Segment segment) {
+    VolumeFile unsynced = segment.unsynced();
+    return namesSyncedTo >= segment.baseOffset() && (unsynced == null || unsynced.hasStayedOpen());
+  }
+
+  /** One sync each. Leaves out the segments that an earlier flush has finished meanwhile. */
+  private List<FileChange> steps(List<SegmentSync> targets, long written, boolean syncsNames) {
+    List<FileChange> steps = new ArrayList<>();
+    for (SegmentSync target : targets) {
+      if (target.endOffset() > recoveryPoint) {
+        steps.add(logStep(target, flushedOffset, written));
+        target.indexes().forEach(index -> steps.add(volume -> sync(volume, index)));
+      }
+    }
+    LogIdentity log = state.identity();
+    if (syncsNames) {
+      steps.add(volume -> volume.syncDirectory(log.folder()));
+    }
+    if (syncsNames && namesSyncedTo < 0) {
+      steps.add(volume -> sync(volume, log.folder().resolve(PartitionMetadata.FILE_NAME)));
+      steps.add(volume -> volume.syncDirectory(log.directory()));
+    }
+    return steps;
+  }
+
+  private FileChange logStep(SegmentSync target, long fromOffset, long toOffset) {
+    boolean isJournaled = state.config().flush().journaled();
+    boolean isRecovered = fromOffset < recoveredOffset;
+    return volume -> {
+      boolean isSure = target.syncLog(volume) && !isRecovered;
+      if (isJournaled && !isSure) {
+        target.readBack(volume, fromOffset, toOffset);
+      }
+    };
+  }
+
+  /** Lanes share threads. So an append waits behind one of these syncs, and not behind all. */
+  private CompletionStage<Void> syncInTurn(Iterator<FileChange> steps) {
+    if (failure != null) {
+      return failed(failure);
+    }
+    return steps.hasNext()
+        ? syncBy(steps.next()).thenCompose(_ -> syncInTurn(steps))
+        : Stages.done();
   }
 
   /**
@@ -167,15 +231,16 @@ public final class Flusher {
    * may go. It stays below the end of the first segment whose indexes are not in files yet, because
    * recovery believes the segments that lie before it.
    */
-  private long collect(Segment first, List<Target> targets, long written) {
+  private long collect(Segment first, List<SegmentSync> targets, long written) {
     Segment unindexed = null;
     Segment segment = first;
     while (segment != null && (segment == first || segment.baseOffset() < written)) {
-      targets.add(target(segment));
+      Segment after = state.segments().after(segment);
+      targets.add(new SegmentSync(segment, after == null ? Long.MAX_VALUE : after.baseOffset()));
       if (unindexed == null && segment.index() != null) {
         unindexed = segment;
       }
-      segment = state.segments().after(segment);
+      segment = after;
     }
     if (unindexed == null) {
       return written;
@@ -186,50 +251,9 @@ public final class Flusher {
   }
 
   /** Base offset of the youngest segment whose file may be there: an empty one has none yet. */
-  private long youngestFile(Target last) {
-    long base = last.paths().baseOffset();
+  private long youngestFile(SegmentSync last) {
+    long base = last.baseOffset();
     return state.segments().floor(base).fileBytes() > 0 ? base : base - 1;
-  }
-
-  private static Target target(Segment segment) {
-    VolumeFile file = segment.file();
-    return new Target(
-        segment.paths(), file == null ? null : file.retain(), segment.aborted().size() > 0);
-  }
-
-  private static void sync(Volume volume, Path folder, List<Target> targets, boolean syncsNames)
-      throws IOException {
-    try {
-      for (Target target : targets) {
-        volume.yieldToCommits();
-        sync(volume, target);
-      }
-    } finally {
-      targets.forEach(target -> Segment.close(target.file()));
-    }
-    if (syncsNames) {
-      sync(volume, folder.resolve(PartitionMetadata.FILE_NAME));
-      volume.syncDirectory(folder);
-      Path parent = folder.getParent();
-      if (parent != null) {
-        volume.syncDirectory(parent);
-      }
-    }
-  }
-
-  private static void sync(Volume volume, Target target) throws IOException {
-    VolumeFile file = target.file();
-    if (file != null) {
-      file.sync();
-    } else {
-      sync(volume, target.paths().log());
-    }
-    sync(volume, target.paths().offsetIndex());
-    sync(volume, target.paths().timeIndex());
-    if (target.hasAborted()) {
-      sync(volume, target.paths().transactionIndex());
-      sync(volume, target.paths().transactionChecksum());
-    }
   }
 
   /** A file that was deleted meanwhile has nothing left to lose. */

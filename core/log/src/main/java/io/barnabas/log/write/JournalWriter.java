@@ -42,10 +42,11 @@ public final class JournalWriter implements LogWriter {
     return joined()
         .thenCompose(_ -> roomFor(group))
         .thenCompose(_ -> commit(group))
-        .thenAccept(
-            sequence -> {
+        .thenAccept(sequence -> journaled.note(sequence, group.endOffset()))
+        .thenCompose(_ -> group.sideWrites())
+        .thenRun(
+            () -> {
               group.segment().noteWritten(group.endPosition());
-              journaled.note(sequence, group.endOffset());
               tails.onWritten();
             });
   }

@@ -3,9 +3,11 @@ package io.barnabas.log.write;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AbortedTransaction;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
@@ -34,7 +36,18 @@ public final class LogAppender {
   private final LogState state;
   private final WriteQueue queue;
   private final IndexRelief indexRelief;
+  private final Lane lane;
+  private final Lane flushLane;
   private final Runnable onSealed;
+
+  /**
+   * @deprecated use {@link #LogAppender(LogState, WriteQueue, Lane, Lane, Runnable)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
+  public LogAppender(LogState state, WriteQueue queue, Lane lane, Runnable onSealed) {
+    this(state, queue, lane, lane, onSealed);
+  }
 
   /**
    * The appender of a log.
@@ -42,8 +55,11 @@ public final class LogAppender {
    * @param lane on which all changes to the log's files are made
    * @param onSealed told when a segment and all that belongs to it is in its files
    */
-  public LogAppender(LogState state, WriteQueue queue, Lane lane, Runnable onSealed) {
+  public LogAppender(
+      LogState state, WriteQueue queue, Lane lane, Lane flushLane, Runnable onSealed) {
     this.state = state;
+    this.lane = lane;
+    this.flushLane = flushLane;
     this.queue = queue;
     this.indexRelief = new IndexRelief(state, lane);
     this.onSealed = onSealed;
@@ -160,7 +176,7 @@ public final class LogAppender {
     if (active.sizeBytes() == 0) {
       createFiles(active.paths());
     }
-    noteBatches(batches, active, limits.indexIntervalBytes());
+    boolean hasNewEpoch = noteBatches(batches, active, limits.indexIntervalBytes());
     long logEndOffset = state.logEndOffset();
     state.noteAppended(summary.lastOffset());
     PendingAppend append =
@@ -171,7 +187,10 @@ public final class LogAppender {
                 appendTimeMs,
                 state.logStartOffset(),
                 false));
-    queue.append(active, logEndOffset, batches, append);
+    WriteStep.Group group = queue.append(active, logEndOffset, batches, append);
+    if (hasNewEpoch || isFirst(group)) {
+      writeEpochsBeside(group);
+    }
     indexRelief.onAppended(active);
     if (active.aborted().isFull()) {
       queue.change(
@@ -180,18 +199,10 @@ public final class LogAppender {
     return append.stage();
   }
 
-  /**
-   * People look for the three files of a segment, which Kafka has from its first append. The topic
-   * id is durable before the first record, or a recreated topic could inherit that. The write of
-   * the first leader epoch syncs the folder.
-   */
+  /** People look for the three files of a segment, which Kafka has from its first append. */
   private void createFiles(SegmentPaths paths) {
-    boolean isFirst = state.segments().all().size() == 1;
     queue.change(
         volume -> {
-          if (isFirst) {
-            Flusher.sync(volume, paths.folder().resolve(PartitionMetadata.FILE_NAME));
-          }
           for (Path path : List.of(paths.log(), paths.offsetIndex(), paths.timeIndex())) {
             volume.open(path, OpenMode.WRITE).close();
           }
@@ -199,7 +210,9 @@ public final class LogAppender {
         () -> {});
   }
 
-  private void noteBatches(ByteBuffer batches, Segment active, int indexIntervalBytes) {
+  /** Returns whether a leader epoch begins in them. */
+  private boolean noteBatches(ByteBuffer batches, Segment active, int indexIntervalBytes) {
+    boolean hasNewEpoch = false;
     int position = (int) active.sizeBytes();
     for (RecordBatch batch : RecordBatches.whole(batches)) {
       state.tail().onBatch(batch, position, indexIntervalBytes);
@@ -207,17 +220,38 @@ public final class LogAppender {
       if (aborted != null) {
         active.aborted().add(aborted);
       }
-      if (state.epochs().onAppend(batch.partitionLeaderEpoch(), batch.baseOffset())) {
-        writeEpochs();
-      }
+      hasNewEpoch |= state.epochs().onAppend(batch.partitionLeaderEpoch(), batch.baseOffset());
       position += batch.sizeBytes();
     }
+    return hasNewEpoch;
   }
 
-  private void writeEpochs() {
+  private FileChange epochsWrite() {
     Path file = state.identity().folder().resolve(LeaderEpochs.FILE_NAME);
     ByteBuffer content = state.epochs().encode();
-    queue.change(volume -> volume.replace(file, content), () -> {});
+    return volume -> volume.replace(file, content);
+  }
+
+  /**
+   * The syncs overlap with the group's own. The topic id is durable before the first record is in a
+   * segment, or a recreated topic could inherit that; the write of the epochs syncs the folder.
+   */
+  private void writeEpochsBeside(WriteStep.Group group) {
+    FileChange epochs = epochsWrite();
+    Path topicId = state.identity().folder().resolve(PartitionMetadata.FILE_NAME);
+    boolean isFirst = isFirst(group);
+    group.writeBeside(
+        () -> {
+          CompletionStage<?> claimed =
+              isFirst
+                  ? flushLane.submit(FileChange.work(volume -> Flusher.sync(volume, topicId)))
+                  : Stages.done();
+          return lane.submit(FileChange.work(epochs)).runAfterBoth(claimed, () -> {});
+        });
+  }
+
+  private boolean isFirst(WriteStep.Group group) {
+    return group.position() == 0 && group.segment() == state.segments().first();
   }
 
   /** Seals the active segment and begins the next one at the log end offset. */
@@ -249,7 +283,7 @@ public final class LogAppender {
   /** Forgets the leader epochs that ended below a new log start offset. */
   public void noteLogStart(long logStartOffset) {
     if (state.epochs().truncateFromStart(logStartOffset)) {
-      writeEpochs();
+      queue.change(epochsWrite(), () -> {});
     }
   }
 }

@@ -29,6 +29,10 @@ public final class PagecacheWriter implements LogWriter {
 
   @Override
   public CompletionStage<Void> write(WriteStep.Group group) {
+    return group.sideWrites().thenCompose(_ -> submit(group));
+  }
+
+  private CompletionStage<Void> submit(WriteStep.Group group) {
     if (fileSegment != group.segment()) {
       release();
     }

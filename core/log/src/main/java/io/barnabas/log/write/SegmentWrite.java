@@ -1,9 +1,9 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.log.FileChange;
 import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -15,11 +15,12 @@ import java.util.List;
  * @param bytes consumed by the write
  */
 record SegmentWrite(SegmentPaths paths, long position, List<ByteBuffer> bytes)
-    implements FileChange {
+    implements DiskWork<VolumeFile> {
   private static final int MIN_WRITE_BACK_BYTES = 64 << 10;
 
+  /** The caller keeps the file open until it is synced. */
   @Override
-  public void make(Volume volume) throws IOException {
+  public VolumeFile run(Volume volume) throws IOException {
     long sizeBytes = bytes.stream().mapToLong(ByteBuffer::remaining).sum();
     try (VolumeFile file = volume.open(paths.log(), OpenMode.WRITE)) {
       file.writeVerified(position, bytes.toArray(ByteBuffer[]::new));
@@ -27,6 +28,7 @@ record SegmentWrite(SegmentPaths paths, long position, List<ByteBuffer> bytes)
         // Dirty pages that piled up until the next sync would then hold up the journal's commits.
         file.cache().startWriteBack(position, sizeBytes);
       }
+      return file.retain();
     }
   }
 

@@ -40,7 +40,7 @@ public final class ShardJournal {
   /** Logs with something in the journal that is not released, longest so first. */
   private final LinkedHashSet<JournaledLog> dirty = new LinkedHashSet<>();
 
-  /** Logs that need nothing any more of what was found of them. */
+  /** Logs that need nothing any more of what was found of them. No others: it never shrinks. */
   private final Set<JournalKey> settled = new HashSet<>();
 
   private long lastSequence;
@@ -119,7 +119,9 @@ public final class ShardJournal {
 
   /** What was found of a log is in its files, or the log is deleted; the journal goes on. */
   public void settle(LogIdentity identity) {
-    settled.add(key(identity));
+    if (journal.wasFound(key(identity))) {
+      settled.add(key(identity));
+    }
   }
 
   /**

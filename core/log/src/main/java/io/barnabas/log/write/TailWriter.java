@@ -5,7 +5,6 @@ import static io.barnabas.environment.task.Stages.outcome;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.log.FileChange;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentTail;
 import io.barnabas.log.segment.TailMemory;
@@ -89,7 +88,8 @@ public final class TailWriter {
     long from = grown.fileBytes();
     long end = Math.min(wantedEnd, (from + MAX_PIECES * memory.pieceBytes()) & -Volume.BLOCK_BYTES);
     CompletionStage<Void> done =
-        lane.submit(FileChange.work(new SegmentWrite(grown.paths(), from, tail.slices(from, end))))
+        lane.submit(new SegmentWrite(grown.paths(), from, tail.slices(from, end)))
+            .thenAccept(grown::keepUnsynced)
             .handle(outcome((_, error) -> onDone(grown, end, error)))
             .thenCompose(stage -> stage);
     running = done;

@@ -57,8 +57,9 @@ public final class WriteQueue {
     this.owner = owner;
   }
 
-  /** Appends bytes at the end of a segment, which grows by them. */
-  void append(Segment segment, long logEndOffset, ByteBuffer bytes, PendingAppend append) {
+  /** Appends bytes at the end of a segment, which grows by them. Their group has not begun. */
+  WriteStep.Group append(
+      Segment segment, long logEndOffset, ByteBuffer bytes, PendingAppend append) {
     WriteStep last = waiting.peekLast();
     WriteStep.Group group;
     if (last instanceof WriteStep.Group open && open.segment() == segment && !open.isFull()) {
@@ -70,6 +71,7 @@ public final class WriteQueue {
     group.add(bytes, append);
     segment.grow(bytes.remaining());
     startAfterThisTurn();
+    return group;
   }
 
   private void startAfterThisTurn() {
@@ -185,12 +187,16 @@ public final class WriteQueue {
   }
 
   private boolean mayStart(WriteStep.Group group) {
-    return underWay.isEmpty() || (underWay.size() < MAX_UNDER_WAY && writer.mayFollow(group));
+    return underWay.isEmpty()
+        || (underWay.size() < MAX_UNDER_WAY
+            && !underWay.getLast().hasSideWrites()
+            && writer.mayFollow(group));
   }
 
   private void start(WriteStep.Group group) {
     waiting.remove();
     underWay.add(group);
+    group.beginSideWrites();
     Stages.whenDone(writer.write(group), (_, error) -> onWritten(group, error));
   }
 

@@ -1,11 +1,14 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.segment.Segment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** One thing that a log's {@link WriteQueue} does after the one before it is done. */
 public sealed interface WriteStep {
@@ -22,6 +25,8 @@ public sealed interface WriteStep {
     private long endPosition;
     private final long baseOffset;
     private long endOffset;
+    private @Nullable Supplier<CompletionStage<Void>> sideWork;
+    private CompletionStage<Void> sideWrites = Stages.done();
 
     /**
      * @param baseOffset the log end offset before it; compaction may have left a gap after that
@@ -44,6 +49,26 @@ public sealed interface WriteStep {
     /** Adds an append whose bytes are in the group already, or in one before it. */
     void addDuplicate(PendingAppend append) {
       appends.add(append);
+    }
+
+    /** Replaces the writes to other files that run beside the group's own. */
+    void writeBeside(Supplier<CompletionStage<Void>> work) {
+      sideWork = work;
+    }
+
+    boolean hasSideWrites() {
+      return sideWork != null;
+    }
+
+    void beginSideWrites() {
+      if (sideWork != null) {
+        sideWrites = sideWork.get();
+      }
+    }
+
+    /** The group counts as written only when these are durable too. */
+    CompletionStage<Void> sideWrites() {
+      return sideWrites;
     }
 
     /** Whether what comes next goes into a group of its own. */

@@ -1,0 +1,84 @@
+package io.barnabas.log.write;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.segment.Segment;
+import io.barnabas.log.segment.SegmentContent;
+import io.barnabas.log.segment.SegmentInspection;
+import io.barnabas.log.segment.SegmentPaths;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** One segment's part in a flush. Made on the log's shard; its steps block. */
+final class SegmentSync {
+  private final SegmentPaths paths;
+  private final @Nullable VolumeFile file;
+  private final boolean hasAborted;
+  private final long fileBytes;
+  private final long endOffset;
+
+  /**
+   * @param endOffset the next segment's base offset; {@link Long#MAX_VALUE} if there is none
+   */
+  SegmentSync(Segment segment, long endOffset) {
+    VolumeFile written = segment.takeUnsynced();
+    VolumeFile open = segment.file();
+    this.file = written != null || open == null ? written : open.retain();
+    this.paths = segment.paths();
+    this.hasAborted = segment.aborted().size() > 0;
+    this.fileBytes = segment.fileBytes();
+    this.endOffset = endOffset;
+  }
+
+  long baseOffset() {
+    return paths.baseOffset();
+  }
+
+  long endOffset() {
+    return endOffset;
+  }
+
+  /** The files beside the log file. */
+  List<Path> indexes() {
+    return hasAborted
+        ? List.of(
+            paths.offsetIndex(),
+            paths.timeIndex(),
+            paths.transactionIndex(),
+            paths.transactionChecksum())
+        : List.of(paths.offsetIndex(), paths.timeIndex());
+  }
+
+  /** Returns false if the file was closed in between, so that an error may have gone unreported. */
+  boolean syncLog(Volume volume) throws IOException {
+    volume.yieldToCommits();
+    if (file == null) {
+      Flusher.sync(volume, paths.log());
+      return true;
+    }
+    file.sync();
+    return file.hasStayedOpen();
+  }
+
+  /** Linux forgets an error only with the file's cached pages, so reading shows what was lost. */
+  void readBack(Volume volume, long fromOffset, long toOffset) throws IOException {
+    try {
+      SegmentContent found =
+          new SegmentInspection(volume, paths)
+              .checking(Integer.MAX_VALUE, toOffset, new LeaderEpochs(), fromOffset);
+      if (found.validBytes() < fileBytes && found.nextOffset() < toOffset) {
+        throw new IOException(paths.log() + " has lost a write at position " + found.validBytes());
+      }
+    } catch (NoSuchFileException e) {
+      // It is empty, or retention has deleted it.
+    }
+  }
+
+  void close() {
+    Segment.close(file);
+  }
+}

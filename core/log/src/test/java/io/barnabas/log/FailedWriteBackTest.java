@@ -1,0 +1,111 @@
+package io.barnabas.log;
+
+import static io.barnabas.log.LogFixture.IDENTITY;
+import static io.barnabas.log.LogFixture.batch;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.journal.JournalTerms;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The system takes a segment's bytes, and fails to write them later. */
+class FailedWriteBackTest implements LogListener {
+  private LogFixture fixture;
+  private PartitionLog log;
+  private final List<String> acknowledged = new ArrayList<>();
+  private final List<Corruption> reported = new ArrayList<>();
+
+  @Override
+  public void onCorruption(PartitionLog corrupt, Corruption found) {
+    reported.add(found);
+  }
+
+  private void open(int seed, int segmentBytes) {
+    fixture = new LogFixture(seed, true, new JournalTerms(4 << 20, 4, 50_000), 256 << 10);
+    log = fixture.open(LogFixture.segmentsOf(segmentBytes), StartPoint.UNKNOWN, this);
+    acknowledged.clear();
+  }
+
+  private void append(int count, int bytes) {
+    for (int i = 0; i < count; i++) {
+      String value = acknowledged.size() + "x".repeat(bytes);
+      fixture.append(log, batch(value));
+      acknowledged.add(value);
+    }
+  }
+
+  private void failWriteBack() {
+    fixture.await(log.offsetForTimestamp(0)); // puts the tail into its file
+    fixture.volume.failWriteBack(it -> it.startsWith(IDENTITY.folder()));
+  }
+
+  private void assertReopensWhole() {
+    fixture.await(log.reopen());
+    append(1, 10);
+    assertThat(fixture.readAll(log).equals(acknowledged)).isTrue();
+    fixture.await(log.flush());
+    fixture.volume.evictPages(true);
+    log = fixture.restart(log);
+    log.advanceHighWatermark(log.writtenOffset());
+    assertThat(fixture.readAll(log).equals(acknowledged)).isTrue();
+    assertThat(reported).isEmpty();
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false, false", "true, false", "true, true"})
+  void theLogReopensFromTheJournal(boolean evicts, boolean keepsSizes) {
+    for (int seed = 0; seed < 20; seed++) {
+      open(seed, 1_000);
+      append(seed, 100);
+      fixture.await(log.flush());
+      append(1 + seed % 3, 100);
+      failWriteBack();
+      if (evicts) {
+        fixture.volume.evictPages(keepsSizes);
+      }
+      assertThatThrownBy(() -> append(100, 100)).isInstanceOf(LogException.StorageFailure.class);
+      assertReopensWhole();
+    }
+  }
+
+  @Test
+  void aBypassedWriteDoesNotVouchForLostOnesBeforeIt() {
+    open(1, 1 << 20);
+    append(1, 100);
+    fixture.await(log.flush());
+    append(1, 60_000);
+    append(3, 100);
+    failWriteBack();
+    fixture.volume.evictPages(true);
+    assertThatThrownBy(() -> append(1, 60_000)).isInstanceOf(LogException.StorageFailure.class);
+    assertReopensWhole();
+  }
+
+  @Test
+  void aReaderThatComesFirstGetsARetriableError() {
+    open(1, 1 << 20);
+    append(60, 10_000);
+    failWriteBack();
+    fixture.volume.evictPages(true);
+    assertThatThrownBy(() -> fixture.readAll(log)).isInstanceOf(LogException.StorageFailure.class);
+    fixture.world.runFor(1_000_000_000);
+    assertReopensWhole();
+  }
+
+  /** Recovery has closed its files, so no sync hears of the error. */
+  @Test
+  void anErrorThatTheSystemHasForgottenIsFoundByReadingBack() {
+    open(1, 1 << 20);
+    append(5, 100);
+    log = fixture.crash(log);
+    fixture.volume.failWriteBack(it -> it.toString().endsWith(".log"));
+    fixture.volume.evictPages(true);
+    assertThatThrownBy(() -> fixture.await(log.flush())).hasMessageContaining("has lost a write");
+    assertReopensWhole();
+  }
+}

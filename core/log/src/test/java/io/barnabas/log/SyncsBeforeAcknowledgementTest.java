@@ -1,0 +1,61 @@
+package io.barnabas.log;
+
+import static io.barnabas.log.LogFixture.IDENTITY;
+import static io.barnabas.log.LogFixture.batch;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.log.journal.JournalTerms;
+import io.barnabas.record.RecordBatch;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Counts the syncs that an append waits for, in virtual time. */
+class SyncsBeforeAcknowledgementTest {
+  private static final long SYNC_NS = 1_000_000_000;
+  private final LogFixture fixture =
+      new LogFixture(1, true, new JournalTerms(64 << 20, 2, 5_000), 4 << 20);
+
+  private long syncsOf(PartitionLog log, int bytes, int epoch, AppendOrigin origin) {
+    ByteBuffer batch = batch("x".repeat(bytes));
+    RecordBatch.at(batch, 0).assignOffset(origin == AppendOrigin.CLIENT ? 0 : log.logEndOffset());
+    RecordBatch.at(batch, 0).assignPartitionLeaderEpoch(epoch);
+    long startNs = fixture.world.nowNs();
+    fixture.await(log.append(batch, epoch, origin));
+    return Math.round((double) (fixture.world.nowNs() - startNs) / SYNC_NS);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"100, CLIENT", "100, REPLICATION", "10000, CLIENT", "10000, REPLICATION"})
+  void aNewPartitionSegmentOrEpochTakesTwo(int bytes, AppendOrigin origin) {
+    LogConfig config = LogFixture.segmentsOf(20 * bytes);
+    PartitionLog earlier = fixture.open(config, StartPoint.UNKNOWN);
+    fixture.append(earlier, batch("begins the journal"));
+    fixture.await(earlier.delete());
+    PartitionLog log = fixture.open(config, StartPoint.UNKNOWN);
+    fixture.world.runFor(SYNC_NS);
+    fixture.volume.slowSyncsBy(SYNC_NS);
+    List<Long> syncs = new ArrayList<>();
+    for (int i = 0; i < 80; i++) {
+      syncs.add(syncsOf(log, bytes, i / 17, origin));
+    }
+    assertThat(log.segmentCount()).isGreaterThan(3);
+    assertThat(syncs).containsOnly(1L, 2L);
+  }
+
+  @Test
+  void anAcknowledgedEpochIsInItsFile() {
+    PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN);
+    syncsOf(log, 100, 0, AppendOrigin.CLIENT);
+    fixture.await(log.flush());
+    fixture.volume.slowSyncsBy(SYNC_NS);
+    assertThat(syncsOf(log, 100, 1, AppendOrigin.CLIENT)).isEqualTo(2);
+    assertThat(
+            ByteBuffer.wrap(
+                fixture.volume.sureFiles(IDENTITY.folder()).get(LeaderEpochs.FILE_NAME)))
+        .isEqualTo(log.leaderEpochs().encode());
+  }
+}
