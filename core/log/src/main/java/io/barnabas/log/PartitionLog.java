@@ -494,6 +494,6 @@ public final class PartitionLog {
 
   /** A pass over the files that tells the listener of corruption. */
   public LogScrub scrub() {
-    return new LogScrub(state(), this::cleanedOffset);
+    return new LogScrub(state(), this::cleanedOffset, life.parts().queue());
   }
 }

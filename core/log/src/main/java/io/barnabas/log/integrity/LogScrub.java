@@ -7,8 +7,11 @@ import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogState;
+import io.barnabas.log.segment.IndexCheck;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.log.write.WriteQueue;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.util.concurrent.CompletionStage;
@@ -22,13 +25,24 @@ public final class LogScrub {
   private final LogState state;
 
   private final LongSupplier cleanedOffset;
+  private final @Nullable WriteQueue queue;
   private final long endOffset;
   private Segment segment;
   private long position;
   private long nextOffset;
   private boolean isDone;
 
+  /**
+   * @deprecated rebuilds no index; use {@link #LogScrub(LogState, LongSupplier, WriteQueue)}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public LogScrub(LogState state, LongSupplier cleanedOffset) {
+    this(state, cleanedOffset, null);
+  }
+
+  public LogScrub(LogState state, LongSupplier cleanedOffset, @Nullable WriteQueue queue) {
+    this.queue = queue;
     this.state = state;
     this.cleanedOffset = cleanedOffset;
     this.endOffset = state.writtenOffset();
@@ -59,12 +73,35 @@ public final class LogScrub {
               }
               return step;
             })
+        .thenCompose(
+            step ->
+                (isSealed && step.result().position() == check.fileBytes()
+                        ? mendIndexes(lane, segment)
+                        : Stages.done())
+                    .thenApply(_ -> step))
         .handle(
             outcome(
                 (step, failure) ->
                     failure != null
                         ? onFailed(failure)
                         : Math.max(onVerified(check, step.result()), step.coldBytes())));
+  }
+
+  /** Writes in turn with compaction and retention, which may take the segment away. Never fails. */
+  private CompletionStage<Void> mendIndexes(Lane lane, Segment sealed) {
+    IndexCheck check =
+        new IndexCheck(
+            sealed.paths(),
+            state.config().segments().indexIntervalBytes(),
+            state.shard().randomness().nextLong());
+    return Stages.settled(
+        lane.submit(check::repair)
+            .thenCompose(
+                repair ->
+                    queue == null || repair.isEmpty() || !state.integrity().isCurrent()
+                        ? Stages.done()
+                        : queue.changingInTurn(
+                            () -> state.segments().holds(sealed) ? repair.get() : _ -> {})));
   }
 
   /**

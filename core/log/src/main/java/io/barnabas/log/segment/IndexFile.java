@@ -98,6 +98,27 @@ public final class IndexFile implements Closeable {
     return entries;
   }
 
+  /** Whether the file has whole entries, whose keys grow and whose values don't shrink. */
+  boolean isAscending() throws IOException {
+    long lastKey = -1;
+    int lastValue = 0;
+    int perWindow = WINDOW_BYTES / entryBytes;
+    for (int i = 0; i < entries; i++) {
+      if (i % perWindow == 0) {
+        load(i, Math.min(entries, i + perWindow));
+      }
+      ByteBuffer entry = entry(i);
+      long key = entryBytes == TimeIndex.ENTRY_BYTES ? entry.getLong() : entry.getInt();
+      int value = entry.getInt();
+      if (key <= lastKey || value < lastValue) {
+        return false;
+      }
+      lastKey = key;
+      lastValue = value;
+    }
+    return file.size() % entryBytes == 0;
+  }
+
   /** One entry, at position 0. */
   ByteBuffer entry(int number) throws IOException {
     load(number, number + 1);
