@@ -34,13 +34,7 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
         .close()
         .thenCompose(_ -> copy.close())
         .thenCompose(_ -> LogLanes.of(shard, copy.topicPartition()).flush().submit(end))
-        .thenApply(
-            _ ->
-                new StartPoint(
-                    startOffset,
-                    Math.min(copy.recoveryPoint(), end.endOffset()),
-                    cleanedOffset,
-                    true));
+        .thenApply(_ -> new StartPoint(startOffset, end.endOffset(), cleanedOffset, true));
   }
 
   @Override

@@ -127,12 +127,16 @@ public final class LogFixture {
 
   /** Shuts down cleanly, which deletes the journal, and opens again. */
   public PartitionLog restart(PartitionLog log) {
+    shutDown(log);
+    return open(log.config(), new StartPoint(log.logStartOffset(), log.recoveryPoint(), true));
+  }
+
+  void shutDown(PartitionLog log) {
     await(log.close());
     await(opened.close(shard()));
     await(directory.markCleanShutdown());
     process.kill();
     process = world.start(volume, 1);
-    return open(log.config(), new StartPoint(log.logStartOffset(), log.recoveryPoint(), true));
   }
 
   /** Stops the machine and opens what is left. */

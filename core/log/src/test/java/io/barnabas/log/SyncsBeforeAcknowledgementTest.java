@@ -58,4 +58,34 @@ class SyncsBeforeAcknowledgementTest {
                 fixture.volume.sureFiles(IDENTITY.folder()).get(LeaderEpochs.FILE_NAME)))
         .isEqualTo(log.leaderEpochs().encode());
   }
+
+  /** Some of the others share a disk thread with its flushes. */
+  @Test
+  void aLogThatKeepsRollingCostsAnotherOneSyncAtMost() {
+    PartitionLog rolling = fixture.open(LogFixture.segmentsOf(100), StartPoint.UNKNOWN);
+    List<PartitionLog> others = new ArrayList<>();
+    for (int i = 1; i < 17; i++) {
+      TopicPartition name = new TopicPartition("topic", i);
+      var identity =
+          new LogIdentity(LogFixture.DATA.resolve(name.toString()), name, IDENTITY.topicId());
+      LogConfig config = rolling.config().withSegments(LogFixture.CONFIG.segments());
+      others.add(
+          fixture.await(
+              PartitionLog.open(
+                  fixture.shard(),
+                  identity,
+                  config,
+                  StartPoint.UNKNOWN,
+                  new LogListener() {},
+                  fixture.journal())));
+      fixture.append(others.getLast(), batch("a"));
+      fixture.await(others.getLast().flush());
+    }
+    fixture.volume.slowSyncsBy(SYNC_NS);
+    for (PartitionLog other : others) {
+      fixture.append(rolling, batch("a"));
+      assertThat(syncsOf(other, 100, 0, AppendOrigin.CLIENT)).isEqualTo(1);
+      assertThat(syncsOf(other, 10_000, 0, AppendOrigin.CLIENT)).isBetween(2L, 3L);
+    }
+  }
 }

@@ -34,17 +34,23 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
     return log.folder().resolveSibling(prefix() + timeMs + "-stray");
   }
 
+  /** Where the segments go that an earlier copy of a log has left. */
+  @Internal
+  public static Path staleFolder(LogIdentity log) {
+    return log.folder().resolveSibling(nameOf(log) + ".stale-stray");
+  }
+
   private String prefix() {
+    return nameOf(log) + "." + reason.name().toLowerCase(Locale.ROOT);
+  }
+
+  private static String nameOf(LogIdentity log) {
     String topic = log.topicPartition().topic();
     String name =
         topic.length() > MAX_TOPIC_CHARS
             ? topic.substring(0, MAX_TOPIC_CHARS) + Integer.toHexString(topic.hashCode())
             : topic;
-    return name
-        + "-"
-        + log.topicPartition().partition()
-        + "."
-        + reason.name().toLowerCase(Locale.ROOT);
+    return name + "-" + log.topicPartition().partition();
   }
 
   /** Renames the log's folder, durably; may be repeated after a failure. */

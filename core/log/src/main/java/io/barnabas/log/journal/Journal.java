@@ -49,7 +49,7 @@ public final class Journal {
    */
   @Deprecated
   public static CompletionStage<Journal> open(Shard shard, Path folder, JournalTerms terms) {
-    return open(shard, folder, terms, new JournalCheckpoint(folder)::exists);
+    return open(shard, folder, terms, new JournalCheckpoint(folder)::exists, false);
   }
 
   /**
@@ -59,15 +59,15 @@ public final class Journal {
   public static CompletionStage<Journal> open(
       Shard shard, LogDirectory directory, JournalTerms terms) {
     boolean isNeeded = !directory.wasCleanShutdown() && !directory.partitionFolders().isEmpty();
-    return open(shard, directory.path(), terms, _ -> isNeeded);
+    return open(shard, directory.path(), terms, _ -> isNeeded, directory.wasCleanShutdown());
   }
 
   private static CompletionStage<Journal> open(
-      Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded) {
+      Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded, boolean isStale) {
     return shard
         .disk()
         .lane(folder.hashCode())
-        .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume)))
+        .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume), isStale))
         .thenApply(found -> new Journal(shard, terms, found));
   }
 

@@ -151,6 +151,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
         return;
       }
     }
+    files.deleteStale(volume);
     files.reuse(volume);
   }
 

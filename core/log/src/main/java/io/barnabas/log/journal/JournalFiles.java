@@ -36,6 +36,7 @@ final class JournalFiles {
   private int lastNumber;
   private @Nullable JournalFile current;
   private boolean hasUnsyncedName;
+  private boolean isStale;
   private final JournalCheckpoint checkpoint;
   private final FlushedOffsets flushed;
   private JournalExtent checkpointed = JournalExtent.EMPTY;
@@ -48,7 +49,9 @@ final class JournalFiles {
       JournalTerms terms,
       JournalScan.Found found,
       JournalCheckpoint checkpoint,
-      FlushedOffsets flushed) {
+      FlushedOffsets flushed,
+      boolean isStale) {
+    this.isStale = isStale;
     this.flushed = flushed;
     this.checkpoint = checkpoint;
     this.folder = folder;
@@ -81,6 +84,7 @@ final class JournalFiles {
   }
 
   private JournalFile begin(Volume volume, ByteBuffer buffer) throws IOException {
+    deleteStale(volume);
     reservedBytes = 0;
     checkpointFreeFiles(volume);
     Path known = free.pollFirst();
@@ -101,6 +105,19 @@ final class JournalFiles {
     syncNames(volume);
     checkpoint(volume);
     return begun;
+  }
+
+  /**
+   * Deletes what was found beside a clean shutdown, or the next crash would replay it. Not before
+   * the journal is used: a start that is refused leaves all as it was.
+   */
+  void deleteStale(Volume volume) throws IOException {
+    if (isStale) {
+      inUse.forEach(file -> free.add(file.path()));
+      inUse.clear();
+      delete(volume, free.size());
+      isStale = false;
+    }
   }
 
   /** Durably notes which files are needed. */

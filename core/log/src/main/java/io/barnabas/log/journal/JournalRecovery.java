@@ -22,14 +22,16 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
    * Compares the files with their checkpoint, and keeps one from now on.
    *
    * @param isNeeded whether logs may depend on the journal
+   * @param isStale after a clean shutdown, which leaves no files: an earlier copy has left these
    */
-  static JournalRecovery run(Volume volume, Path folder, JournalTerms terms, boolean isNeeded)
+  static JournalRecovery run(
+      Volume volume, Path folder, JournalTerms terms, boolean isNeeded, boolean isStale)
       throws IOException {
     ReserveFile reserve = new ReserveFile(folder);
     reserve.makeRoom(volume, 0);
     reserve.grow(volume, 0);
     RecoveredEntries entries = new RecoveredEntries();
-    JournalScan scan = new JournalScan(volume, folder, entries);
+    JournalScan scan = new JournalScan(volume, folder, isStale ? new RecoveredEntries() : entries);
     JournalScan.Found found = scan.run();
     JournalCheckpoint checkpoint = new JournalCheckpoint(folder);
     if (checkpoint.exists(volume)) {
@@ -48,9 +50,12 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
     if (!found.files().isEmpty()) {
       syncLastWrite(volume, folder, found.files().getLast());
     }
+    if (isStale) {
+      new FlushedOffsets(folder).delete(volume);
+    }
     FlushedOffsets flushed = FlushedOffsets.read(volume, folder);
     flushed.all().forEach(entries::addFlushed);
-    JournalFiles files = new JournalFiles(folder, terms, found, checkpoint, flushed);
+    JournalFiles files = new JournalFiles(folder, terms, found, checkpoint, flushed, isStale);
     try {
       files.checkpoint(volume);
     } catch (IOException e) {

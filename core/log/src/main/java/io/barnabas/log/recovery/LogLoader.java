@@ -160,6 +160,9 @@ public final class LogLoader {
     EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
     boolean hasEpochs = entries.stream().anyMatch(it -> it.name().equals(LeaderEpochs.FILE_NAME));
     LeaderEpochs epochs = hasEpochs ? checkpoint.read() : new LeaderEpochs();
+    if (endOffset == Long.MAX_VALUE) {
+      entries = new StaleFiles(volume, identity, start, epochs).clear(entries);
+    }
     Optional<Corruption> missing =
         MissingSegments.locate(volume, identity.folder(), entries, start, epochs);
     LogFolder folder = LogFolder.inspect(volume, identity.folder(), entries);

@@ -90,9 +90,13 @@ public final class MetadataLogCheck {
       checkSnapshot(snapshots.getLast());
     }
     List<String> segments = names.stream().filter(name -> FileNames.baseOffset(name) >= 0).toList();
-    for (String name : segments) {
-      try (VolumeFile file = volume.open(folder.resolve(name), OpenMode.READ)) {
-        checkSegment(file, name.equals(segments.getLast()));
+    for (int i = 0; i < segments.size(); i++) {
+      try (VolumeFile file = volume.open(folder.resolve(segments.get(i)), OpenMode.READ)) {
+        boolean isLast = i == segments.size() - 1;
+        checkSegment(
+            file,
+            isLast,
+            !isLast && FileNames.baseOffset(segments.get(i + 1)) <= snapshot.offset());
       }
     }
     if (lacksSyncedRecords()) {
@@ -114,13 +118,15 @@ public final class MetadataLogCheck {
     snapshot = new LogEnd(id.epoch(), id.endOffset());
   }
 
-  private void checkSegment(VolumeFile file, boolean isLast) throws IOException {
+  /** A segment that the snapshot stands for may be left from a copy made during a write. */
+  private void checkSegment(VolumeFile file, boolean isLast, boolean isInSnapshot)
+      throws IOException {
     long position = 0;
     while (position < file.size()) {
       ByteBuffer window = read(file, position);
       int intactBytes = checkBatches(file, window);
       if (intactBytes == 0) {
-        if (isLast && mayBeTorn(window)) {
+        if (isInSnapshot || (isLast && mayBeTorn(window))) {
           return;
         }
         throw new MetadataStoreException(

@@ -82,19 +82,21 @@ final class MetadataLogLoader {
       }
     }
     for (int i = 0; i < bases.size(); i++) {
-      loadSegment(bases.get(i), i == bases.size() - 1);
+      boolean isLast = i == bases.size() - 1;
+      loadSegment(bases.get(i), isLast, !isLast && bases.get(i + 1) <= snapshotEndOffset());
     }
     if (bases.isEmpty()) {
       lastSegmentBaseOffset = expectedOffset;
     }
   }
 
-  private void loadSegment(long baseOffset, boolean isLast) throws IOException {
+  private void loadSegment(long baseOffset, boolean isLast, boolean isInSnapshot)
+      throws IOException {
     Path file = FileNames.log(folder, baseOffset);
     ByteBuffer content = volume.readFully(file);
     BatchScan scan = BatchScan.from(content, snapshotEndOffset());
     boolean isWhole = scan.validBytes() == content.limit();
-    if (!isWhole && !(isLast && scan.isTorn())) {
+    if (!isWhole && !isInSnapshot && !(isLast && scan.isTorn())) {
       throw new MetadataStoreException(
           "The metadata log " + file + " is corrupt at byte " + scan.validBytes());
     }

@@ -72,6 +72,7 @@ public final class DiskRaftLog implements RaftLog {
         Segments.open(
             volume,
             folder,
+            latest.offset(),
             batch -> {
               if (batch.nextOffset() > latest.offset()) {
                 addNext(index, batch);

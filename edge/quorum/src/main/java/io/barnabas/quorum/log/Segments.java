@@ -29,6 +29,7 @@ final class Segments {
   private final Volume volume;
   private final Path folder;
   private final TreeMap<Long, Segment> segments = new TreeMap<>();
+  private final long snapshotOffset;
   private boolean isDirty;
 
   /** Where a batch is. */
@@ -44,7 +45,8 @@ final class Segments {
     }
   }
 
-  private Segments(Volume volume, Path folder) {
+  private Segments(Volume volume, Path folder, long snapshotOffset) {
+    this.snapshotOffset = snapshotOffset;
     this.volume = volume;
     this.folder = folder;
   }
@@ -53,11 +55,13 @@ final class Segments {
    * Opens the files and tells of all batches in them. What a crash has left behind the last whole
    * one is cut off.
    *
+   * @param snapshotOffset nothing below it is needed
    * @throws MetadataStoreException if one is damaged that can't be a crash's
    */
-  static Segments open(Volume volume, Path folder, Consumer<BatchIndex.Entry> batches)
+  static Segments open(
+      Volume volume, Path folder, long snapshotOffset, Consumer<BatchIndex.Entry> batches)
       throws IOException {
-    Segments opened = new Segments(volume, folder);
+    Segments opened = new Segments(volume, folder, snapshotOffset);
     try {
       opened.load(batches);
       return opened;
@@ -148,7 +152,8 @@ final class Segments {
   }
 
   private void cutDamage(long baseOffset, Segment segment, long lostBytes) throws IOException {
-    if (baseOffset != segments.lastKey()) {
+    Long next = segments.higherKey(baseOffset);
+    if (next != null && next > snapshotOffset) {
       throw new MetadataStoreException(
           "The metadata log %s is corrupt at byte %d"
               .formatted(path(baseOffset), segment.sizeBytes));

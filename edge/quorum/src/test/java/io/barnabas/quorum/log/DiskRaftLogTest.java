@@ -235,4 +235,21 @@ class DiskRaftLogTest {
     assertThat(read(145_000, Isolation.UNCOMMITTED, Integer.MAX_VALUE))
         .containsExactly(145_000L, 150_000L, 300_000L);
   }
+
+  @Test
+  void aTornSegmentFromAnEarlierCopyIsPassedOver() throws IOException {
+    append(1, 2);
+    append(1, 2);
+    Path first = folder.resolve("00000000000000000000.log");
+    ByteBuffer copied = volume.readFully(first);
+    append(1, 2);
+    commitAll();
+    snapshot(new OffsetAndEpoch(6, 1));
+    append(1, 2);
+    log.maybeClean();
+    assertThat(first).doesNotExist();
+    volume.replace(first, copied.limit(copied.limit() - 5));
+    reopen();
+    assertThat(read(6, Isolation.UNCOMMITTED, ALL)).containsExactly(6L);
+  }
 }

@@ -1,0 +1,216 @@
+package io.barnabas.log.recovery;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.OpenMode;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.LeaderEpochs;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.StartPoint;
+import io.barnabas.log.integrity.MissingSegments;
+import io.barnabas.log.integrity.Quarantine;
+import io.barnabas.log.segment.BatchLocator;
+import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.LogFolder;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.log.segment.SwapFiles;
+import io.barnabas.log.segment.TransactionIndexChecksum;
+import io.barnabas.record.RecordBatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.NavigableSet;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Takes out of a log's folder what an earlier copy has left, as a second rsync without {@code
+ * --delete} does. Of each name the folder has the newest file; the stale ones are those whose names
+ * the log has given up. Blocking.
+ */
+final class StaleFiles {
+  private static final Logger LOG = LoggerFactory.getLogger(StaleFiles.class);
+
+  private final Volume volume;
+  private final LogIdentity log;
+  private final StartPoint start;
+  private final LeaderEpochs epochs;
+  private List<Volume.Entry> entries = List.of();
+  private NavigableSet<Long> logs = new TreeSet<>();
+
+  StaleFiles(Volume volume, LogIdentity log, StartPoint start, LeaderEpochs epochs) {
+    this.volume = volume;
+    this.log = log;
+    this.start = start;
+    this.epochs = epochs;
+  }
+
+  /** A segment's last batch, and the offset where the one before it ends. */
+  private record End(RecordBatch batch, long before) {}
+
+  /** Returns the folder's entries afterwards. */
+  List<Volume.Entry> clear(List<Volume.Entry> listed) throws IOException {
+    take(listed);
+    settleSwaps();
+
+    NavigableSet<Long> aborted = bases(SegmentPaths.TRANSACTION_INDEX);
+    NavigableSet<Long> known = new TreeSet<>(logs);
+    known.addAll(bases(SegmentPaths.OFFSET_INDEX));
+    for (Long base = logs.ceiling(0L); base != null; base = logs.higher(base)) {
+      Long next = known.higher(base);
+      if (next == null) {
+        break;
+      }
+      long staleEnd = staleEnd(base, next);
+      // Compaction deletes the index. A stale one would hide the producer's committed records.
+      if (aborted.contains(base) && (staleEnd > next || next <= start.cleanedOffset())) {
+        new TransactionIndexChecksum(0, 0).write(volume, paths(base));
+      }
+      if (staleEnd > next) {
+        setAside(base, staleEnd, known.subSet(next, staleEnd));
+      }
+    }
+    return entries;
+  }
+
+  /**
+   * A clean shutdown leaves no swap undone. This one would replace a later compaction's segment.
+   */
+  private void settleSwaps() throws IOException {
+    Set<Long> swaps = bases(SegmentPaths.LOG + SwapFiles.SWAP);
+    for (long base : swaps) {
+      if (start.cleanShutdown() && logs.contains(base)) {
+        volume.delete(SwapFiles.suffixed(paths(base).log(), SwapFiles.SWAP));
+      }
+    }
+    if (!swaps.isEmpty()) {
+      LogFolder.inspect(volume, log.folder());
+      volume.syncDirectory(log.folder());
+      take(volume.list(log.folder()));
+    }
+  }
+
+  /** The segments behind one are stale if they begin below the offset that this returns. */
+  private long staleEnd(long base, long next) throws IOException {
+    End end = endOf(base, Long.MAX_VALUE);
+    long offset = end == null ? base : end.batch().nextOffset();
+    boolean wasClosedHere = start.cleanShutdown() && offset == start.recoveryPoint() && offset > 0;
+    if (offset > next && !covers(base, next, offset)) {
+      return next;
+    }
+    // Kafka's compaction leaves gaps too.
+    boolean mayBeLast = wasClosedHere && offset >= start.cleanedOffset();
+    return mayBeLast && (offset == base || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
+  }
+
+  /** What a truncation has deleted lies behind a gap, or is of an earlier leader epoch. */
+  private boolean goesOnAt(long offset) throws IOException {
+    if (!logs.contains(offset)) {
+      return false;
+    }
+    End end = endOf(offset, Long.MAX_VALUE);
+    return end == null || !hasDiverged(end.batch());
+  }
+
+  private boolean hasDiverged(RecordBatch batch) {
+    int epoch = batch.partitionLeaderEpoch();
+    return epoch >= 0 && epoch < epochs.epochAt(batch.lastOffset()).orElse(epoch);
+  }
+
+  /**
+   * Whether a segment that reaches into the next has replaced it, by compaction or after a
+   * truncation. No checksum covers its last offset, so that alone proves nothing.
+   */
+  private boolean covers(long base, long next, long offset) throws IOException {
+    boolean isCompacted = offset <= start.cleanedOffset();
+    End end = endOf(base, base);
+    if (end == null
+        || end.batch().nextOffset() != offset
+        || hasDiverged(end.batch())
+        || (!isCompacted
+            && base < start.logStartOffset()
+            && logs.contains(start.logStartOffset()))) {
+      return false;
+    }
+
+    return end.before() > next
+        || end.before() == end.batch().baseOffset()
+        || (logs.contains(offset) && !endsWithOther(next, end.batch()));
+  }
+
+  /** Whether the segments from one on lead without a gap to another batch in the place of this. */
+  private boolean endsWithOther(long base, RecordBatch batch) throws IOException {
+    End end = logs.contains(base) ? endOf(base, Long.MAX_VALUE) : null;
+    while (end != null && end.batch().nextOffset() < batch.nextOffset()) {
+      long next = end.batch().nextOffset();
+      end = logs.contains(next) ? endOf(next, Long.MAX_VALUE) : null;
+    }
+    if (end == null || end.batch().crc() == batch.crc()) {
+      return false;
+    }
+    boolean isRewritten =
+        !batch.isLegacy()
+            && (batch.recordCount() < end.batch().recordCount() || batch.hasDeleteHorizon());
+    return !isRewritten || end.batch().maxTimestamp() != batch.maxTimestamp();
+  }
+
+  /** Scans from an offset on; null without an intact last batch. */
+  private @Nullable End endOf(long base, long fromOffset) throws IOException {
+    SegmentPaths paths = paths(base);
+    try (VolumeFile file = volume.open(paths.log(), OpenMode.READ)) {
+      long size = file.size();
+      long position =
+          volume.exists(paths.offsetIndex())
+              ? new BatchLocator(volume, paths, file, size).startFor(fromOffset, Integer.MAX_VALUE)
+              : 0;
+      BatchScanner scanner = new BatchScanner(file, position, size);
+      long before = base;
+      for (RecordBatch batch = scanner.next();
+          batch != null && batch.lastOffset() >= before;
+          batch = scanner.next()) {
+        if (scanner.end() == size) {
+          return scanner.hasValidChecksum() ? new End(batch, before) : null;
+        }
+        before = batch.nextOffset();
+      }
+      return null;
+    }
+  }
+
+  /** Snapshots in that range may be of a diverged history too. */
+  private void setAside(long base, long endOffset, Set<Long> stale) throws IOException {
+    Path aside = Quarantine.staleFolder(log);
+    LOG.warn(
+        "Moving the segments {} of {} to {}: they are left from an earlier copy",
+        stale,
+        log.folder(),
+        aside);
+    volume.createDirectoriesDurably(aside);
+    for (long offset : bases(SegmentPaths.PRODUCER_SNAPSHOT).subSet(base + 1, endOffset)) {
+      volume.delete(paths(offset).producerSnapshot());
+    }
+    for (long offset : stale) {
+      if (logs.contains(offset)) {
+        volume.move(paths(offset).log(), new SegmentPaths(aside, offset).log());
+      }
+      LogFolder.deleteIndexes(volume, paths(offset));
+    }
+    volume.syncDirectory(log.folder());
+    take(volume.list(log.folder()));
+  }
+
+  private void take(List<Volume.Entry> listed) {
+    entries = listed;
+    logs = bases(SegmentPaths.LOG);
+  }
+
+  private NavigableSet<Long> bases(String suffix) {
+    return MissingSegments.bases(entries.stream().map(Volume.Entry::name).toList(), suffix);
+  }
+
+  private SegmentPaths paths(long base) {
+    return new SegmentPaths(log.folder(), base);
+  }
+}

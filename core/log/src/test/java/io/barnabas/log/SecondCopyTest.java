@@ -1,0 +1,186 @@
+package io.barnabas.log;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.environment.Lane;
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.environment.simulated.FaultPlan.Kind;
+import io.barnabas.log.compaction.CleanerLimits;
+import io.barnabas.log.integrity.Corruption;
+import io.barnabas.log.integrity.Scrubber;
+import io.barnabas.log.segment.SegmentPaths;
+import io.barnabas.record.RecordBatchBuilder;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+/** A directory is copied while it is in use, and after a clean shutdown again without deleting. */
+class SecondCopyTest implements LogListener {
+  private static final LogConfig CONFIG =
+      LogFixture.segmentsOf(600)
+          .withRetention(new LogConfig.Retention(-1, -1, true))
+          .withCompaction(new LogConfig.Compaction(1, 0, Long.MAX_VALUE, 0.1));
+
+  private final Map<Path, byte[]> copied = new TreeMap<>();
+  private final List<Corruption> reported = new ArrayList<>();
+  private LogFixture fixture;
+  private PartitionLog log;
+  private int epoch;
+
+  @Override
+  public void onCorruption(PartitionLog corrupt, Corruption found) {
+    reported.add(found);
+  }
+
+  private void open(int seed) {
+    fixture = new LogFixture(seed, true);
+    log = fixture.open(CONFIG, StartPoint.UNKNOWN);
+    copied.clear();
+    epoch = 0;
+  }
+
+  private void put(RecordBatchBuilder builder, int key, int bytes) {
+    builder.add(
+        fixture.shard().clock().wallMs(),
+        StandardCharsets.UTF_8.encode("k" + key),
+        bytes < 0 ? null : ByteBuffer.allocate(bytes));
+    fixture.await(log.append(builder.build(), epoch, AppendOrigin.COORDINATOR));
+    log.advanceHighWatermark(log.writtenOffset());
+  }
+
+  private void put(Random chance, int count) {
+    for (int i = 0; i < count; i++) {
+      put(LogFixture.builder(), chance.nextInt(8), chance.nextInt(-20, 90));
+    }
+  }
+
+  private void compact() {
+    fixture.await(log.flush());
+    Lane lane = fixture.shard().disk().lane(77);
+    fixture
+        .await(log.planCleaning(lane))
+        .ifPresent(plan -> fixture.await(log.clean(plan, lane, () -> CleanerLimits.DEFAULT)));
+  }
+
+  private void copy(Path file) {
+    try {
+      copied.put(file, fixture.volume.content(file));
+    } catch (IOException e) {
+      throw new AssertionError(e);
+    }
+  }
+
+  /** Also within a swap, and not all files: some vanish before their turn. */
+  private void copyNowAndThen(Random chance) {
+    fixture.volume.setFaults(
+        it -> {
+          if (chance.nextInt(it.kind() == Kind.MOVE ? 15 : 150) == 0) {
+            fixture.volume.fileSizes().keySet().stream()
+                .filter(_ -> chance.nextInt(10) > 0)
+                .forEach(this::copy);
+          }
+          return Fault.NONE;
+        });
+  }
+
+  private void startOnTheCopy() throws IOException {
+    fixture.volume.setFaults(FaultPlan.NONE);
+    fixture.shutDown(log);
+    for (Map.Entry<Path, byte[]> file : copied.entrySet()) {
+      if (!fixture.volume.exists(file.getKey())) {
+        fixture.volume.replace(file.getKey(), ByteBuffer.wrap(file.getValue()));
+      }
+    }
+    log =
+        fixture.open(
+            CONFIG,
+            new StartPoint(log.logStartOffset(), log.recoveryPoint(), log.cleanedOffset(), true),
+            this);
+  }
+
+  /** What a fetch at each offset begins with. */
+  private List<String> served() {
+    log.advanceHighWatermark(log.writtenOffset());
+    List<String> batches = new ArrayList<>();
+    for (long offset = log.logStartOffset(); offset < log.logEndOffset(); offset++) {
+      fixture.read(log, offset, 1).forEach(it -> batches.add(it.baseOffset() + ":" + it.crc()));
+    }
+    batches.add("end " + log.logEndOffset());
+    return batches;
+  }
+
+  @Test
+  void theCopyServesWhatTheOriginalDid() throws IOException {
+    for (int seed = 0; seed < Integer.getInteger("seeds", 60); seed++) {
+      Random chance = new Random(31L * seed);
+      open(seed);
+      copyNowAndThen(chance);
+      for (int round = 0; round < 6; round++) {
+        long before = log.logEndOffset();
+        put(chance, chance.nextInt(5, 30));
+        switch (chance.nextInt(6)) {
+          case 0 -> fixture.await(log.deleteRecordsBefore(chance.nextLong(log.logEndOffset())));
+          case 1 -> {
+            fixture.await(log.truncateTo(chance.nextLong(before + 1, log.logEndOffset())));
+            epoch++;
+          }
+          default -> compact();
+        }
+      }
+      List<String> original = served();
+      startOnTheCopy();
+      assertThat(served()).as("seed %d", seed).isEqualTo(original);
+      new Scrubber(fixture.shard(), 1 << 30, 60_000, () -> List.of(log)).start();
+      fixture.world.runFor(5_000_000_000L);
+      assertThat(reported).as("seed %d", seed).isEmpty();
+      assertThat(fixture.volume.fileSizes().keySet())
+          .noneMatch(it -> it.toString().endsWith(".journal"));
+      log = fixture.crash(log);
+      assertThat(served()).as("seed %d, after a crash", seed).isEqualTo(original);
+    }
+  }
+
+  @Test
+  void aStaleTransactionIndexHidesNoCommittedRecord() throws IOException {
+    open(1);
+    Random chance = new Random(1);
+    for (int sequence = 0; sequence < 2; sequence++) {
+      put(LogFixture.builder().producer(5, (short) 0, sequence).transactional(), 99, 1);
+      fixture.end(log, 5, 0, sequence == 1);
+    }
+    for (int round = 0; round < 4; round++) {
+      put(chance, 20);
+      fixture.volume.fileSizes().keySet().stream()
+          .filter(it -> it.toString().contains(".txn"))
+          .forEach(this::copy);
+      compact();
+    }
+    startOnTheCopy();
+    log.advanceHighWatermark(log.writtenOffset());
+    assertThat(copied).hasSize(2);
+    assertThat(fixture.await(log.readStable(0, 1_000)).aborted()).isEmpty();
+  }
+
+  @Test
+  void aCorruptOffsetCostsNoOtherSegment() throws IOException {
+    for (int bit = 0; bit < 8; bit++) {
+      open(bit);
+      for (int key = 10; key < 50; key++) {
+        put(LogFixture.builder(), key, 70);
+      }
+      SegmentPaths first = log.segments().first().paths();
+      fixture.volume.flipBit(
+          first.log(), 8 * (log.segments().first().sizeBytes() / 4 * 3 + 7) + bit);
+      startOnTheCopy();
+      assertThat(log.segmentCount()).isEqualTo(10);
+    }
+  }
+}
