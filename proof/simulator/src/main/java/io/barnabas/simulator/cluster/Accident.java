@@ -2,10 +2,13 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.simulator.Patience;
+import io.barnabas.simulator.cluster.Mix.Feature;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Something that happens to a healthy cluster under load, told from beginning to end. Afterwards
@@ -30,13 +33,30 @@ interface Accident {
     REVERTED_FOLDER(() -> Accidents::revertedFolder),
     WIPED_DISK(() -> Accidents::wipedDisk),
     SAME_FILES_DELETED(() -> Accidents::sameFilesDeleted),
-    OLDEST_SEGMENT_DELETED(() -> Accidents::oldestSegmentDeleted);
+    OLDEST_SEGMENT_DELETED(() -> Accidents::oldestSegmentDeleted),
+    UNMOUNTED_DIRECTORY(() -> DirectoryAccidents::unmounted, Feature.LOG_DIRECTORIES),
+    HUNG_DIRECTORY(() -> DirectoryAccidents::hung, Feature.LOG_DIRECTORIES),
+    LOST_METADATA_DIRECTORY(() -> DirectoryAccidents::metadataLost, Feature.SEPARATE_METADATA),
+    COPIED_TWICE(() -> DirectoryAccidents::copiedTwice),
+    FAILED_WRITE_BACK(() -> DirectoryAccidents::failedWriteBack),
+    ONE_SLOW_BROKER(() -> SlowBrokers::onOneBroker, Feature.SEPARATE_METADATA),
+    ALL_BROKERS_SLOW(() -> SlowBrokers::onAllBrokers, Feature.SEPARATE_METADATA),
+    ISOLATED_LEADER(() -> Accidents::isolatedLeader);
 
     @SuppressWarnings("ImmutableEnumChecker") // it has no state
     private final Supplier<Accident> factory;
 
-    Kind(Supplier<Accident> factory) {
+    @SuppressWarnings("ImmutableEnumChecker") // it is unmodifiable
+    private final List<Feature> needs;
+
+    Kind(Supplier<Accident> factory, Feature... needs) {
       this.factory = factory;
+      this.needs = List.of(needs);
+    }
+
+    /** A cluster that is to have this accident gets these features. */
+    List<Feature> needs() {
+      return needs;
     }
 
     Accident create() {
@@ -51,24 +71,62 @@ interface Accident {
    */
   record Scene(
       SimulatedWorld world,
-      SimulatedCluster cluster,
-      QuorumWitness quorum,
+      Site site,
       Patience patience,
       SeededRandomness chance,
-      List<SimulatedPartition> plainPartitions,
-      Optional<Bucket> bucket) {
+      List<SimulatedPartition> plainPartitions) {
+    SimulatedCluster cluster() {
+      return site.cluster();
+    }
+
+    QuorumWitness quorum() {
+      return site.quorum();
+    }
+
+    Optional<Bucket> bucket() {
+      return site.bucket();
+    }
+
+    /** In any order, and none that is drained. */
+    List<ClusterNode> threeBrokers() {
+      return Stream.generate(() -> chance.oneOf(cluster().brokers()))
+          .filter(it -> !Drains.of(site.image()).brokers().contains(it.id()))
+          .distinct()
+          .limit(3)
+          .toList();
+    }
+
+    void start(ClusterNode node) {
+      node.start();
+      patience.poll(node::isReady, () -> node + " does not start");
+    }
+
+    void shutDown(ClusterNode node) {
+      patience.require(node.stop().toCompletableFuture()::isDone, node + " does not stop");
+      node.end(false);
+    }
+
+    /** By a clean shutdown, a kill or a power cut. */
+    void endAnyhow(ClusterNode node) {
+      if (chance.chance(400)) {
+        shutDown(node);
+      } else {
+        node.end(chance.chance(500));
+      }
+    }
+
     void pass(int minMs, int maxMs) {
       patience.waitFor(() -> false, (minMs + chance.nextInt(maxMs - minMs)) * 1_000_000L);
     }
 
     /** Kills the active controller, starts it again, and waits for the next epoch's leader. */
     void restartActiveController() {
-      int epoch = quorum.epoch();
-      ClusterNode active = quorum.activeController();
+      int epoch = quorum().epoch();
+      ClusterNode active = quorum().activeController();
       active.end(chance.chance(500));
       pass(0, 500);
       active.start();
-      patience.poll(() -> quorum.epoch() > epoch, () -> "No controller is elected");
+      patience.poll(() -> quorum().epoch() > epoch, () -> "No controller is elected");
     }
   }
 }

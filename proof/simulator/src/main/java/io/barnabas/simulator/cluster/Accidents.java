@@ -1,9 +1,12 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.environment.simulated.SimulatedNetwork;
 import io.barnabas.simulator.PartitionHistory;
+import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.cluster.Accident.Scene;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -11,6 +14,7 @@ import java.util.Optional;
 /** The accidents that need no state. They last longer than the {@link Troubles} of their kind. */
 final class Accidents {
   private static final int HOUR_MS = 3_600_000;
+  private static final long REDIRECT_NS = 10_000_000_000L;
 
   private Accidents() {}
 
@@ -51,6 +55,31 @@ final class Accidents {
     scene.pass(1_000, 3_000);
   }
 
+  /** A leader reaches no other node. A client that asks only it must still find its successor. */
+  static void isolatedLeader(Scene scene) {
+    List<ClusterNode> replicas = scene.threeBrokers();
+    ClusterNode leader = replicas.getFirst();
+    Canary canary = new Canary(scene, replicas);
+    canary.requireWhole();
+    canary.trustMetadata();
+    List<SimulatedLink> links = new ArrayList<>();
+    for (ClusterNode other : scene.cluster().nodes()) {
+      if (other != leader) {
+        links.add(scene.world().network().link(leader.volume(), other.volume()));
+        links.add(scene.world().network().link(other.volume(), leader.volume()));
+      }
+    }
+    links.forEach(SimulatedLink::cut);
+    canary.require(() -> canary.image().leader() != leader.id(), "keeps its isolated leader");
+    long electedNs = scene.world().nowNs();
+    canary.requireWrites("from a client of its isolated leader");
+    if (scene.world().nowNs() - electedNs > REDIRECT_NS) {
+      throw new Violation("A client stays with the isolated " + leader + " for too long");
+    }
+    links.forEach(SimulatedLink::heal);
+    canary.finish();
+  }
+
   /** One wall clock is wrong by up to an hour, and is then corrected. */
   static void clockJump(Scene scene) {
     ClusterNode node = scene.chance().oneOf(scene.cluster().nodes());
@@ -70,8 +99,7 @@ final class Accidents {
     ClusterNode node = scene.chance().oneOf(brokers);
     node.end(false);
     Map<Path, byte[]> files = DiskCopy.of(node.volume(), ClusterNode.ROOT).files();
-    node.start();
-    scene.patience().poll(node::isReady, () -> node + " does not start");
+    scene.start(node);
     scene.pass(500, 1_500);
     for (ClusterNode other : brokers) {
       if (other != node) {
@@ -104,7 +132,7 @@ final class Accidents {
     scene.pass(0, 1_000);
   }
 
-  private static boolean isMetadata(Path file) {
+  static boolean isMetadata(Path file) {
     return file.toString().contains("__cluster_metadata");
   }
 

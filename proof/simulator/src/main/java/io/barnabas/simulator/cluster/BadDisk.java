@@ -54,8 +54,6 @@ final class BadDisk {
   private final Path directory;
   private final Runnable onLogStartsLost;
   private String details = "";
-  private final boolean hasOtherDirectory;
-  private int startsBefore;
   private boolean wasRunning;
   private boolean isInPartition;
 
@@ -72,7 +70,6 @@ final class BadDisk {
     chance = world.randomness().fork();
     node = chance.oneOf(cluster.brokers());
     directory = chance.oneOf(directories);
-    hasOtherDirectory = directories.size() > 1;
   }
 
   /** Whether a node has a reason in this fault to give a log up. */
@@ -116,7 +113,6 @@ final class BadDisk {
 
   void start() {
     LOG.info("{}", this);
-    startsBefore = node.isReady() ? node.starts() : -1;
     switch (kind) {
       case NONE -> {}
       case BIT_FLIP, SHORTENED_FILE, LOST_FILE -> damageAtSomeMoment();
@@ -141,11 +137,6 @@ final class BadDisk {
     node.makeRoom();
     node.volume().setFaults(FaultPlan.NONE);
     node.volume().setHung(false);
-    // As in Kafka, a directory that is broken at a start stays offline until the next.
-    if (kind == Kind.FAILED && hasOtherDirectory && node.starts() != startsBefore) {
-      node.end(false);
-      node.start();
-    }
   }
 
   private void damageAtSomeMoment() {

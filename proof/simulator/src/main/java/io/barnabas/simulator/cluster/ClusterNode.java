@@ -46,7 +46,6 @@ final class ClusterNode {
   private @Nullable Life life;
   private @Nullable Throwable lastFailure;
   private boolean isScrapped;
-  private int starts;
   private FaultPlan flaws = FaultPlan.NONE;
   private long pausedUntilNs;
 
@@ -98,10 +97,6 @@ final class ClusterNode {
     return volume;
   }
 
-  int starts() {
-    return starts;
-  }
-
   boolean isReady() {
     return life != null && life.broker != null;
   }
@@ -113,8 +108,6 @@ final class ClusterNode {
     }
     Life begun = new Life(world.start(volume, 1 + chance.nextInt(2)));
     life = begun;
-    starts++;
-
     watch.when(
         Broker.start(
             config,

@@ -158,13 +158,9 @@ public record ClusterShape(
    * does.
    */
   void format(int id, SimulatedVolume volume, @Nullable ClusterImage restored) {
-    String owner =
-        "version=1\ncluster.id=%s\nnode.id=%d\ndirectory.id=%s\n"
-            .formatted(
-                restored == null ? clusterId() : restored.clusterId(), id, firstDirectoryOf(id));
+    writeOwner(
+        volume, restored == null ? clusterId() : restored.clusterId(), id, firstDirectoryOf(id));
     try {
-      volume.replace(
-          volume.root().resolve("meta.properties"), StandardCharsets.UTF_8.encode(owner));
       Path folder = volume.root().resolve("__cluster_metadata-0");
       var voters =
           new InitialVoters(
@@ -177,6 +173,22 @@ public record ClusterShape(
       } else if (!hasFixedVoters) {
         voters.write(volume, folder, List.of());
       }
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Prepares the replacement of a lost metadata directory, which gets another id. */
+  void formatAgain(int id, SimulatedVolume volume) {
+    writeOwner(volume, clusterId(), id, new Uuid(id, -id));
+  }
+
+  private static void writeOwner(SimulatedVolume volume, String cluster, int id, Uuid directory) {
+    String owner =
+        "version=1\ncluster.id=%s\nnode.id=%d\ndirectory.id=%s\n".formatted(cluster, id, directory);
+    try {
+      volume.replace(
+          volume.root().resolve("meta.properties"), StandardCharsets.UTF_8.encode(owner));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -149,15 +149,7 @@ public final class Hardships {
       accidents.add(kind.create());
       accidents
           .getLast()
-          .happen(
-              new Accident.Scene(
-                  world,
-                  cluster,
-                  site.quorum(),
-                  patience,
-                  chance,
-                  plainPartitions(),
-                  site.bucket()));
+          .happen(new Accident.Scene(world, site, patience, chance, plainPartitions()));
       LOG.info("End of {}", kind);
       new Troubles(world, cluster, site.quorum()).end();
       site.awaitHealth();

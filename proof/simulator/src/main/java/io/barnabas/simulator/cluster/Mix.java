@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -107,6 +108,7 @@ public record Mix(
         Stream.generate(() -> chance.oneOf(List.of(Accident.Kind.values())))
             .limit(chance.chance(550) ? 0 : chance.chance(150) ? 2 : 1)
             .toList();
+    accidents.forEach(it -> features.addAll(it.needs()));
     return new Mix(
         shape,
         features,
@@ -148,7 +150,9 @@ public record Mix(
 
   /** The same cluster and features, with nothing but one accident. */
   Mix withOnly(Accident.Kind accident) {
-    return new Mix(shape, features, List.of(), List.of(), List.of(accident), tiering);
+    Set<Feature> all = new TreeSet<>(features);
+    all.addAll(accident.needs());
+    return new Mix(shape, all, List.of(), List.of(), List.of(accident), tiering);
   }
 
   public boolean has(Feature feature) {
@@ -200,7 +204,14 @@ public record Mix(
     settings.put("group.consumer.session.timeout.ms", Integer.toString(GroupWorkload.SESSION_MS));
     settings.putAll(ShareWorkload.SETTINGS);
     settings.putAll(tiering.brokerSettings());
-    if (accidents.contains(Accident.Kind.CLONED_NODE)) {
+    boolean areAllSlow = accidents.contains(Accident.Kind.ALL_BROKERS_SLOW);
+    boolean isAnySlow = areAllSlow || accidents.contains(Accident.Kind.ONE_SLOW_BROKER);
+    if (isAnySlow) {
+      // With the short timeouts, a slow disk would pass for a lagging or a hung one.
+      settings.put("replica.lag.time.max.ms", "16000");
+      settings.put("log.disk.timeout.ms", areAllSlow ? "8000" : "4000");
+    }
+    if (isAnySlow || accidents.contains(Accident.Kind.CLONED_NODE)) {
       // A broker holds its id for a session, and an election outlasts the simulation's short one.
       settings.put("broker.session.timeout.ms", "");
       settings.put("broker.heartbeat.interval.ms", "");

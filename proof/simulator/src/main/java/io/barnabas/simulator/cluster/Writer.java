@@ -15,6 +15,7 @@ import io.barnabas.simulator.batch.Sender;
 import io.barnabas.simulator.batch.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,7 +31,7 @@ final class Writer {
   private static final int MAX_RECORDS = 4;
 
   /** Above all that the controller gives to transactional producers. */
-  private static final long FIRST_PRODUCER_ID = 1L << 32;
+  static final long FIRST_PRODUCER_ID = 1L << 32;
 
   private final ClusterClients clients;
   private final SimulatedPartition partition;
@@ -41,6 +42,7 @@ final class Writer {
   private final List<Batch> unacknowledged = new ArrayList<>();
   private final int maxPauseNs;
   private final @Nullable Retained retained;
+  private IntSupplier route;
   private int leader;
   private int nextSequence;
 
@@ -72,7 +74,8 @@ final class Writer {
     this.number = number;
     chance = clients.newChance();
     connections = clients.newConnections();
-    leader = partition.image().leader();
+    route = () -> partition.image().leader();
+    leader = route.getAsInt();
   }
 
   /** Some values on their way, once or again and again. */
@@ -86,6 +89,15 @@ final class Writer {
       this.sender = sender;
       this.values = values;
     }
+  }
+
+  /** Where it looks up the leader after a failure, in place of the latest metadata of any node. */
+  void routeBy(IntSupplier leaderId) {
+    route = leaderId;
+  }
+
+  int inFlight() {
+    return unacknowledged.size();
   }
 
   boolean isIdle() {
@@ -111,7 +123,7 @@ final class Writer {
 
   private void sendAgain() {
     if (unacknowledged.stream().noneMatch(batch -> batch.underWay)) {
-      leader = partition.image().leader();
+      leader = route.getAsInt();
       unacknowledged.forEach(this::send);
     }
   }
