@@ -8,18 +8,27 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.environment.Volume.Entry;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
+import io.barnabas.metadata.Simulation;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.MetadataReplayException;
+import io.barnabas.metadata.store.MemoryMetadataStore;
 import io.barnabas.metadata.store.MetadataStoreException;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.CreateTopicsResponse;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
+import io.barnabas.protocol.metadata.RemoveTopicRecord;
+import io.barnabas.protocol.metadata.TopicRecord;
+import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -50,6 +59,28 @@ class ControllerTest {
     assertThatThrownBy(fixture::crashAndReopen)
         .isInstanceOf(MetadataStoreException.class)
         .hasMessageContaining("newer version: the feature level metadata.version=99");
+  }
+
+  @Test
+  void nothingIsReplayedAfterABatchThatContradictsTheImage() {
+    Simulation simulation = new Simulation(7);
+    var store = new MemoryMetadataStore(simulation.shard(), 1, new MemoryMetadataStore.Kept());
+    BrokerConfig config = BrokerConfig.parse(Map.of(), new HostDefaults(1, "data"));
+    Controller controller =
+        new Controller(simulation.shard(), store, config, "c", Optional.empty());
+    simulation.await(controller::open);
+    long offset = controller.image().offset();
+    Uuid id = new Uuid(3, 4);
+
+    assertThatThrownBy(
+            () ->
+                store
+                    .listener()
+                    .onCommitted(offset + 1, List.of(new RemoveTopicRecord().topicId(id))))
+        .isInstanceOf(MetadataReplayException.class);
+    store.listener().onCommitted(offset + 2, List.of(new TopicRecord().name("t").topicId(id)));
+
+    assertThat(controller.image().offset()).isEqualTo(offset);
   }
 
   @Test

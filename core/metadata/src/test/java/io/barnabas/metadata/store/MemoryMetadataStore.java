@@ -66,6 +66,10 @@ public final class MemoryMetadataStore implements MetadataStore {
         });
   }
 
+  public Listener listener() {
+    return listener;
+  }
+
   @Override
   public long bytesSinceSnapshot() {
     return (long) kept.records.size() * BYTES_PER_RECORD;

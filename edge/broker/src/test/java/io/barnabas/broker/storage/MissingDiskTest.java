@@ -11,11 +11,19 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.OffsetCommitRequest;
+import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
+import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
+import io.barnabas.protocol.message.OffsetFetchRequest;
+import io.barnabas.protocol.message.OffsetFetchResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -223,6 +231,44 @@ class MissingDiskTest {
     assertThat(volume.exists(B.resolve("orders-1"))).isFalse();
     topics().create("orders", 2);
     assertThat(List.of(produce(0), produce(1))).containsOnly(0L);
+  }
+
+  @Test
+  void committedOffsetsOnAMissingDiskAreUnavailableAndNotForgotten() throws IOException {
+    broker.set("offsets.topic.num.partitions", "2");
+    fill();
+    broker.connect().ask(2, new FindCoordinatorRequest().key("a"));
+    broker.runForMs(2_000);
+    var partition = new OffsetCommitRequestPartition().committedOffset(1);
+    var topic = new OffsetCommitRequestTopic().name("orders").partitions(List.of(partition));
+    broker.connect().ask(5, new OffsetCommitRequest().groupId("a").topics(List.of(topic)));
+    broker.stop();
+    mounts.unmount(B);
+    broker.start();
+    OffsetFetchRequest request = new OffsetFetchRequest().groupId("a").topics(null);
+    OffsetFetchResponse meanwhile = broker.connect().ask(5, request);
+    assertThat(meanwhile.errorCode()).isNotZero();
+
+    mounts.mount(B);
+    broker.runForMs(3_000);
+    OffsetFetchResponse later = broker.connect().ask(5, request);
+    assertThat(later.topics().getFirst().partitions().getFirst().committedOffset()).isEqualTo(1);
+  }
+
+  @Test
+  void anotherNodesDiskIsNotTakenForTheMissingOne() throws IOException {
+    fillAndStop();
+    mounts.unmount(B);
+    broker.start();
+    volume.replace(
+        B.resolve("meta.properties"),
+        new MetaProperties(Optional.empty(), 9, Optional.empty()).encode());
+    broker.runForMs(20_000);
+    assertThat(produce(1)).isEqualTo(REFUSED);
+
+    broker.stop();
+    assertThat(broker.failedStart()).hasMessageContaining("belongs to node 9");
+    assertThat(volume.list(B)).hasSize(1);
   }
 
   @Test

@@ -126,7 +126,8 @@ final class FormatCommand implements Callable<Integer> {
     directories.format(
         unformatted, clusterId, path -> path.equals(metadataDir) ? ownId : RandomUuid.next());
     // A node that has data must not begin another cluster, which would know none of its topics.
-    if (!survey.isAnyUsed() && unformatted.contains(metadataDir)) {
+    if (!(survey.isAnyUsed() && survey.clusterId().isPresent())
+        && unformatted.contains(metadataDir)) {
       beginMetadata(server, directories, voters, records);
     }
     unformatted.forEach(path -> console.out().println("Formatting log directory " + path + "."));
