@@ -88,13 +88,17 @@ public final class AbsentDirectories {
     if (isSameMachine && gone.isEmpty() && absent().stream().allMatch(given.get()::mayBeNew)) {
       return Map.of();
     }
-    boolean hasData = logDirs.placement().additions() > 0;
+    // A node that was prepared by a restore or an import lacks all its partitions, and no disk.
+    boolean hasRun =
+        isSameMachine
+            || logDirs.placement().additions() > 0
+            || logDirs.directories().stream().anyMatch(LogDirectory::wasCleanShutdown);
     Map<Uuid, String> found = new LinkedHashMap<>();
     for (Path path : opening.unopened()) {
       Optional<Uuid> own = survey.owner(path).flatMap(MetaProperties::directoryId);
       if (own.isPresent() && (gone.remove(own.get()) || survey.verdict(path) == Verdict.OWN)) {
         found.put(own.get(), DirectorySurvey.nameOf(path));
-      } else if (own.isEmpty() || isSameMachine || hasData) { // else formatted by a restore
+      } else if (hasRun) {
         found.put(gone.isEmpty() ? opening.uuid() : gone.remove(), DirectorySurvey.nameOf(path));
       }
     }
