@@ -1,7 +1,9 @@
 package io.barnabas.log.journal;
 
 import io.barnabas.environment.CommitLane;
+import io.barnabas.environment.Disk;
 import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.DataLoss;
@@ -33,12 +35,12 @@ public final class Journal {
   /** The logs that were found and deleted since. Their partitions may come back with new logs. */
   private final Set<JournalKey> forgotten = ConcurrentHashMap.newKeySet();
 
-  private Journal(Shard shard, JournalTerms terms, JournalRecovery found) {
+  private Journal(Disk disk, JournalTerms terms, JournalRecovery found) {
     this.terms = terms;
     this.recovered = found.entries();
     this.foundSequence = found.files().lastSequence();
     this.loss = found.loss();
-    this.lane = shard.disk().commitLane(new JournalCommits(terms, found.files()));
+    this.lane = disk.commitLane(new JournalCommits(terms, found.files()));
   }
 
   /**
@@ -48,7 +50,7 @@ public final class Journal {
    */
   @Deprecated
   public static CompletionStage<Journal> open(Shard shard, Path folder, JournalTerms terms) {
-    return open(shard, folder, terms, new JournalCheckpoint(folder)::exists);
+    return open(shard, folder, terms, new JournalCheckpoint(folder)::exists, false);
   }
 
   /**
@@ -58,16 +60,17 @@ public final class Journal {
   public static CompletionStage<Journal> open(
       Shard shard, LogDirectory directory, JournalTerms terms) {
     boolean isNeeded = !directory.wasCleanShutdown() && !directory.partitionFolders().isEmpty();
-    return open(shard, directory.path(), terms, _ -> isNeeded);
+    return open(shard, directory.path(), terms, _ -> isNeeded, directory.wasCleanShutdown());
   }
 
   private static CompletionStage<Journal> open(
-      Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded) {
+      Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded, boolean isStale) {
     return shard
         .disk()
+        .of(folder)
         .lane(folder.hashCode())
-        .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume)))
-        .thenApply(found -> new Journal(shard, terms, found));
+        .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume), isStale))
+        .thenApply(found -> new Journal(shard.disk().of(folder), terms, found));
   }
 
   /** Whether records that earlier runs have acknowledged may be missing. */
@@ -84,6 +87,12 @@ public final class Journal {
     Set<JournalKey> wanted = kept;
     boolean isThere = (wanted == null || wanted.contains(key)) && !forgotten.contains(key);
     return isThere ? recovered.of(key) : RecoveredLog.NOTHING;
+  }
+
+  /** Whether the start has found anything of a log. */
+  @Internal
+  public boolean wasFound(JournalKey key) {
+    return recovered.keys().contains(key);
   }
 
   /** The last file that was found, 0 if there was none. */
@@ -117,7 +126,7 @@ public final class Journal {
    * found after a crash, and taken for those of a log of the same partition that came later.
    */
   public CompletionStage<Long> forget(Shard caller, JournalKey key) {
-    if (recovered.keys().contains(key)) {
+    if (wasFound(key)) {
       forgotten.add(key);
     }
     return cut(caller, key, 0).thenCompose(sequence -> release(caller, key, sequence));
