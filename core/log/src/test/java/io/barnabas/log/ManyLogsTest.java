@@ -96,6 +96,7 @@ class ManyLogsTest {
   @Test
   void firstAppendsDoNotWaitForTheSyncsOfOtherLogs() {
     LogFixture fixture = new LogFixture(1);
+    fixture.world.useDiskThreads(Integer.MAX_VALUE); // only a shared lane can make them wait
     List<PartitionLog> logs = new ArrayList<>();
     for (int i = 0; i < 20; i++) {
       TopicPartition name = new TopicPartition("topic", i);

@@ -11,7 +11,6 @@ import java.util.Map;
  * hung folder holds up all, since any two keys may share a thread.
  */
 final class LanePool {
-  private static final int THREADS = 8;
 
   private final SimulatedProcess process;
   private final Map<Integer, LaneThread> threads = new HashMap<>();
@@ -24,8 +23,8 @@ final class LanePool {
   }
 
   /** The thread that a key shares with others. */
-  static int threadOf(int key) {
-    return ((key * 0x9e3779b9) >>> 8) % THREADS;
+  int threadOf(int key) {
+    return ((key * 0x9e3779b9) >>> 8) % process.world().diskThreads();
   }
 
   LaneThread thread(int index) {

@@ -44,7 +44,8 @@ final class SimulatedDisk implements Disk {
   private record LaneKey(String pool, int thread, int key) {}
 
   private Lane laneIn(String pool, int key) {
-    return lanes.computeIfAbsent(new LaneKey(pool, LanePool.threadOf(key), key), this::newLane);
+    return lanes.computeIfAbsent(
+        new LaneKey(pool, process.pool(pool).threadOf(key), key), this::newLane);
   }
 
   private SimulatedLane newLane(LaneKey of) {

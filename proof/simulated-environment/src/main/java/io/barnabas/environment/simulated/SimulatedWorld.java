@@ -1,5 +1,6 @@
 package io.barnabas.environment.simulated;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.ResourceBudget;
 import java.nio.file.Path;
 import java.util.PriorityQueue;
@@ -19,6 +20,7 @@ public final class SimulatedWorld {
   private final SimulatedNetwork network;
   private long nowNs;
   private ResourceBudget budget = ResourceBudget.DEFAULT;
+  private int diskThreads = 8;
   private long scheduled;
   private int processes;
   private Consumer<@Nullable SimulatedProcess> observer = ignored -> {};
@@ -142,6 +144,16 @@ public final class SimulatedWorld {
   /** Sets the budget of the processes that start from now on. */
   public void useBudget(ResourceBudget next) {
     budget = next;
+  }
+
+  /** Sets how many threads the lanes of a disk share; before any lane is in use. */
+  @Internal
+  public void useDiskThreads(int count) {
+    diskThreads = count;
+  }
+
+  int diskThreads() {
+    return diskThreads;
   }
 
   ResourceBudget budget() {
