@@ -40,7 +40,7 @@ public record DiskWait(Shard shard, Path directory) {
                     }
                     watch(result, fallback);
                   });
-      Stages.whenDone(result, (_, _) -> timer.cancel());
+      Stages.whenDone(result, (value, failure) -> timer.cancel());
     }
   }
 }
