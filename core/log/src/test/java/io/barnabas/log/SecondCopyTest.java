@@ -21,6 +21,8 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory is copied while it is in use, and after a clean shutdown again without deleting. */
 class SecondCopyTest implements LogListener {
@@ -135,6 +137,7 @@ class SecondCopyTest implements LogListener {
           default -> compact();
         }
       }
+
       List<String> original = served();
       startOnTheCopy();
       assertThat(served()).as("seed %d", seed).isEqualTo(original);
@@ -182,5 +185,20 @@ class SecondCopyTest implements LogListener {
       startOnTheCopy();
       assertThat(log.segmentCount()).isEqualTo(10);
     }
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 12, 60})
+  void aRecreatedTopicGetsNothingOfTheDeletedOne(int records) throws IOException {
+    open(1);
+    put(new Random(1), 40);
+    fixture.volume.fileSizes().keySet().forEach(this::copy);
+    fixture.await(log.delete());
+    log = fixture.open(CONFIG, StartPoint.UNKNOWN);
+    put(new Random(2), records);
+    List<String> original = served();
+    startOnTheCopy();
+    assertThat(served()).isEqualTo(original);
+    assertThat(reported).isEmpty();
   }
 }

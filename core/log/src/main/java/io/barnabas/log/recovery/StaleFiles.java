@@ -54,6 +54,9 @@ final class StaleFiles {
   List<Volume.Entry> clear(List<Volume.Entry> listed) throws IOException {
     take(listed);
     settleSwaps();
+    if (isOfDeletedTopic()) {
+      setAside(0, Long.MAX_VALUE, logs);
+    }
 
     NavigableSet<Long> aborted = bases(SegmentPaths.TRANSACTION_INDEX);
     NavigableSet<Long> known = new TreeSet<>(logs);
@@ -92,6 +95,22 @@ final class StaleFiles {
     }
   }
 
+  /** The recovery point and the leader epochs both say that the log was closed without a record. */
+  private boolean isOfDeletedTopic() throws IOException {
+    if (!start.cleanShutdown()
+        || start.recoveryPoint() > 0
+        || !entries.contains(new Volume.Entry(LeaderEpochs.FILE_NAME, false, 0))) {
+      return false;
+    }
+    for (long base : logs) {
+      RecordBatch first = firstOf(base);
+      if (first != null) {
+        return first.partitionLeaderEpoch() >= 0; // old formats have no epochs
+      }
+    }
+    return false;
+  }
+
   /** The segments behind one are stale if they begin below the offset that this returns. */
   private long staleEnd(long base, long next) throws IOException {
     End end = endOf(base, Long.MAX_VALUE);
@@ -102,16 +121,24 @@ final class StaleFiles {
     }
     // Kafka's compaction leaves gaps too.
     boolean mayBeLast = wasClosedHere && offset >= start.cleanedOffset();
-    return mayBeLast && (offset == base || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
+    return mayBeLast && (end == null || !hasCurrentSegmentAt(offset, end.batch().maxTimestamp()))
+        ? Long.MAX_VALUE
+        : offset;
   }
 
-  /** What a truncation has deleted lies behind a gap, or is of an earlier leader epoch. */
-  private boolean goesOnAt(long offset) throws IOException {
+  /** One that a truncation or a deleted topic has left is of an earlier epoch or time. */
+  private boolean hasCurrentSegmentAt(long offset, long minTimestampMs) throws IOException {
     if (!logs.contains(offset)) {
       return false;
     }
-    End end = endOf(offset, Long.MAX_VALUE);
-    return end == null || !hasDiverged(end.batch());
+    RecordBatch first = firstOf(offset);
+    return first == null || (!hasDiverged(first) && first.maxTimestamp() >= minTimestampMs);
+  }
+
+  private @Nullable RecordBatch firstOf(long base) throws IOException {
+    try (VolumeFile file = volume.open(paths(base).log(), OpenMode.READ)) {
+      return new BatchScanner(file, 0, file.size()).next();
+    }
   }
 
   private boolean hasDiverged(RecordBatch batch) {
@@ -131,7 +158,7 @@ final class StaleFiles {
         || hasDiverged(end.batch())
         || (!isCompacted
             && base < start.logStartOffset()
-            && logs.contains(start.logStartOffset()))) {
+            && hasCurrentSegmentAt(start.logStartOffset(), RecordBatch.NO_TIMESTAMP))) {
       return false;
     }
 
@@ -147,7 +174,10 @@ final class StaleFiles {
       long next = end.batch().nextOffset();
       end = logs.contains(next) ? endOf(next, Long.MAX_VALUE) : null;
     }
-    if (end == null || end.batch().crc() == batch.crc()) {
+    if (end == null
+        || end.batch().nextOffset() > batch.nextOffset()
+        || hasDiverged(end.batch())
+        || end.batch().crc() == batch.crc()) {
       return false;
     }
     boolean isRewritten =
