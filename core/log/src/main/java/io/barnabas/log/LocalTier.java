@@ -5,11 +5,13 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.PartitionMetadata;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.log.retention.LogRetention;
 import io.barnabas.log.segment.SegmentPaths;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
@@ -48,21 +50,22 @@ public record LocalTier(PartitionLog log) {
    * snapshot.
    */
   public CompletionStage<Void> prepareFolder(long offset, ByteBuffer producers) {
-    LogIdentity identity = log.identity();
-    SegmentPaths first = new SegmentPaths(identity.folder(), offset);
-    return lanes()
-        .flush()
-        .submit(
-            FileChange.work(
-                volume -> {
-                  volume.createDirectoriesDurably(identity.folder());
-                  volume.replace(
-                      identity.folder().resolve(PartitionMetadata.FILE_NAME),
-                      new PartitionMetadata(identity.topicId()).encode());
-                  volume.replace(first.producerSnapshot(), producers.duplicate());
-                  volume.replace(first.log(), ByteBuffer.allocate(0));
-                }))
-        .thenAccept(_ -> {});
+    FileChange seed = volume -> seed(volume, log.identity(), offset, producers, _ -> {});
+    return lanes().flush().submit(FileChange.work(seed)).thenAccept(_ -> {});
+  }
+
+  /** Makes a log's folder. The segment comes last, for it makes the log begin there. Blocking. */
+  public static void seed(
+      Volume volume, LogIdentity log, long offset, ByteBuffer producers, FileChange otherFiles)
+      throws IOException {
+    SegmentPaths first = new SegmentPaths(log.folder(), offset);
+    volume.createDirectoriesDurably(log.folder());
+    volume.replace(
+        log.folder().resolve(PartitionMetadata.FILE_NAME),
+        new PartitionMetadata(log.topicId()).encode());
+    volume.replace(first.producerSnapshot(), producers.duplicate());
+    otherFiles.make(volume);
+    volume.replace(first.log(), ByteBuffer.allocate(0));
   }
 
   /** The producer snapshot as of a written offset at which a batch begins. */

@@ -50,25 +50,47 @@ public record EpochCheckpoint(Volume volume, Path folder) {
     volume.replace(file(), epochs.encode());
   }
 
-  /** The epochs as the batches tell them. */
+  /**
+   * @deprecated the product uses {@link #complete}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public LeaderEpochs rebuild(List<Segment> segments) throws IOException {
+    return complete(List.of(), segments, 0);
+  }
+
+  /**
+   * Puts the epochs of earlier batches before the known ones. The file is trimmed before segments
+   * are deleted, so a crash can leave records that it does not cover.
+   */
+  @Internal
+  public LeaderEpochs complete(
+      List<LeaderEpochs.Entry> known, List<Segment> segments, long logStartOffset)
+      throws IOException {
+    LeaderEpochs.Entry first =
+        known.isEmpty()
+            ? new LeaderEpochs.Entry(Integer.MAX_VALUE, Long.MAX_VALUE)
+            : known.getFirst();
     LeaderEpochs epochs = new LeaderEpochs();
     for (Segment segment : segments) {
-      if (segment.sizeBytes() > 0) {
-        learn(segment, epochs);
+      if (segment.sizeBytes() > 0
+          && Math.max(segment.baseOffset(), logStartOffset) < first.startOffset()) {
+        learn(segment, first, epochs);
       }
     }
+    known.forEach(it -> epochs.assign(it.epoch(), it.startOffset()));
     return epochs;
   }
 
-  private void learn(Segment segment, LeaderEpochs epochs) throws IOException {
+  private void learn(Segment segment, LeaderEpochs.Entry limit, LeaderEpochs epochs)
+      throws IOException {
     try (VolumeFile log = volume.open(segment.paths().log(), OpenMode.READ)) {
       BatchScanner scanner = new BatchScanner(log, 0, segment.sizeBytes());
       // Old formats have no epochs, and would be read through at every start.
       for (RecordBatch batch = scanner.next();
-          batch != null && !batch.isLegacy();
+          batch != null && !batch.isLegacy() && batch.baseOffset() < limit.startOffset();
           batch = scanner.next()) {
-        epochs.assign(batch.partitionLeaderEpoch(), batch.baseOffset());
+        epochs.assign(Math.min(batch.partitionLeaderEpoch(), limit.epoch()), batch.baseOffset());
       }
     }
   }

@@ -118,8 +118,9 @@ public final class LogLoader {
     long logEndOffset = last.nextOffset();
     long logStartOffset =
         Math.max(start.logStartOffset(), segments.loaded().getFirst().baseOffset());
-    if (epochsBefore.isEmpty() && logEndOffset > logStartOffset) {
-      epochs = checkpoint.rebuild(segments.loaded());
+    if (logEndOffset > logStartOffset) {
+      List<LeaderEpochs.Entry> known = epochsBefore.isEmpty() ? epochsBefore : epochs.entries();
+      epochs = checkpoint.complete(known, segments.loaded(), logStartOffset);
     }
     epochs.truncateFromEnd(logEndOffset);
     epochs.truncateFromStart(logStartOffset);

@@ -56,11 +56,28 @@ final class ProducerRecovery {
     Start start = latestSnapshot(firstBaseOffset, transactions.soundOffset());
     if (start.offset() < logEndOffset) {
       for (long base : basesFrom(start)) {
+        if (base > start.offset() && suspects.isEmpty() && start.states().count() > 0) {
+          restoreSnapshot(base, start.states());
+        }
         replaySegment(folder.paths(base), start, transactions::note);
       }
     }
     deleteOutdated();
     return start.states();
+  }
+
+  /**
+   * A segment needs its snapshot once those before it are deleted. The log opens on a full disk
+   * too.
+   */
+  private void restoreSnapshot(long base, ProducerStates states) throws IOException {
+    if (latestSnapshot(base, base).offset() != base) {
+      try {
+        volume.replace(folder.paths(base).producerSnapshot(), ProducerSnapshot.encode(states));
+      } catch (IOException e) {
+        LOG.warn("A producer snapshot can't be written: {}", e.toString());
+      }
+    }
   }
 
   /**

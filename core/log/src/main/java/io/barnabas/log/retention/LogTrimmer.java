@@ -9,6 +9,7 @@ import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.SwapFiles;
+import io.barnabas.log.write.Flusher;
 import io.barnabas.log.write.LogAppender;
 import io.barnabas.log.write.WriteQueue;
 import java.io.IOException;
@@ -43,6 +44,17 @@ public final class LogTrimmer {
    */
   public CompletionStage<Void> trimTo(long logStartOffset) {
     state.raiseLogStartOffset(logStartOffset);
+    Segment first = state.segments().floor(logStartOffset);
+    if (first != state.segments().first() && state.producers().count() > 0) {
+      // Only this snapshot will know the producers of the deleted records. It precedes the epochs,
+      // by which a recovery finishes the deletion.
+      Stages.watch(
+          queue.changing(
+              volume -> {
+                Flusher.sync(volume, first.paths().producerSnapshot());
+                volume.syncDirectory(first.paths().folder());
+              }));
+    }
     appender.noteLogStart(logStartOffset);
     return removeSegments();
   }

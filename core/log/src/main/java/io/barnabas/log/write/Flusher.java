@@ -208,6 +208,9 @@ public final class Flusher {
       targets.forEach(target -> Segment.close(target.file()));
     }
     if (syncsNames) {
+      for (Target target : targets) {
+        sync(volume, target.paths().producerSnapshot());
+      }
       sync(volume, folder.resolve(PartitionMetadata.FILE_NAME));
       volume.syncDirectory(folder);
       Path parent = folder.getParent();

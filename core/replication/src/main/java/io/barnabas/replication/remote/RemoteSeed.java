@@ -2,9 +2,8 @@ package io.barnabas.replication.remote;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogIdentity;
-import io.barnabas.log.directory.PartitionMetadata;
-import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -42,15 +41,9 @@ public record RemoteSeed(Catalog catalog, long offset, ByteBuffer producers) {
                                                 new RemoteSeed(catalog, it.endOffset(), bytes))))));
   }
 
-  /** Makes the log's folder. The segment comes last, for it makes the log begin there. Blocking. */
+  /** Makes the log's folder. Blocking. */
   public void write(Volume volume, LogIdentity log) throws IOException {
-    SegmentPaths first = new SegmentPaths(log.folder(), offset);
-    volume.createDirectoriesDurably(log.folder());
-    volume.replace(
-        log.folder().resolve(PartitionMetadata.FILE_NAME),
-        new PartitionMetadata(log.topicId()).encode());
-    volume.replace(first.producerSnapshot(), producers.duplicate());
-    new RemoteCheckpoint(catalog, catalog.startOffset(), 0).write(volume, log);
-    volume.replace(first.log(), ByteBuffer.allocate(0));
+    var checkpoint = new RemoteCheckpoint(catalog, catalog.startOffset(), 0);
+    LocalTier.seed(volume, log, offset, producers, it -> checkpoint.write(it, log));
   }
 }
