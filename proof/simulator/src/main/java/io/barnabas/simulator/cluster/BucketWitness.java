@@ -177,7 +177,9 @@ final class BucketWitness {
               .put(0, content(objects.key(segment, block)), block.position(), block.sizeBytes());
       for (RecordBatch batch : RecordBatches.whole(bytes)) {
         if (batch.baseOffset() >= segment.endOffset()) {
-          require(mayBeCut, "has a segment that is longer than its catalog says");
+          require(
+              segment.kind() == Extent.Kind.TRUNCATED,
+              "has a segment that is longer than its catalog says");
           return;
         }
         require(batch.isCrcValid(), "has a corrupt batch");
