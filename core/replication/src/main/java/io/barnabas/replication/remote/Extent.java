@@ -44,11 +44,11 @@ public record Extent(
     return kind == Kind.PAGE;
   }
 
+  /** The rest counts as empty: bytes that are cut off must not make retention delete others. */
   Extent truncatedTo(long offset) {
     return endOffset <= offset
         ? this
-        : new Extent(
-            Kind.TRUNCATED, attempt, baseOffset, offset, sizeBytes, maxTimestampMs, indexBytes);
+        : new Extent(Kind.TRUNCATED, attempt, baseOffset, offset, 0, maxTimestampMs, indexBytes);
   }
 
   static long sizeOf(List<Extent> extents) {

@@ -216,6 +216,20 @@ class TieringTest {
   }
 
   @Test
+  void retentionDoesNotCountWhatWasCutOff() {
+    start(10);
+    topic.kill(3);
+    topic.paddingBytes = 5_000;
+    tiered.fill(6);
+    topic.kill(2, 1);
+    tiered.set("unclean.leader.election.enable=true", "retention.bytes=5000");
+    topic.start(3);
+    tiered.cluster.await(() -> !tiered.keys(".diverged").isEmpty());
+    topic.pass(3);
+    assertThat(tiered.offset(-2)).isZero();
+  }
+
+  @Test
   void copyingCanBeStoppedAndTieringSwitchedOffAndOn() {
     start(31);
     tiered.set("remote.log.copy.disable=true", "local.retention.bytes=-2");
