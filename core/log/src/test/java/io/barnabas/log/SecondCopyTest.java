@@ -188,7 +188,7 @@ class SecondCopyTest implements LogListener {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1, 12, 60})
+  @ValueSource(ints = {0, 1, 10, 60})
   void aRecreatedTopicGetsNothingOfTheDeletedOne(int records) throws IOException {
     open(1);
     put(new Random(1), 40);
@@ -200,5 +200,16 @@ class SecondCopyTest implements LogListener {
     startOnTheCopy();
     assertThat(served()).isEqualTo(original);
     assertThat(reported).isEmpty();
+  }
+
+  /** After a flush, the recovery point of a clean shutdown is that segment's base offset. */
+  @Test
+  void aLastSegmentOfOneOldRecordIsNotStale() throws IOException {
+    open(1);
+    put(LogFixture.builder(), 1, 500);
+    fixture.await(log.append(LogFixture.batchAt(1, "old"), 0, AppendOrigin.COORDINATOR));
+    fixture.await(log.flush());
+    startOnTheCopy();
+    assertThat(log.segmentCount()).isEqualTo(2);
   }
 }

@@ -115,24 +115,36 @@ final class StaleFiles {
   private long staleEnd(long base, long next) throws IOException {
     End end = endOf(base, Long.MAX_VALUE);
     long offset = end == null ? base : end.batch().nextOffset();
-    boolean wasClosedHere = start.cleanShutdown() && offset == start.recoveryPoint() && offset > 0;
+
     if (offset > next && !covers(base, next, offset)) {
       return next;
     }
     // Kafka's compaction leaves gaps too.
-    boolean mayBeLast = wasClosedHere && offset >= start.cleanedOffset();
-    return mayBeLast && (end == null || !hasCurrentSegmentAt(offset, end.batch().maxTimestamp()))
-        ? Long.MAX_VALUE
-        : offset;
+    boolean mayBeLast = mayHaveClosedAt(offset) && offset >= start.cleanedOffset();
+    return mayBeLast && (end == null || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
   }
 
-  /** One that a truncation or a deleted topic has left is of an earlier epoch or time. */
-  private boolean hasCurrentSegmentAt(long offset, long minTimestampMs) throws IOException {
+  /** A clean shutdown leaves the recovery point at the log end offset, or at the last record. */
+  private boolean mayHaveClosedAt(long offset) {
+    long point = start.recoveryPoint();
+    return start.cleanShutdown()
+        && offset > 0
+        && (offset == point || (point > 0 && offset == point + 1));
+  }
+
+  private boolean goesOnAt(long offset) throws IOException {
+    End end = logs.contains(offset) ? endOf(offset, Long.MAX_VALUE) : null;
+    return hasCurrentSegmentAt(offset)
+        || (end != null && mayHaveClosedAt(end.batch().nextOffset()));
+  }
+
+  /** One that a truncation has deleted is of an earlier leader epoch. */
+  private boolean hasCurrentSegmentAt(long offset) throws IOException {
     if (!logs.contains(offset)) {
       return false;
     }
     RecordBatch first = firstOf(offset);
-    return first == null || (!hasDiverged(first) && first.maxTimestamp() >= minTimestampMs);
+    return first == null || !hasDiverged(first);
   }
 
   private @Nullable RecordBatch firstOf(long base) throws IOException {
@@ -158,7 +170,7 @@ final class StaleFiles {
         || hasDiverged(end.batch())
         || (!isCompacted
             && base < start.logStartOffset()
-            && hasCurrentSegmentAt(start.logStartOffset(), RecordBatch.NO_TIMESTAMP))) {
+            && hasCurrentSegmentAt(start.logStartOffset()))) {
       return false;
     }
 
