@@ -10,6 +10,7 @@ import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -43,14 +44,15 @@ final class SegmentSync {
   }
 
   /** The files beside the log file. */
-  List<Path> indexes() {
-    return hasAborted
-        ? List.of(
-            paths.offsetIndex(),
-            paths.timeIndex(),
-            paths.transactionIndex(),
-            paths.transactionChecksum())
-        : List.of(paths.offsetIndex(), paths.timeIndex());
+  List<Path> otherFiles(boolean withSnapshot) {
+    List<Path> files = new ArrayList<>(List.of(paths.offsetIndex(), paths.timeIndex()));
+    if (hasAborted) {
+      files.addAll(List.of(paths.transactionIndex(), paths.transactionChecksum()));
+    }
+    if (withSnapshot) {
+      files.add(paths.producerSnapshot());
+    }
+    return files;
   }
 
   /** Returns false if the file was closed in between, so that an error may have gone unreported. */
