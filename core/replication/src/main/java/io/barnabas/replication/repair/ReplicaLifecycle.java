@@ -708,7 +708,7 @@ public final class ReplicaLifecycle {
           failure.getMessage());
       replica.role().release(failure);
       host.onStorageFailure();
-      retryLater(() -> reopen(log));
+      retryLater(ReplicaLifecycle.this::reopen);
       diskFailure = Fault.OfDisk.FAILED;
       readFailures = 0;
       review();
@@ -863,14 +863,19 @@ public final class ReplicaLifecycle {
   }
 
   /** A directory that fails may be the mount point of a disk that is gone: it is left alone. */
-  private CompletionStage<Long> reopen(PartitionLog failed) {
-    if (!hasLog(failed)) {
+  private CompletionStage<Long> reopen() {
+    if (replica == null) {
       return IDLE;
-    }
-    if (host.roomBytes() < 0) {
+    } // A move or a full truncation may be replacing the log that failed, or have done so.
+    PartitionLog failed = replica.log();
+    boolean hasEnded =
+        failed.unavailable().filter(it -> !(it instanceof LogException.StorageFailure)).isPresent();
+    if (host.roomBytes() < 0 || isMoving || hasEnded) {
       return CompletableFuture.completedStage(RETRY.firstMs());
     }
-    CompletionStage<Void> reopened = failed.reopen();
+
+    CompletionStage<Void> reopened =
+        failed.unavailable().isEmpty() ? Stages.done() : failed.reopen();
     Stages.whenDone(
         reopened,
         (_, failure) -> {
@@ -882,7 +887,7 @@ public final class ReplicaLifecycle {
             noteUnopenable(failure, failed.leaderEpochs().forChecks());
           }
         });
-    return reopened.thenApply(_ -> Task.IDLE);
+    return reopened.thenApply(_ -> hasLog(failed) ? Task.IDLE : 0);
   }
 
   private boolean hasLog(PartitionLog log) {

@@ -1,0 +1,47 @@
+package io.barnabas.broker.cluster;
+
+import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
+import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
+import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A disk fails briefly, at one step after the other of a move between log directories. */
+class FailedMoveTest {
+  private static final List<Path> BOTH =
+      List.of(SimulatedBroker.LOG_DIR, SimulatedBroker.ROOT.resolve("second"));
+
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theReplicaRejoinsTheIsr(boolean isSource) {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(Map.of(), Map.of("log.dirs", BOTH.getFirst() + "," + BOTH.getLast()));
+    topic.produce(3);
+    for (int step = 0; step < 150; step += 5) {
+      List<Path> way = topic.disk(2).exists(ReplicatedTopic.FOLDER) ? BOTH : BOTH.reversed();
+      Path failing = isSource ? way.getFirst() : way.getLast();
+      long from = topic.disk(2).operations() + step;
+      topic
+          .disk(2)
+          .setFaults(
+              it -> it.number() > from && it.path().startsWith(failing) ? Fault.FAIL : Fault.NONE);
+      topic.cluster.connect(2).ask(2, moveTo(way.getLast()));
+      topic.pass(1);
+      topic.disk(2).setFaults(FaultPlan.NONE);
+
+      topic.assertHealed();
+    }
+  }
+
+  private static AlterReplicaLogDirsRequest moveTo(Path directory) {
+    var topic = new AlterReplicaLogDirTopic().name("t").partitions(List.of(0));
+    return new AlterReplicaLogDirsRequest()
+        .dirs(List.of(new AlterReplicaLogDir().path(directory.toString()).topics(List.of(topic))));
+  }
+}
