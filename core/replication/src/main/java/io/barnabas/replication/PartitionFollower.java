@@ -171,6 +171,7 @@ public final class PartitionFollower implements Role {
 
   private CompletionStage<Void> workIn(PartitionData answer) {
     if (!isExpected()) {
+      isConfirmed = false; // so the leader repeats its high watermark
       return Stages.done();
     }
     ByteBuffer batches = FetchedBatches.whole(answer);

@@ -54,8 +54,10 @@ final class FetchSession {
       if (known == null) {
         entries.put(partition.key(), new Entry(partition));
       } else {
-        if (partition.currentLeaderEpoch() != known.wanted.currentLeaderEpoch()) {
-          // A follower drops the response that crosses a change of epoch.
+        // A follower drops a response that crosses a change of epoch or a reopening of its log, and
+        // repeats the partition until it gets another. Consumers send no log start offset.
+        if (partition.currentLeaderEpoch() != known.wanted.currentLeaderEpoch()
+            || (partition.logStartOffset() >= 0 && partition.equals(known.wanted))) {
           known.lastTold = null;
         }
         known.wanted = partition;

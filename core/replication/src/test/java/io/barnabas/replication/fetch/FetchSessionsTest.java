@@ -83,6 +83,20 @@ class FetchSessionsTest {
   }
 
   @Test
+  void a_follower_that_repeats_a_partition_is_told_again() {
+    FetchPartition followed = new FetchPartition(key(0), 3, 10, 3, 0, 1024);
+    FetchContext full = begin(0, 0, followed, at(1, 10));
+    full.tells(key(0), NOTHING_NEW);
+    full.tells(key(1), NOTHING_NEW);
+
+    FetchContext next = begin(full.sessionId(), 1, followed, at(1, 10));
+
+    assertThat(next.tells(key(0), NOTHING_NEW)).isTrue();
+    assertThat(next.tells(key(1), NOTHING_NEW)).isFalse();
+    assertThat(begin(full.sessionId(), 2).tells(key(0), NOTHING_NEW)).isFalse();
+  }
+
+  @Test
   void records_and_errors_are_always_told() {
     FetchContext full = begin(0, 0, at(0, 5), at(1, 5));
     full.tells(key(0), RECORDS);
