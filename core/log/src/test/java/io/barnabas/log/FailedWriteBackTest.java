@@ -5,8 +5,13 @@ import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.environment.simulated.FaultPlan;
+import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.journal.JournalTerms;
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -106,6 +111,33 @@ class FailedWriteBackTest implements LogListener {
     fixture.volume.failWriteBack(it -> it.toString().endsWith(".log"));
     fixture.volume.evictPages(true);
     assertThatThrownBy(() -> fixture.await(log.flush())).hasMessageContaining("has lost a write");
+    assertReopensWhole();
+  }
+
+  /** As ext4 does: reads of the lost range fail until the file is truncated. */
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void anUnreadableEndIsReplaced(boolean restarts) {
+    open(1, 1 << 20);
+    append(5, 100);
+    failWriteBack();
+    assertThatThrownBy(() -> fixture.await(log.flush()))
+        .isInstanceOf(LogException.StorageFailure.class);
+    Path segment = log.segments().active().paths().log();
+    fixture.volume.setFaults(
+        it -> {
+          if (it.path().equals(segment) && it.kind() == Kind.TRUNCATE) {
+            fixture.volume.setFaults(FaultPlan.NONE);
+          }
+          return it.path().equals(segment) && it.kind() == Kind.READ ? Fault.FAIL : Fault.NONE;
+        });
+    if (restarts) {
+      fixture.process.kill();
+      fixture.volume.evictPages(true);
+      fixture.process = fixture.world.start(fixture.volume, 1);
+      log = fixture.open(log.config(), StartPoint.UNKNOWN, this);
+    }
+    log.takeOffline(new IOException("No space left on device"));
     assertReopensWhole();
   }
 }

@@ -67,11 +67,32 @@ public final class LogLoader {
    */
   public LoadedLog open(Volume volume) throws IOException {
     boolean rewrites = journaled.isCut() || !journaled.appends().isEmpty();
-    LoadedLog loaded = load(volume, Long.MAX_VALUE, rewrites);
+    LoadedLog loaded;
+    try {
+      loaded = load(volume, Long.MAX_VALUE, rewrites);
+    } catch (IOException e) {
+      if (Corruption.in(e).isPresent() || !truncateUnreadable(volume)) {
+        throw e;
+      }
+      loaded = load(volume, Long.MAX_VALUE, rewrites);
+    }
     if (journaled.isCut()) {
       sync(volume, loaded.segments());
     }
     return loaded;
+  }
+
+  private boolean truncateUnreadable(Volume volume) throws IOException {
+    if (!config.flush().journaled() || journaled.isDamaged() || journaled.appends().isEmpty()) {
+      return false;
+    }
+    long offset =
+        Math.max(start.recoveryPoint(), journaled.appends().getFirst().span().baseOffset());
+    return unreadable(volume).truncate(offset);
+  }
+
+  private UnreadableEnds unreadable(Volume volume) throws IOException {
+    return new UnreadableEnds(volume, identity.folder(), start.recoveryPoint());
   }
 
   private static void sync(Volume volume, List<Segment> segments) throws IOException {
@@ -91,14 +112,15 @@ public final class LogLoader {
    * has lost comes from the journal.
    */
   public LoadedLog renew(Volume volume, long endOffset) throws IOException {
-    collectErrors(volume);
     try {
+      collectErrors(volume);
       LoadedLog loaded = load(volume, endOffset, true);
       if (loaded.logEndOffset() >= endOffset || !replayJournal(volume)) {
         return loaded;
       }
-    } catch (DamagedSegmentException e) {
-      if (!replayJournal(volume)) {
+    } catch (IOException e) {
+      boolean isLost = e instanceof DamagedSegmentException || !unreadable(volume).isEmpty();
+      if (!isLost || !replayJournal(volume)) {
         throw e;
       }
     }
