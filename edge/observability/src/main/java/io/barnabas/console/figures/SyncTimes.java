@@ -18,6 +18,8 @@ public record SyncTimes(List<Directory> directories) {
   private static final int TAG = 10_001;
 
   /**
+   * One log directory.
+   *
    * @param isSlow whether its syncs have been slow for a while, whatever other brokers' are
    */
   public record Directory(String id, long syncMs, boolean isSlow, String path) {}
