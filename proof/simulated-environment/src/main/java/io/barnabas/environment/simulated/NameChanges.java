@@ -88,9 +88,13 @@ final class NameChanges {
   /** Compared by identity: equal changes may follow each other. */
   private static final class NameChange {
     private final List<Step> steps;
+    private final Node.Folder from;
+    private final Node.Folder to;
 
     NameChange(List<Step> steps) {
       this.steps = steps;
+      from = steps.getFirst().slot().folder();
+      to = steps.getLast().slot().folder();
     }
 
     List<Step> steps() {
@@ -98,11 +102,11 @@ final class NameChanges {
     }
 
     boolean touches(Node.Folder folder) {
-      return steps.stream().anyMatch(step -> step.slot().folder() == folder);
+      return from == folder || to == folder;
     }
 
     boolean touchesAny(Set<Node.Folder> folders) {
-      return steps.stream().anyMatch(step -> folders.contains(step.slot().folder()));
+      return folders.contains(from) || folders.contains(to);
     }
 
     void applyDurably() {
