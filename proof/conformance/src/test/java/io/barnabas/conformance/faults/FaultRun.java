@@ -1,5 +1,6 @@
 package io.barnabas.conformance.faults;
 
+import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.client.Clients;
 import io.barnabas.conformance.client.OfficialAdmin;
 import io.barnabas.conformance.client.Release;
@@ -47,7 +48,8 @@ final class FaultRun {
     Map<String, String> settings = PropertiesText.parse(arguments[2].replace(',', '\n'), List.of());
     List<Machine> machines = new ArrayList<>();
     for (int id = 1; id <= 3; id++) {
-      machines.add(new Machine(id, Path.of(arguments[0], "node-" + id), settings));
+      machines.add(
+          new Machine(id, Path.of(arguments[0], "node-" + id), Make.underTest(), settings));
     }
     for (Machine machine : machines) {
       machine.awaitReady();

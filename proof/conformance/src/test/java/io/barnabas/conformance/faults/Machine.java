@@ -32,7 +32,7 @@ final class Machine {
   private BrokerProcess process;
 
   /** Starts one of the machines 1 to 3. */
-  Machine(int id, Path folder, Map<String, String> overrides) throws IOException {
+  Machine(int id, Path folder, Make make, Map<String, String> overrides) throws IOException {
     this.id = id;
     disk = XfsDisk.mountedUnder(folder);
     Map<String, String> configs = new HashMap<>(overrides);
@@ -43,7 +43,7 @@ final class Machine {
     configs.put("listeners", "PLAINTEXT://%s:9092,CONTROLLER://%s:9093".formatted(host(), host()));
     configs.put("log.dirs", disk.folder().resolve("data").toString());
     configs.put("leader.imbalance.check.interval.seconds", "2");
-    settings = new BrokerSettings(folder, configs, List.of("-Xmx256m"), Make.underTest());
+    settings = new BrokerSettings(folder, configs, List.of("-Xmx256m"), make);
     Files.writeString(
         Files.createDirectory(settings.dataFolder()).resolve("meta.properties"),
         "version=1\ncluster.id=4L6g3nShT-eMCtK--X86sw\nnode.id=" + id + "\n");

@@ -12,19 +12,28 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.BitSet;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.assertj.core.api.Assertions;
@@ -42,7 +51,8 @@ final class AccidentRun implements AutoCloseable {
   final Map<String, String> missed = new LinkedHashMap<>();
 
   final List<String> report = new ArrayList<>();
-  private final Map<String, BitSet> acknowledged = new HashMap<>();
+  private final Map<String, Set<Integer>> acknowledged = new HashMap<>();
+  private final Map<String, Integer> sentCounts = new HashMap<>();
   private final List<Path> mounts = new ArrayList<>();
 
   AccidentRun(Path folder, Make make, String... roles) {
@@ -58,10 +68,31 @@ final class AccidentRun implements AutoCloseable {
   }
 
   void mount(int id, int megabytes) throws IOException {
-    String at = Files.createDirectories(data(id)).toString();
-    List<String> mount = List.of("mount", "-t", "tmpfs", "-o", "size=" + megabytes + "m", "x", at);
+    mount(data(id), "tmpfs", "size=" + megabytes + "m", "x");
+  }
+
+  private void mount(Path at, String type, String options, String source) throws IOException {
+    Files.createDirectories(at);
+    List<String> mount = List.of("mount", "-t", type, "-o", options, source, at.toString());
     assumeTrue(Command.run("", mount).exitCode() == 0, "needs the right to mount a file system");
-    mounts.add(data(id));
+    mounts.addFirst(at);
+  }
+
+  /** Mounts an ext4 at the node's {@code disk}. It gets its blocks from the node's {@code pool}. */
+  Path mountThinVolume(int id) throws IOException {
+    assumeInstalled("mkfs.ext4", "fsfreeze", "fstrim");
+    Path pool = cluster.folder(id).resolve("pool");
+    Path disk = cluster.folder(id).resolve("disk");
+    mount(pool, "tmpfs", "size=520m", "x");
+    shell(id, "truncate -s 512m pool/image; mkfs.ext4 -q -b 4096 -E lazy_itable_init=0 pool/image");
+    mount(disk, "ext4", "loop", pool.resolve("image").toString());
+    return disk;
+  }
+
+  static void assumeInstalled(String... programs) throws IOException {
+    for (String program : programs) {
+      assumeTrue(Command.run("", List.of("which", program)).exitCode() == 0, "needs " + program);
+    }
   }
 
   /** Runs a shell command in a node's folder. */
@@ -109,39 +140,78 @@ final class AccidentRun implements AutoCloseable {
         });
   }
 
-  /** Each record holds its number, which is its offset as long as nothing fails. */
+  void configure(String topic, String name, String value) throws Exception {
+    var resource = new ConfigResource(ConfigResource.Type.TOPIC, topic);
+    var change = new AlterConfigOp(new ConfigEntry(name, value), AlterConfigOp.OpType.SET);
+    cluster.admin().incrementalAlterConfigs(Map.of(resource, List.of(change))).all().get();
+  }
+
   void write(String topic, int count) throws Exception {
-    BitSet known = acknowledged.computeIfAbsent(topic, _ -> new BitSet());
-    int first = known.length();
-    Map<String, Object> configs =
-        Map.of(
-            "bootstrap.servers",
-            cluster.bootstrapServers(),
-            "batch.size",
-            500_000,
-            "max.block.ms",
-            20_000,
-            "request.timeout.ms",
-            10_000,
-            "delivery.timeout.ms",
-            30_000);
+    write(topic, count, _ -> topic);
+  }
+
+  void write(String topic, int count, IntFunction<String> keyOfNumber) throws Exception {
     List<Future<?>> sent = new ArrayList<>();
-    try (var producer =
-        new KafkaProducer<>(configs, new ByteArraySerializer(), new ByteArraySerializer())) {
-      for (int number = first; number < first + count; number++) {
-        byte[] value = ByteBuffer.allocate(RECORD_BYTES).putInt(number).array();
-        sent.add(producer.send(new ProducerRecord<>(topic, 0, topic.getBytes(UTF_8), value)));
+    try (var producer = producer(30_000, 500_000)) {
+      for (int i = 0; i < count; i++) {
+        sent.add(send(producer, topic, keyOfNumber));
       }
     }
     for (Future<?> record : sent) {
       record.get();
     }
-    known.set(first, first + count);
   }
 
-  /** The operator has deleted these. */
-  void giveUpBelow(String topic, int offset) {
-    acknowledged.get(topic).clear(0, offset);
+  KafkaProducer<byte[], byte[]> producer(int timeoutMs, int batchBytes) {
+    Map<String, Object> configs =
+        Map.of(
+            "bootstrap.servers",
+            cluster.bootstrapServers(),
+            "batch.size",
+            batchBytes,
+            "max.block.ms",
+            timeoutMs * 2 / 3,
+            "request.timeout.ms",
+            timeoutMs / 3,
+            "delivery.timeout.ms",
+            timeoutMs);
+    return new KafkaProducer<>(configs, new ByteArraySerializer(), new ByteArraySerializer());
+  }
+
+  /** Returns the outcome of the last record. Those that are acknowledged must be kept. */
+  Future<?> send(KafkaProducer<byte[], byte[]> producer, String topic, int count) {
+    return Stream.generate(() -> send(producer, topic, _ -> topic)).limit(count).toList().getLast();
+  }
+
+  /** Each record holds its number, which is its offset as long as nothing fails. */
+  private Future<RecordMetadata> send(
+      KafkaProducer<byte[], byte[]> producer, String topic, IntFunction<String> keyOfNumber) {
+    producer.partitionsFor(topic); // throws, where send would wait for each record in turn
+    Set<Integer> known = acknowledged.computeIfAbsent(topic, _ -> ConcurrentHashMap.newKeySet());
+    int number = sentCounts.merge(topic, 1, Integer::sum) - 1;
+    byte[] value = ByteBuffer.allocate(RECORD_BYTES).putInt(number).array();
+    return producer.send(
+        new ProducerRecord<>(topic, 0, keyOfNumber.apply(number).getBytes(UTF_8), value),
+        (_, failure) -> {
+          if (failure == null) {
+            known.add(number);
+          }
+        });
+  }
+
+  int acknowledged(String topic) {
+    return acknowledged.get(topic).size();
+  }
+
+  /** The operator has deleted these, or compaction may. */
+  void giveUp(String topic, Predicate<Integer> numbers) {
+    acknowledged.get(topic).removeIf(numbers);
+  }
+
+  void expectFullService(String topic) {
+    expect("all in sync", this::assertInSync);
+    expectRecords(topic);
+    expect("writes", () -> write(topic, 1));
   }
 
   void assertInSync() throws Exception {
@@ -154,7 +224,7 @@ final class AccidentRun implements AutoCloseable {
   }
 
   private int unread(String topic) {
-    BitSet unread = (BitSet) acknowledged.get(topic).clone();
+    Set<Integer> unread = new HashSet<>(acknowledged.get(topic));
     Map<String, Object> configs =
         Map.of("bootstrap.servers", cluster.bootstrapServers(), "auto.offset.reset", "earliest");
     try (var consumer =
@@ -162,11 +232,11 @@ final class AccidentRun implements AutoCloseable {
       consumer.assign(List.of(new TopicPartition(topic, 0)));
       for (int idle = 0; idle < 5 && !unread.isEmpty(); ) {
         var records = consumer.poll(Duration.ofSeconds(1));
-        records.forEach(it -> unread.clear(ByteBuffer.wrap(it.value()).getInt()));
+        records.forEach(it -> unread.remove(ByteBuffer.wrap(it.value()).getInt()));
         idle += records.isEmpty() ? 1 : 0;
       }
     }
-    return unread.cardinality();
+    return unread.size();
   }
 
   /** Notes whether a goal is reached, and when. After a missed one the others get a single try. */
@@ -180,6 +250,15 @@ final class AccidentRun implements AutoCloseable {
         && !isCorruptRecord(failure)) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(200));
     }
+    note(goal, startNs, failure);
+  }
+
+  /** Notes whether a goal is reached at the first try. */
+  void expectAtOnce(String goal, ThrowingCallable check) {
+    note(goal, System.nanoTime(), Assertions.catchThrowable(check));
+  }
+
+  private void note(String goal, long startNs, Throwable failure) {
     if (failure != null) {
       missed.put(goal, failure.toString());
     }

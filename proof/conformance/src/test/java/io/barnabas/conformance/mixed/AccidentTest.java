@@ -4,24 +4,21 @@ import static io.barnabas.conformance.mixed.MixedCluster.BARNABAS;
 import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.faults.IsolatedLeader;
 import java.io.Closeable;
 import java.net.ConnectException;
 import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import org.apache.kafka.clients.admin.AlterConfigOp;
-import org.apache.kafka.clients.admin.ConfigEntry;
-import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -30,13 +27,15 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * The same accidents on Apache Kafka and on Barnabas, which must reach every goal. Kafka must reach
- * those that it is not known to miss, or the accident is unfair. Times are printed.
+ * those that it is not known to miss, or the accident is unfair. Times are printed. {@code
+ * -Daccident.side=Kafka} or {@code Barnabas} runs one side.
  */
 @Tag("long")
 @Timeout(900)
 class AccidentTest {
   private static final String ORDERS = "orders";
   private static final String OTHER = "other";
+  private static final String[] ONE = {BOTH};
   private static final String[] THREE = {BOTH, BOTH, BOTH};
   private static final String[] ONE_AND_THREE = {"controller", "broker", "broker", "broker"};
 
@@ -77,27 +76,64 @@ class AccidentTest {
 
   @Test
   void theControllerDiesWhileSyncsAreSlow() throws Exception {
-    assumeTrue(Command.run("", List.of("which", "strace")).exitCode() == 0, "needs strace");
+    AccidentRun.assumeInstalled("strace");
     compare(THREE, AccidentTest::slowSyncs);
   }
 
   @Test
   void theDisksAreSlowAndThenTheNetwork() throws Exception {
-    assumeTrue(
-        Command.run("", List.of("which", "strace", "kcat")).exitCode() == 0, "needs strace, kcat");
+    AccidentRun.assumeInstalled("strace", "kcat");
     compare(THREE, run -> new SlowDay(run).happen(), "all in sync", "kcat reads all");
   }
 
   @Test
   void anotherProcessFillsTheDisk() throws Exception {
     compare(
-        new String[] {BOTH},
+        ONE,
         AccidentTest::fillDisk,
         "all records of orders",
         "all records of other",
         "retention frees the disk",
         "no fatal fault",
         "writes");
+  }
+
+  @Test
+  void aBrokerBootsWithADirectoryUnmounted() throws Exception {
+    compare(ONE, DiskAccidents::bootUnmounted, "writes to the other directory");
+  }
+
+  @Test
+  void oneOfTwoDirectoriesIsFrozen() throws Exception {
+    compare(ONE, DiskAccidents::freezeDirectory);
+  }
+
+  @Test
+  void oneNodeHasSlowSyncs() throws Exception {
+    AccidentRun.assumeInstalled("strace");
+    compare(THREE, SlowNode::happen);
+  }
+
+  @Test
+  void oneNodeLosesItsMetadataDirectory() throws Exception {
+    compare(THREE, DiskAccidents::loseMetadataDirectory);
+  }
+
+  @Test
+  void aSecondCopyIsMadeOverAnEarlierOne() throws Exception {
+    AccidentRun.assumeInstalled("rsync");
+    compare(ONE, DiskAccidents::copyTwice);
+  }
+
+  @Test
+  void aThinVolumeIsFullForAMoment() throws Exception {
+    compare(
+        ONE, DiskAccidents::exhaustThinVolume, "writes", "all records of orders", "all in sync");
+  }
+
+  @Test
+  void aLeaderLosesItsPeersButNotItsClients() throws Exception {
+    compare(THREE, AccidentTest::isolateLeader, "all producers reach the new leader");
   }
 
   @Test
@@ -116,7 +152,7 @@ class AccidentTest {
           () ->
               assertThat(Files.mismatch(run.data(2).resolve(segment), run.data(1).resolve(segment)))
                   .isEqualTo(-1));
-      expectFullService(run);
+      run.expectFullService(ORDERS);
       assertThat(run.missed).isEmpty();
       run.shell(2, "test \"$(ls data/orders-0.corrupt*-stray)\" = 00000000000000000000.log");
     }
@@ -133,17 +169,16 @@ class AccidentTest {
 
   private Map<String, String> missed(String name, Make make, String[] roles, Accident accident)
       throws Exception {
+    String side = System.getProperty("accident.side", name);
+    assertThat(side).isIn("Kafka", "Barnabas");
+    if (!side.equals(name)) {
+      return new HashMap<>();
+    }
     try (AccidentRun run = new AccidentRun(folder.resolve(name), make, roles)) {
       accident.happen(run);
       System.out.println(name + ": " + run.report);
       return run.missed;
     }
-  }
-
-  private static void expectFullService(AccidentRun run) {
-    run.expect("all in sync", run::assertInSync);
-    run.expectRecords(ORDERS);
-    run.expect("writes", () -> run.write(ORDERS, 1));
   }
 
   private static void revert(AccidentRun run, boolean isKilled) throws Exception {
@@ -165,7 +200,7 @@ class AccidentTest {
     run.cluster.await(
         () -> run.cluster.admin().describeLogDirs(List.of(2)).allDescriptions().get());
     run.start(3, 4);
-    expectFullService(run);
+    run.expectFullService(ORDERS);
   }
 
   private static void deleteOldestSegment(AccidentRun run) throws Exception {
@@ -183,11 +218,12 @@ class AccidentTest {
                 .sorted()
                 .findFirst()
                 .orElseThrow();
-        run.giveUpBelow(ORDERS, Integer.parseInt(oldest.replace(".log", "")));
+        int startOffset = Integer.parseInt(oldest.replace(".log", ""));
+        run.giveUp(ORDERS, it -> it < startOffset);
       }
     }
     run.start(2, 3, 4);
-    expectFullService(run);
+    run.expectFullService(ORDERS);
   }
 
   private static void corruptBatch(AccidentRun run) throws Exception {
@@ -202,7 +238,7 @@ class AccidentTest {
         "printf rot | dd of=data/orders-0/00000000000000000000.log bs=1 seek=2000000 conv=notrunc");
     run.start(1);
     run.expect("the node leads again", run.cluster::awaitWhole);
-    expectFullService(run);
+    run.expectFullService(ORDERS);
     run.expect("writes to the node", () -> run.write(OTHER, 1));
     run.expect("still in sync", run::assertInSync);
   }
@@ -251,6 +287,15 @@ class AccidentTest {
     }
   }
 
+  /** These nodes need a network of their own, so another process runs them. */
+  private static void isolateLeader(AccidentRun run) throws Exception {
+    List<Long> waitsMs = IsolatedLeader.run(run.cluster.folder(1).getParent(), run.make);
+    run.report.add("ms until each producer writes again: " + waitsMs);
+    run.expectAtOnce(
+        "all producers reach the new leader",
+        () -> assertThat(waitsMs).hasSize(IsolatedLeader.PRODUCERS));
+  }
+
   private static void fillDisk(AccidentRun run) throws Exception {
     String fill = "! cat /dev/zero >> data/filler";
     run.mount(1, 96);
@@ -266,13 +311,10 @@ class AccidentTest {
     run.expectRecords(ORDERS);
     run.expectRecords(OTHER);
     run.shell(1, fill);
-    var topic = new ConfigResource(ConfigResource.Type.TOPIC, ORDERS);
-    var lower =
-        new AlterConfigOp(new ConfigEntry("retention.bytes", "1"), AlterConfigOp.OpType.SET);
     run.expect(
         "retention frees the disk",
         () -> {
-          run.cluster.admin().incrementalAlterConfigs(Map.of(topic, List.of(lower))).all().get();
+          run.configure(ORDERS, "retention.bytes", "1");
           assertThat(Files.getFileStore(run.data(1)).getUsableSpace()).isGreaterThan(20 << 20);
         });
     run.expect("writes", () -> run.write(OTHER, 1));
