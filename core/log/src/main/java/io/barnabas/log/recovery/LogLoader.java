@@ -123,7 +123,7 @@ public final class LogLoader {
 
   /**
    * Each file reports its failed write-back once, which would cost an attempt each. Loading writes
-   * the files again, but a transaction index only where it reads wrong.
+   * the files again, but a snapshot or transaction index only where it reads wrong.
    */
   private void collectErrors(Volume volume) throws IOException {
     List<String> names = volume.list(identity.folder()).stream().map(Volume.Entry::name).toList();
@@ -131,26 +131,26 @@ public final class LogLoader {
     Long first = bases.floor(start.recoveryPoint());
     for (long base : bases.tailSet(first == null ? 0 : first)) {
       SegmentPaths paths = new SegmentPaths(identity.folder(), base);
+      List.of(paths.log(), paths.offsetIndex(), paths.timeIndex())
+          .forEach(path -> collectError(volume, path));
       for (Path path :
           List.of(
-              paths.log(),
-              paths.offsetIndex(),
-              paths.timeIndex(),
-              paths.transactionIndex(),
-              paths.transactionChecksum())) {
-        try {
-          Flusher.sync(volume, path);
-        } catch (IOException e) {
-          LOG.warn("{} is written again: {}", path, e.toString());
-        }
-      }
-      for (Path path : List.of(paths.transactionIndex(), paths.transactionChecksum())) {
+              paths.transactionIndex(), paths.transactionChecksum(), paths.producerSnapshot())) {
         if (volume.exists(path)) {
+          collectError(volume, path);
           try (VolumeFile file = volume.open(path, OpenMode.WRITE)) {
             FileCopy.copy(file, 0, file.size(), file, 0);
           }
         }
       }
+    }
+  }
+
+  private static void collectError(Volume volume, Path path) {
+    try {
+      Flusher.sync(volume, path);
+    } catch (IOException e) {
+      LOG.warn("{} is written again: {}", path, e.toString());
     }
   }
 
@@ -193,8 +193,9 @@ public final class LogLoader {
     long logEndOffset = last.nextOffset();
     long logStartOffset =
         Math.max(start.logStartOffset(), segments.loaded().getFirst().baseOffset());
-    if (epochsBefore.isEmpty() && logEndOffset > logStartOffset) {
-      epochs = checkpoint.rebuild(segments.loaded());
+    if (logEndOffset > logStartOffset) {
+      List<LeaderEpochs.Entry> known = epochsBefore.isEmpty() ? epochsBefore : epochs.entries();
+      epochs = checkpoint.complete(known, segments.loaded(), logStartOffset);
     }
     epochs.truncateFromEnd(logEndOffset);
     epochs.truncateFromStart(logStartOffset);

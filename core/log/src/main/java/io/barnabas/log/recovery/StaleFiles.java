@@ -54,6 +54,9 @@ final class StaleFiles {
   List<Volume.Entry> clear(List<Volume.Entry> listed) throws IOException {
     take(listed);
     settleSwaps();
+    if (isOfDeletedTopic()) {
+      setAside(0, Long.MAX_VALUE, logs);
+    }
 
     NavigableSet<Long> aborted = bases(SegmentPaths.TRANSACTION_INDEX);
     NavigableSet<Long> known = new TreeSet<>(logs);
@@ -92,26 +95,62 @@ final class StaleFiles {
     }
   }
 
+  /** The recovery point and the leader epochs both say that the log was closed without a record. */
+  private boolean isOfDeletedTopic() throws IOException {
+    if (!start.cleanShutdown()
+        || start.recoveryPoint() > 0
+        || !entries.contains(new Volume.Entry(LeaderEpochs.FILE_NAME, false, 0))) {
+      return false;
+    }
+    for (long base : logs) {
+      RecordBatch first = firstOf(base);
+      if (first != null) {
+        return first.partitionLeaderEpoch() >= 0; // old formats have no epochs
+      }
+    }
+    return false;
+  }
+
   /** The segments behind one are stale if they begin below the offset that this returns. */
   private long staleEnd(long base, long next) throws IOException {
     End end = endOf(base, Long.MAX_VALUE);
     long offset = end == null ? base : end.batch().nextOffset();
-    boolean wasClosedHere = start.cleanShutdown() && offset == start.recoveryPoint() && offset > 0;
+
     if (offset > next && !covers(base, next, offset)) {
       return next;
     }
     // Kafka's compaction leaves gaps too.
-    boolean mayBeLast = wasClosedHere && offset >= start.cleanedOffset();
-    return mayBeLast && (offset == base || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
+    boolean mayBeLast = mayHaveClosedAt(offset) && offset >= start.cleanedOffset();
+    return mayBeLast && (end == null || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
   }
 
-  /** What a truncation has deleted lies behind a gap, or is of an earlier leader epoch. */
+  /** A clean shutdown leaves the recovery point at the log end offset, or at the last record. */
+  private boolean mayHaveClosedAt(long offset) {
+    long point = start.recoveryPoint();
+    return start.cleanShutdown()
+        && offset > 0
+        && (offset == point || (point > 0 && offset == point + 1));
+  }
+
   private boolean goesOnAt(long offset) throws IOException {
+    End end = logs.contains(offset) ? endOf(offset, Long.MAX_VALUE) : null;
+    return hasCurrentSegmentAt(offset)
+        || (end != null && mayHaveClosedAt(end.batch().nextOffset()));
+  }
+
+  /** One that a truncation has deleted is of an earlier leader epoch. */
+  private boolean hasCurrentSegmentAt(long offset) throws IOException {
     if (!logs.contains(offset)) {
       return false;
     }
-    End end = endOf(offset, Long.MAX_VALUE);
-    return end == null || !hasDiverged(end.batch());
+    RecordBatch first = firstOf(offset);
+    return first == null || !hasDiverged(first);
+  }
+
+  private @Nullable RecordBatch firstOf(long base) throws IOException {
+    try (VolumeFile file = volume.open(paths(base).log(), OpenMode.READ)) {
+      return new BatchScanner(file, 0, file.size()).next();
+    }
   }
 
   private boolean hasDiverged(RecordBatch batch) {
@@ -131,7 +170,7 @@ final class StaleFiles {
         || hasDiverged(end.batch())
         || (!isCompacted
             && base < start.logStartOffset()
-            && logs.contains(start.logStartOffset()))) {
+            && hasCurrentSegmentAt(start.logStartOffset()))) {
       return false;
     }
 
@@ -147,7 +186,10 @@ final class StaleFiles {
       long next = end.batch().nextOffset();
       end = logs.contains(next) ? endOf(next, Long.MAX_VALUE) : null;
     }
-    if (end == null || end.batch().crc() == batch.crc()) {
+    if (end == null
+        || end.batch().nextOffset() > batch.nextOffset()
+        || hasDiverged(end.batch())
+        || end.batch().crc() == batch.crc()) {
       return false;
     }
     boolean isRewritten =

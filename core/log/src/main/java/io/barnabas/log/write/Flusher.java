@@ -169,7 +169,7 @@ public final class Flusher {
     for (SegmentSync target : targets) {
       if (target.endOffset() > recoveryPoint) {
         steps.add(logStep(target, flushedOffset, written));
-        target.indexes().forEach(index -> steps.add(volume -> sync(volume, index)));
+        target.otherFiles(syncsNames).forEach(file -> steps.add(volume -> sync(volume, file)));
       }
     }
     LogIdentity log = state.identity();
