@@ -152,7 +152,7 @@ final class Accidents {
                     "remote-log-checkpoint",
                     "broker-incarnation"));
     scene.cluster().brokers().forEach(node -> node.end(false));
-    if (ending.equals("offset-checkpoint")) {
+    if (ending.equals("offset-checkpoint") || ending.equals("remote-log-checkpoint")) {
       onLogStartsLost(scene.plainPartitions(), scene.bucket());
     }
     for (ClusterNode node : scene.cluster().brokers()) {

@@ -170,7 +170,7 @@ final class BadDisk {
     }
     SimulatedVolume volume = node.volume();
     Path file = anyFile();
-    if (file.endsWith("log-start-offset-checkpoint")) {
+    if (file.endsWith("log-start-offset-checkpoint") || file.endsWith("remote-log-checkpoint")) {
       onLogStartsLost.run();
     }
     isInPartition = String.valueOf(file.getParent()).matches(".*(?<!metadata)-\\d+");
