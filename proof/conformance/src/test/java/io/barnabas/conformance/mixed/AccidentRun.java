@@ -84,7 +84,9 @@ final class AccidentRun implements AutoCloseable {
     Path pool = cluster.folder(id).resolve("pool");
     Path disk = cluster.folder(id).resolve("disk");
     mount(pool, "tmpfs", "size=520m", "x");
-    shell(id, "truncate -s 512m pool/image; mkfs.ext4 -q -b 4096 -E lazy_itable_init=0 pool/image");
+    shell(id, "truncate -s 512m pool/image");
+    // With a journal, ext4 would turn read-only whenever a block of its own metadata is refused.
+    shell(id, "mkfs.ext4 -q -b 4096 -O ^has_journal -E lazy_itable_init=0 pool/image");
     mount(disk, "ext4", "loop", pool.resolve("image").toString());
     return disk;
   }
@@ -279,7 +281,8 @@ final class AccidentRun implements AutoCloseable {
       missed.put("no fatal fault", fault.toString());
     } finally {
       for (Path mount : mounts) {
-        Command.run("", List.of("umount", mount.toString()));
+        // Lazily: a loop device lets go of its image a moment after it is unmounted.
+        Command.run("", List.of("umount", "-l", mount.toString()));
       }
     }
   }

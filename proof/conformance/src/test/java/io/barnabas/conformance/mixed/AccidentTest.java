@@ -128,7 +128,12 @@ class AccidentTest {
   @Test
   void aThinVolumeIsFullForAMoment() throws Exception {
     compare(
-        ONE, DiskAccidents::exhaustThinVolume, "writes", "all records of orders", "all in sync");
+        ONE,
+        DiskAccidents::exhaustThinVolume,
+        "writes",
+        "all records of orders",
+        "all in sync",
+        "no fatal fault");
   }
 
   @Test

@@ -159,7 +159,7 @@ final class DiskAccidents {
     run.create(ORDERS, 1);
     try (var producer = run.producer(30_000, SMALL_BATCH_BYTES)) {
       run.send(producer, ORDERS, 12_600).get();
-      // Only free blocks are unmapped, or the file system's own journal would fail.
+      // Only free blocks are unmapped, or the file system's own metadata would fail.
       run.shell(1, "sync -f disk; fallocate -l 512m pool/image; fstrim disk");
       run.shell(1, "! cat /dev/zero > pool/filler");
       int before = run.acknowledged(ORDERS);

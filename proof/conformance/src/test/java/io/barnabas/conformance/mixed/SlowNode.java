@@ -54,6 +54,8 @@ final class SlowNode {
           () -> assertThat(Math.max(writeMs(FOLLOWED), writeMs(LED))).isLessThan(SYNC_MS));
       reportWrites("slow");
       reportRoll();
+      // Kafka syncs only after the roll, in the background.
+      run.cluster.await(() -> run.shell(3, "grep -q DELAYED syncs"));
     }
   }
 
