@@ -3,16 +3,15 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.FolderEnd;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.metadata.image.BrokerRegistration;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -37,20 +36,14 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
 
   private CompletionStage<Void> resolve(TopicPartition partition) {
     List<Found> found = new ArrayList<>();
-    CompletionStage<Void> looked = Stages.done();
-    for (LogDirectory directory : logDirs.placement().directoriesOf(partition)) {
-      Path folder = folder(directory, partition);
-      looked =
-          looked.thenCompose(
-              _ ->
-                  shard
-                      .disk()
-                      .of(directory.path())
-                      .lane(directory.path().hashCode())
-                      .submit(volume -> FolderEnd.of(volume, folder))
-                      .thenAccept(end -> found.add(new Found(directory, end))));
-    }
-    return looked
+    return Stages.each(
+            shard,
+            logDirs.placement().directoriesOf(partition),
+            1,
+            it ->
+                LogDirs.lane(shard, it.path())
+                    .submit(volume -> FolderEnd.of(volume, it.path().resolve(partition.toString())))
+                    .thenAccept(end -> found.add(new Found(it, end))))
         .thenCompose(_ -> keepLongest(partition, found))
         .exceptionally(recovery(failure -> leaveUndecided(partition, failure)));
   }
@@ -81,20 +74,8 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
   }
 
   private CompletionStage<Void> putAside(TopicPartition partition, LogDirectory directory) {
-    Path folder = folder(directory, partition);
-    Path stray = directory.path().resolve(partition + StrayLogs.suffix(shard));
-    return shard
-        .disk()
-        .of(directory.path())
-        .lane(directory.path().hashCode())
-        .submit(volume -> move(volume, folder, stray))
+    return StrayLogs.putAside(shard, directory.path(), Map.of(partition, Optional.empty()))
         .thenAccept(_ -> logDirs.placement().remove(partition, directory));
-  }
-
-  private static boolean move(Volume volume, Path folder, Path stray) throws IOException {
-    volume.move(folder, stray);
-    volume.syncDirectory(stray.resolveSibling(""));
-    return true;
   }
 
   private @Nullable Void leaveUndecided(TopicPartition partition, Throwable failure) {
@@ -102,9 +83,5 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
     log.error("Partition {} is offline, {}", partition, why);
     logDirs.leaveUndecided(partition, why);
     return null;
-  }
-
-  private static Path folder(LogDirectory directory, TopicPartition partition) {
-    return directory.path().resolve(partition.toString());
   }
 }

@@ -58,10 +58,7 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
     TopicPartition partition = folder.topicPartition();
     Path copy = directory.path().resolve(folder.name());
     Path target = directory.path().resolve(partition.toString());
-    return shard
-        .disk()
-        .of(directory.path())
-        .lane(directory.path().hashCode())
+    return LogDirs.lane(shard, directory.path())
         .submit(volume -> promote(volume, copy, target, topicId))
         .thenAccept(
             isPromoted -> {

@@ -121,6 +121,10 @@ public final class LogDirs {
                     .thenApply(_ -> it));
   }
 
+  static Lane lane(Shard shard, Path directory) {
+    return shard.disk().of(directory).lane(directory.hashCode());
+  }
+
   LogDirsOpening opening() {
     return opening;
   }
@@ -179,8 +183,7 @@ public final class LogDirs {
         || opening.unopened().contains(path)) {
       return CompletableFuture.completedStage(this);
     }
-    Lane lane = shard.disk().of(path).lane(path.hashCode());
-
+    Lane lane = lane(shard, path);
     return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
             owner -> {

@@ -27,6 +27,8 @@ final class Placement {
 
   void add(TopicPartition partition, LogDirectory directory) {
     additions++;
+    moveTargets.computeIfPresent(
+        partition, (_, all) -> all.remove(directory) && all.isEmpty() ? null : all);
     List<LogDirectory> before = directoriesOf.get(partition);
     if (before == null) {
       directoriesOf.put(partition, List.of(directory));

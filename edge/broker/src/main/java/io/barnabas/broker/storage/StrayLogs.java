@@ -130,12 +130,7 @@ public final class StrayLogs {
         ? CompletableFuture.completedStage(null)
         : forgotten
             .thenCompose(
-                _ ->
-                    shard
-                        .disk()
-                        .of(directory.path())
-                        .lane(directory.path().hashCode())
-                        .submit(volume -> rename(volume, doomed)))
+                _ -> LogDirs.lane(shard, directory.path()).submit(volume -> rename(volume, doomed)))
             .thenAccept(renamed -> renamed.forEach(it -> Stages.watch(directory.delete(it))));
   }
 
@@ -165,19 +160,11 @@ public final class StrayLogs {
         && given.topicId(partition).isPresent();
   }
 
-  /** Makes a folder's name that of one that is put aside. */
-  static String suffix(Shard shard) {
-    return "." + shard.randomness().nextUuid().toString().replace("-", "") + "-stray";
-  }
-
-  private static CompletionStage<List<TopicPartition>> putAside(
+  /** Renames the folders that lack their expected topic id, or have none to expect. */
+  static CompletionStage<List<TopicPartition>> putAside(
       Shard shard, Path path, Map<TopicPartition, Optional<Uuid>> expected) {
-    String suffix = suffix(shard);
-    return shard
-        .disk()
-        .of(path)
-        .lane(path.hashCode())
-        .submit(volume -> putAside(volume, path, expected, suffix));
+    String suffix = "." + shard.randomness().nextUuid().toString().replace("-", "") + "-stray";
+    return LogDirs.lane(shard, path).submit(volume -> putAside(volume, path, expected, suffix));
   }
 
   private static List<TopicPartition> putAside(
@@ -187,7 +174,7 @@ public final class StrayLogs {
     for (Map.Entry<TopicPartition, Optional<Uuid>> entry : expected.entrySet()) {
       Path folder = directory.resolve(entry.getKey().toString());
       if (isStray(volume, folder, entry.getValue())) {
-        log.warn("The cluster has no partition for {}; it is kept as a stray", folder);
+        log.warn("{} is not the log of a current replica; it is kept as a stray", folder);
         volume.move(folder, directory.resolve(entry.getKey() + suffix));
         strays.add(entry.getKey());
       }
