@@ -4,6 +4,7 @@ import io.barnabas.broker.takeover.ZooKeeperCluster;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.Volume;
+import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -18,7 +19,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -74,15 +74,13 @@ final class ExistingCluster {
   }
 
   private static Optional<String> idOnDisk(Volume volume, BrokerConfig config) throws IOException {
-    List<String> directories = new ArrayList<>(config.storage().logDirs());
-    directories.add(config.storage().metadataLogDir());
-    for (String logDir : directories) {
-      Optional<MetaProperties> owner = MetaProperties.read(volume, Path.of(logDir));
-      if (owner.isPresent()) {
-        return owner.get().clusterId();
-      }
-    }
-    return Optional.empty();
+    List<Path> logDirs = config.storage().logDirs().stream().map(Path::of).toList();
+    // Only the metadata directory must be readable.
+    Optional<MetaProperties> owner =
+        MetaProperties.read(volume, Path.of(config.storage().metadataLogDir()));
+    return DirectorySurvey.read(volume, config.nodeId(), logDirs, Optional.empty())
+        .clusterId()
+        .or(() -> owner.flatMap(MetaProperties::clusterId));
   }
 
   private CompletionStage<Optional<String>> id() {

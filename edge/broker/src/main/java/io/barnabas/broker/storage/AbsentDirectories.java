@@ -74,36 +74,44 @@ public final class AbsentDirectories {
     boolean isComplete = absent().isEmpty();
     return opening
         .record(
-            isComplete || first.hasRoster() ? Map.of() : unrecorded(first),
-            isComplete ? first.displaced() : Set.of())
+            isComplete ? Map.of() : unrecorded(first), isComplete ? first.displaced() : Set.of())
         .thenCompose(_ -> opening.openNew())
         .thenRun(this::report);
   }
 
-  /** Before the first roster, the last registration tells which directories there were. */
+  /** The last registration tells of the directories that no roster names. */
   private Map<Uuid, String> unrecorded(DirectorySurvey survey) {
     BrokerRegistration lastRun = given.get().image().brokers().get(given.get().nodeId());
     ArrayDeque<Uuid> gone = new ArrayDeque<>(lastRun == null ? List.of() : lastRun.logDirs());
     boolean isSameMachine = gone.removeAll(logDirs.directoryIds());
-    if (isSameMachine && gone.isEmpty() && absent().stream().allMatch(given.get()::mayBeNew)) {
+    if (isSameMachine
+        && (survey.hasRoster()
+            || (gone.isEmpty() && absent().stream().allMatch(given.get()::mayBeNew)))) {
       return Map.of();
     }
-    // A node that was prepared by a restore or an import lacks all its partitions, and no disk.
+    // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.
     boolean hasRun =
         isSameMachine
             || logDirs.placement().additions() > 0
             || logDirs.directories().stream().anyMatch(LogDirectory::wasCleanShutdown);
+    // Without one, a wiped node is repaired from its peers.
+    boolean lacksOnlyReplica =
+        lastRun != null
+            && opening.node().hasPeers()
+            && absent().stream().anyMatch(given.get()::hasOneReplica);
     Map<Uuid, String> found = new LinkedHashMap<>();
-    for (Path path : opening.unopened()) {
+    for (Path path : survey.hasRoster() ? List.<Path>of() : opening.node().logDirs()) {
       Optional<Uuid> own = survey.owner(path).flatMap(MetaProperties::directoryId);
+      boolean isOpen = !opening.unopened().contains(path);
+      boolean wasUnformatted = survey.owner(path).isEmpty();
       if (own.isPresent() && (gone.remove(own.get()) || survey.verdict(path) == Verdict.OWN)) {
         found.put(own.get(), DirectorySurvey.nameOf(path));
-      } else if (hasRun) {
+      } else if (isOpen ? wasUnformatted && lacksOnlyReplica : wasUnformatted || hasRun) {
         found.put(gone.isEmpty() ? opening.uuid() : gone.remove(), DirectorySurvey.nameOf(path));
       }
     }
-    if (isSameMachine) {
-      gone.forEach(id -> found.put(id, id.toString()));
+    if (isSameMachine || (hasRun && lacksOnlyReplica)) {
+      gone.forEach(id -> found.put(id, survey.missing().getOrDefault(id, id.toString())));
     }
     return found;
   }

@@ -40,6 +40,11 @@ public record GivenPartitions(ClusterImage image, int nodeId) {
         .filter(this::contains);
   }
 
+  boolean hasOneReplica(TopicPartition partition) {
+    PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
+    return found != null && found.replicas().size() == 1;
+  }
+
   /** Whether a replica may have been assigned while the node was down. */
   boolean mayBeNew(TopicPartition partition) {
     PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());

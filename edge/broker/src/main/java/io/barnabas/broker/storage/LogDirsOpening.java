@@ -3,7 +3,6 @@ package io.barnabas.broker.storage;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.FileLockedException;
-import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
@@ -61,7 +60,7 @@ final class LogDirsOpening {
 
   static CompletionStage<LogDirs> start(
       Shard shard, NodeFolders node, JournalTerms terms, Optional<String> cluster, int version) {
-    return lane(shard, node.logDirs().getFirst())
+    return LogDirs.lane(shard, node.logDirs().getFirst())
         .submit(
             volume -> {
               DirectorySurvey found = read(volume, node);
@@ -77,10 +76,6 @@ final class LogDirsOpening {
               return found;
             })
         .thenCompose(it -> new LogDirsOpening(shard, node, terms, cluster, version, it).openAll());
-  }
-
-  private static Lane lane(Shard shard, Path path) {
-    return shard.disk().of(path).lane(path.hashCode());
   }
 
   private static DirectorySurvey read(Volume volume, NodeFolders node) {
@@ -177,6 +172,12 @@ final class LogDirsOpening {
     Optional<String> cluster = Optional.of(logDirs.clusterId());
     DirectoryOwner.check(directory.path(), found, cluster, node.nodeId(), version);
     Optional<Uuid> id = found.flatMap(MetaProperties::directoryId).or(() -> Optional.of(uuid()));
+    // The roster would not miss one of two directories with one id.
+    if (id.filter(logDirs.directoryIds()::contains).isPresent()) {
+      throw new ForeignDirectoryException(
+          "Log directory %s has the same directory.id as another one: take the copy out of log.dirs. If both are needed, delete that line from the copy's meta.properties and meta.properties.backup"
+              .formatted(directory.path()));
+    }
     MetaProperties own = new MetaProperties(version, cluster, node.nodeId(), id);
     return (found.equals(Optional.of(own)) ? Stages.done() : directory.write(own))
         .thenApply(_ -> new OwnedDirectory(directory, own));
@@ -208,12 +209,18 @@ final class LogDirsOpening {
   /** Surveys the folders again, and writes the roster with the open directories and a change. */
   CompletionStage<Void> record(Map<Uuid, String> added, Set<Uuid> removed) {
     Map<Uuid, String> all = new LinkedHashMap<>(added);
-    logDirs.owned().forEach(it -> all.put(it.id(), DirectorySurvey.nameOf(it.path())));
+    List<OwnedDirectory> open = logDirs.owned();
+    open.forEach(it -> all.put(it.id(), DirectorySurvey.nameOf(it.path())));
     DirectorySurvey earlier = survey;
-    return lane(shard, (unopened().isEmpty() ? node.logDirs() : unopened()).getFirst())
+    return LogDirs.lane(shard, (unopened().isEmpty() ? node.logDirs() : unopened()).getFirst())
         .submit(
             volume -> {
               DirectorySurvey next = read(volume, node);
+              // A disk that is mounted over an open directory has not returned until a restart.
+              if (open.stream()
+                  .anyMatch(it -> !next.owner(it.path()).orElse(it.owner()).equals(it.owner()))) {
+                return earlier;
+              }
               next.remember(earlier);
               try {
                 next.record(volume, all, removed);
@@ -223,6 +230,10 @@ final class LogDirsOpening {
               return next;
             })
         .thenAccept(next -> survey = next);
+  }
+
+  NodeFolders node() {
+    return node;
   }
 
   DirectorySurvey survey() {
@@ -244,14 +255,12 @@ final class LogDirsOpening {
   /** The folders that are not open, and the directories that are missing elsewhere. */
   List<OfflineDirectory> offline() {
     Map<String, OfflineDirectory> all = new LinkedHashMap<>();
-    survey
-        .missing()
-        .forEach(
-            (id, name) -> {
-              if (!logDirs.directoryIds().contains(id)) {
-                all.put(name, new OfflineDirectory(Path.of(name), DirectorySurvey.advice(name)));
-              }
-            });
+    Map<Uuid, String> missing = survey.missing();
+    logDirs.directoryIds().forEach(missing::remove);
+    for (String name : missing.values()) {
+      String caution = "Stop the broker before you mount a disk over a folder that it uses. ";
+      all.put(name, new OfflineDirectory(Path.of(name), caution + DirectorySurvey.advice(name)));
+    }
     unopened()
         .forEach(it -> all.put(DirectorySurvey.nameOf(it), new OfflineDirectory(it, cause(it))));
     return List.copyOf(all.values());

@@ -118,6 +118,92 @@ class MissingDiskInQuorumTest {
     assertThat(quorum.volume(1).exists(B.resolve("three-1"))).isFalse();
   }
 
+  /** Node 3 joins without being formatted, has one log directory, and loses it. */
+  private Mounts unmountOnlyDirectory(Path metadata) throws IOException {
+    quorum = SimulatedQuorum.growing(3);
+    settings.putAll(Map.of("log.dirs", A.toString(), "metadata.log.dir", metadata.toString()));
+    start(1, 2, 3);
+    create("one", 3);
+    create("three", 1, 2, 3);
+    Mounts mounts = kill(3);
+    mounts.dropRosters();
+    mounts.unmount(A);
+    return mounts;
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,false", "false,true", "true,false", "true,true"})
+  void onlyReplicasWaitThoughNoDirectoryIsLeft(boolean isSeparate, boolean returns)
+      throws IOException {
+    Path metadata = isSeparate ? C : A;
+    Mounts mounts = unmountOnlyDirectory(metadata);
+    start(3);
+    awaitFullIsr();
+    assertThat(produce("one", 0)).isNegative();
+    kill(3);
+    start(3);
+    assertThat(produce("one", 0)).isNegative();
+
+    if (returns) {
+      kill(3).mount(A);
+      start(3);
+    } else {
+      mounts.giveUp(A, metadata, A);
+    }
+    runFor(5);
+    awaitFullIsr();
+    assertThat(produce("one", 0)).isEqualTo(returns ? 1 : 0);
+  }
+
+  @Test
+  void anOnlyReplicaUnderTheMountPointDoesNotBeginAgain() throws IOException {
+    unmountOnlyDirectory(A);
+    start(3);
+    create("meanwhile", 3);
+    kill(3).mount(A);
+    start(3);
+
+    assertThat(produce("one", 0)).isEqualTo(1);
+    assertThat(produce("meanwhile", 0)).isNegative();
+  }
+
+  @Test
+  void aDiskThatIsMountedOverAFolderInUseDoesNotEndTheWait() throws IOException {
+    Mounts mounts = unmountOnlyDirectory(C);
+    start(3);
+    quorum.volume(3).move(A, B);
+    quorum.volume(3).createDirectories(A);
+    mounts.mount(A);
+    runFor(5);
+    mounts.unmount(A);
+    quorum.volume(3).delete(A);
+    quorum.volume(3).move(B, A);
+    runFor(20);
+
+    assertThat(produce("one", 0)).isNegative();
+  }
+
+  @Test
+  void aNodeThatWasFormattedAsAWholeBeginsEmpty() throws IOException {
+    unmountOnlyDirectory(A).format(A, Path.of(A + ".away"));
+    start(3);
+    awaitFullIsr();
+
+    assertThat(produce("one", 0)).isZero();
+  }
+
+  @Test
+  void aNodeStartsThoughItsFirstDirectoryCannotBeRead() {
+    settings.put("metadata.log.dir", C.toString());
+    start(1, 2, 3);
+    create("one", 1);
+    kill(1);
+    quorum.volume(1).setFaults(it -> it.path().startsWith(A) ? Fault.FAIL : Fault.NONE);
+    start(1);
+
+    assertThat(List.of(produce("one", 0), produce("one", 1))).containsExactly(-1L, 1L);
+  }
+
   @Test
   void aReplacedDiskWithoutOnlyReplicasNeedsNoCommand() throws IOException {
     start(1, 2, 3);

@@ -272,6 +272,29 @@ class MissingDiskTest {
   }
 
   @Test
+  void aCopyOfADirectoryIsRefusedBesideTheOriginal() throws IOException {
+    fillAndStop();
+    volume.createDirectories(C);
+    volume.replace(C.resolve("meta.properties"), volume.readFully(B.resolve("meta.properties")));
+    broker.set("log.dirs", BOTH + "," + C);
+
+    assertThat(broker.failedStart()).hasMessageContaining("the same directory.id");
+  }
+
+  @Test
+  void anUpgradeAfterACrashMissesADiskThatNoRegistrationNames() throws IOException {
+    fillAndStop();
+    volume.delete(A.resolve(".kafka_cleanshutdown"));
+    mounts.dropRosters();
+    volume.move(A.resolve("orders-0"), B.resolve("orders-0"));
+    mounts.format(A, B); // an id that is not registered
+    mounts.unmount(B);
+    broker.start();
+
+    assertThat(produce(1)).isEqualTo(REFUSED);
+  }
+
+  @Test
   void disksAreAddedRemovedMovedAndSwappedWithoutACommand() throws IOException {
     fillAndStop();
     broker.set("log.dirs", BOTH + "," + C).start();
