@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,7 +47,7 @@ public final class AbsentDirectories {
   private final Supplier<GivenPartitions> given;
   private final Tasks tasks;
   private final Set<String> logged = new HashSet<>();
-  private CompletionStage<Long> look = CompletableFuture.completedStage(Task.IDLE);
+  private CompletionStage<Void> attaching = Stages.done();
   private int looks;
 
   /** The running broker. */
@@ -140,12 +139,10 @@ public final class AbsentDirectories {
 
   private CompletionStage<Long> look(Host host) {
     looks++;
-    look =
-        opening
-            .record(Map.of(), absent().isEmpty() ? opening.removed() : Set.of())
-            .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
-            .thenApply(_ -> tasks.isClosed() ? Task.IDLE : resume(host));
-    return look;
+    return opening
+        .record(Map.of(), absent().isEmpty() ? opening.removed() : Set.of())
+        .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
+        .thenApply(_ -> tasks.isClosed() ? Task.IDLE : resume(host));
   }
 
   private long resume(Host host) {
@@ -171,12 +168,15 @@ public final class AbsentDirectories {
               !absent().isEmpty() && absent().stream().allMatch(this::isFetchedAgain);
           case UNREADABLE, FOREIGN, GIVEN_UP -> false;
         };
-    return !isDue || tasks.isClosed()
-        ? Stages.done()
-        : opening
+    if (!isDue || tasks.isClosed()) {
+      return Stages.done();
+    }
+    attaching =
+        opening
             .open(path, directory -> attach(directory, host))
             .exceptionallyCompose(recovery(failure -> opening.noteFailure(path, failure)))
             .thenCompose(_ -> opening.unopened().contains(path) ? Stages.done() : finishMoves());
+    return attaching;
   }
 
   private CompletionStage<Void> attach(OwnedDirectory directory, Host host) {
@@ -213,9 +213,9 @@ public final class AbsentDirectories {
     return new LeftFutureLogs(home, logDirs, given.get()).settle();
   }
 
-  /** Completes when no directory is half open. */
+  /** Completes when no directory is half open. A survey may hang on a disk, and is not awaited. */
   public CompletionStage<Void> close() {
     tasks.close();
-    return Stages.settled(look);
+    return Stages.settled(attaching);
   }
 }

@@ -180,7 +180,8 @@ class MissingDiskInQuorumTest {
     quorum.volume(3).move(B, A);
     runFor(20);
 
-    assertThat(produce("one", 0)).isNegative();
+    assertThat(partition("one", 0).replicaSet().isOffline(3)).isTrue();
+    assertThat(quorum.volume(3).exists(Path.of(A + ".away", "log-directories"))).isFalse();
   }
 
   @Test
