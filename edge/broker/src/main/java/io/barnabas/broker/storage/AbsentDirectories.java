@@ -23,7 +23,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -48,7 +47,7 @@ public final class AbsentDirectories {
   private final Supplier<GivenPartitions> given;
   private final Tasks tasks;
   private final Set<String> logged = new HashSet<>();
-  private CompletionStage<Long> look = CompletableFuture.completedStage(Task.IDLE);
+  private CompletionStage<Void> attaching = Stages.done();
   private int looks;
 
   /** The running broker. */
@@ -74,36 +73,44 @@ public final class AbsentDirectories {
     boolean isComplete = absent().isEmpty();
     return opening
         .record(
-            isComplete || first.hasRoster() ? Map.of() : unrecorded(first),
-            isComplete ? first.displaced() : Set.of())
+            isComplete ? Map.of() : unrecorded(first), isComplete ? first.displaced() : Set.of())
         .thenCompose(_ -> opening.openNew())
         .thenRun(this::report);
   }
 
-  /** Before the first roster, the last registration tells which directories there were. */
+  /** The last registration tells of the directories that no roster names. */
   private Map<Uuid, String> unrecorded(DirectorySurvey survey) {
     BrokerRegistration lastRun = given.get().image().brokers().get(given.get().nodeId());
     ArrayDeque<Uuid> gone = new ArrayDeque<>(lastRun == null ? List.of() : lastRun.logDirs());
     boolean isSameMachine = gone.removeAll(logDirs.directoryIds());
-    if (isSameMachine && gone.isEmpty() && absent().stream().allMatch(given.get()::mayBeNew)) {
+    if (isSameMachine
+        && (survey.hasRoster()
+            || (gone.isEmpty() && absent().stream().allMatch(given.get()::mayBeNew)))) {
       return Map.of();
     }
-    // A node that was prepared by a restore or an import lacks all its partitions, and no disk.
+    // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.
     boolean hasRun =
         isSameMachine
             || logDirs.placement().additions() > 0
             || logDirs.directories().stream().anyMatch(LogDirectory::wasCleanShutdown);
+    // Without one, a wiped node is repaired from its peers.
+    boolean lacksOnlyReplica =
+        lastRun != null
+            && opening.node().hasPeers()
+            && absent().stream().anyMatch(given.get()::hasOneReplica);
     Map<Uuid, String> found = new LinkedHashMap<>();
-    for (Path path : opening.unopened()) {
+    for (Path path : survey.hasRoster() ? List.<Path>of() : opening.node().logDirs()) {
       Optional<Uuid> own = survey.owner(path).flatMap(MetaProperties::directoryId);
+      boolean isOpen = !opening.unopened().contains(path);
+      boolean wasUnformatted = survey.owner(path).isEmpty();
       if (own.isPresent() && (gone.remove(own.get()) || survey.verdict(path) == Verdict.OWN)) {
         found.put(own.get(), DirectorySurvey.nameOf(path));
-      } else if (hasRun) {
+      } else if (isOpen ? wasUnformatted && lacksOnlyReplica : wasUnformatted || hasRun) {
         found.put(gone.isEmpty() ? opening.uuid() : gone.remove(), DirectorySurvey.nameOf(path));
       }
     }
-    if (isSameMachine) {
-      gone.forEach(id -> found.put(id, id.toString()));
+    if (isSameMachine || (hasRun && lacksOnlyReplica)) {
+      gone.forEach(id -> found.put(id, survey.missing().getOrDefault(id, id.toString())));
     }
     return found;
   }
@@ -132,12 +139,10 @@ public final class AbsentDirectories {
 
   private CompletionStage<Long> look(Host host) {
     looks++;
-    look =
-        opening
-            .record(Map.of(), absent().isEmpty() ? opening.removed() : Set.of())
-            .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
-            .thenApply(_ -> tasks.isClosed() ? Task.IDLE : resume(host));
-    return look;
+    return opening
+        .record(Map.of(), absent().isEmpty() ? opening.removed() : Set.of())
+        .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
+        .thenApply(_ -> tasks.isClosed() ? Task.IDLE : resume(host));
   }
 
   private long resume(Host host) {
@@ -163,12 +168,15 @@ public final class AbsentDirectories {
               !absent().isEmpty() && absent().stream().allMatch(this::isFetchedAgain);
           case UNREADABLE, FOREIGN, GIVEN_UP -> false;
         };
-    return !isDue || tasks.isClosed()
-        ? Stages.done()
-        : opening
+    if (!isDue || tasks.isClosed()) {
+      return Stages.done();
+    }
+    attaching =
+        opening
             .open(path, directory -> attach(directory, host))
             .exceptionallyCompose(recovery(failure -> opening.noteFailure(path, failure)))
             .thenCompose(_ -> opening.unopened().contains(path) ? Stages.done() : finishMoves());
+    return attaching;
   }
 
   private CompletionStage<Void> attach(OwnedDirectory directory, Host host) {
@@ -205,9 +213,9 @@ public final class AbsentDirectories {
     return new LeftFutureLogs(home, logDirs, given.get()).settle();
   }
 
-  /** Completes when no directory is half open. */
+  /** Completes when no directory is half open. A survey may hang on a disk, and is not awaited. */
   public CompletionStage<Void> close() {
     tasks.close();
-    return Stages.settled(look);
+    return Stages.settled(attaching);
   }
 }
