@@ -4,6 +4,8 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.LogIntegrity;
 import io.barnabas.log.segment.DamagedSegmentException;
+import io.barnabas.log.segment.Segment;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Tells a log's listener what is wrong with its files, as long as a state is the log's: a read that
@@ -24,6 +26,11 @@ record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
     } else {
       tell(failure);
     }
+  }
+
+  @Override
+  public CompletionStage<Void> rebuildIndexes(Segment sealed) {
+    return log.scrub().mendIndexes(new LocalTier(log).coldLane(), sealed, true);
   }
 
   private void tell(Throwable failure) {

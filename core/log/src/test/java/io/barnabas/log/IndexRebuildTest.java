@@ -44,4 +44,21 @@ class IndexRebuildTest {
     awaitScrub();
     assertThat(fixture.volume.content(index)).isEqualTo(sound);
   }
+
+  @ParameterizedTest
+  @ValueSource(ints = {4, 7})
+  void aFetchThatIsLedAstrayRebuildsTheIndex(int byteOfEntry) throws IOException {
+    PartitionLog log = fixture.open(LogFixture.segmentsOf(20_000), StartPoint.UNKNOWN);
+    for (int i = 0; i < 400; i++) {
+      fixture.append(log, LogFixture.batch("a"));
+    }
+    log = fixture.restart(log);
+    log.advanceHighWatermark(400);
+    Path index = log.segments().first().paths().offsetIndex();
+    byte[] sound = fixture.volume.content(index);
+    fixture.volume.flipBit(index, 8L * byteOfEntry + 4);
+    assertThat(fixture.read(log, 3, 1).getFirst().baseOffset()).isEqualTo(3);
+    fixture.world.runFor(1_000_000_000L);
+    assertThat(fixture.volume.content(index)).isEqualTo(sound);
+  }
 }

@@ -1,15 +1,25 @@
 package io.barnabas.log.integrity;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.segment.DamagedSegmentException;
+import io.barnabas.log.segment.Segment;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Takes reports of corruption from the parts of an open log. To be used on the log's shard. */
 public interface LogIntegrity {
   /** Tells the log's owner that its files are corrupt or can't be read. */
   void report(Throwable failure);
+
+  /** Rebuilds the indexes of a sealed segment in the background. Never fails. */
+  @Internal
+  default CompletionStage<Void> rebuildIndexes(Segment sealed) {
+    return Stages.done();
+  }
 
   /** False once the log was truncated, closed or deleted: then its files may rightly be gone. */
   boolean isCurrent();

@@ -2,6 +2,7 @@ package io.barnabas.log.integrity;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Volume;
@@ -76,7 +77,7 @@ public final class LogScrub {
         .thenCompose(
             step ->
                 (isSealed && step.result().position() == check.fileBytes()
-                        ? mendIndexes(lane, segment)
+                        ? mendIndexes(lane, segment, false)
                         : Stages.done())
                     .thenApply(_ -> step))
         .handle(
@@ -88,14 +89,15 @@ public final class LogScrub {
   }
 
   /** Writes in turn with compaction and retention, which may take the segment away. Never fails. */
-  private CompletionStage<Void> mendIndexes(Lane lane, Segment sealed) {
+  @Internal
+  public CompletionStage<Void> mendIndexes(Lane lane, Segment sealed, boolean isKnownCorrupt) {
     IndexCheck check =
         new IndexCheck(
             sealed.paths(),
             state.config().segments().indexIntervalBytes(),
             state.shard().randomness().nextLong());
     return Stages.settled(
-        lane.submit(check::repair)
+        lane.submit(isKnownCorrupt ? check::rebuild : check::repair)
             .thenCompose(
                 repair ->
                     queue == null || repair.isEmpty() || !state.integrity().isCurrent()

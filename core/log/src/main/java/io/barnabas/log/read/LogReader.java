@@ -8,6 +8,7 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogException;
@@ -43,6 +44,7 @@ public final class LogReader {
   private final ReadAheadCheck ahead;
   private final LongSupplier cleanedOffset;
   private final Supplier<CompletionStage<Void>> settle;
+  private boolean isRebuilding;
 
   /**
    * A reader that takes every gap in the offsets for one of compaction.
@@ -204,6 +206,10 @@ public final class LogReader {
       @Nullable Throwable error) {
     if (answer == null) {
       return onError(segment, request, error);
+    }
+    if (answer.isIndexCorrupt() && segment.index() == null && !isRebuilding) {
+      isRebuilding = true;
+      Stages.whenDone(state.integrity().rebuildIndexes(segment), (_, _) -> isRebuilding = false);
     }
     segment.adopt(answer.file());
     segment.keepIndex(answer.index());

@@ -54,7 +54,8 @@ record SegmentLookup(
       VolumeFile file,
       @Nullable SegmentSpan span,
       boolean isVerified,
-      @Nullable VolumeFile index) {}
+      @Nullable VolumeFile index,
+      boolean isIndexCorrupt) {}
 
   static SegmentLookup of(Segment segment, ReadRequest request) {
     SegmentIndex index = segment.index();
@@ -94,10 +95,10 @@ record SegmentLookup(
       SegmentSpan cached = new CachedLookup(this, opened).findFrom(from);
       if (cached != null) {
         boolean keepsIndex = wantsIndex && indexPosition == OffsetIndex.ASK_FILE;
-        return new Answer(opened, cached, true, keepsIndex ? openIndex(volume) : null);
+        return new Answer(opened, cached, true, keepsIndex ? openIndex(volume) : null, false);
       }
       opened.cache().beforeRead(Math.max(0, from));
-      return new Answer(opened, find(volume, opened, from), false, null);
+      return find(volume, opened, from);
     } catch (IOException | RuntimeException e) {
       opened.close();
       throw e;
@@ -108,23 +109,27 @@ record SegmentLookup(
     return volume.open(paths.offsetIndex(), OpenMode.READ);
   }
 
-  private @Nullable SegmentSpan find(Volume volume, VolumeFile log, long from) throws IOException {
+  private Answer find(Volume volume, VolumeFile log, long from) throws IOException {
     boolean isFromFile = indexPosition == OffsetIndex.ASK_FILE;
     boolean isInside = !isFromFile || (from >= 0 && from < fileBytes);
     BatchScanner scanner = new BatchScanner(log, isInside ? from : 0, fileBytes);
     RecordBatch first = scanHolding(scanner, request.offset());
-    if (isFromFile && from > 0 && isInside && isAstray(first, scanner, from)) {
+    boolean isAstray = isFromFile && from > 0 && isInside && isAstray(first, scanner, from);
+    if (isAstray) {
       LOG.error("{} is corrupt: it leads to position {}", paths.offsetIndex(), from);
       scanner = new BatchScanner(log, 0, fileBytes);
       first = scanHolding(scanner, request.offset());
     }
     if (first == null) {
       requireAllSeen(scanner);
-      return null;
-    }
-    if (first.baseOffset() > request.offset() && !first.isLegacy()) {
+    } else if (first.baseOffset() > request.offset() && !first.isLegacy()) {
       requireTrueGap(volume, log, from, scanner.end());
     }
+    SegmentSpan span = first == null ? null : spanFrom(first, scanner);
+    return new Answer(log, span, false, null, isAstray || (!isInside && from != 0));
+  }
+
+  private SegmentSpan spanFrom(RecordBatch first, BatchScanner scanner) throws IOException {
     if (first.lastOffset() >= request.upperBoundOffset()) {
       return new SegmentSpan(scanner.position(), 0, scanner.position());
     }

@@ -27,9 +27,13 @@ public record IndexCheck(SegmentPaths paths, int intervalBytes, long sample) {
   /** The write that mends them; empty if they are sound, or the segment is not. */
   public Optional<FileChange> repair(Volume volume) throws IOException {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
-      if (isSound(volume, log)) {
-        return Optional.empty();
-      }
+      return isSound(volume, log) ? Optional.empty() : rebuild(volume);
+    }
+  }
+
+  /** The write that replaces them; empty if the segment is corrupt. */
+  public Optional<FileChange> rebuild(Volume volume) throws IOException {
+    try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       SegmentContent content =
           new SegmentInspection(volume, paths)
               .checking(intervalBytes, Long.MAX_VALUE, new LeaderEpochs(), 0);
@@ -44,7 +48,9 @@ public record IndexCheck(SegmentPaths paths, int intervalBytes, long sample) {
   private void write(Volume volume, IndexTail entries) {
     try {
       entries.write(volume, paths);
-      LOG.warn("Rebuilt the indexes of {}: they were missing, incomplete or corrupt", paths.log());
+      LOG.warn(
+          "Rebuilt the indexes of {}: they were damaged, or sparser than index.interval.bytes",
+          paths.log());
     } catch (IOException e) {
       LOG.warn("The corrupt indexes of {} can't be rebuilt yet: {}", paths.log(), e.toString());
     }
