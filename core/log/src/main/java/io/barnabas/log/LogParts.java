@@ -64,7 +64,7 @@ record LogParts(
     LogAppender appender =
         new LogAppender(state, queue, changes, lanes.flush(), () -> Stages.watch(flusher.flush()));
     DelayedDeletion deletion = new DelayedDeletion(state, lanes.flush());
-    LogTrimmer trimmer = new LogTrimmer(state, queue, appender, deletion);
+    LogTrimmer trimmer = new LogTrimmer(state, queue, appender, deletion, flusher::recoveryPoint);
     late.trimmer = trimmer;
     SegmentSwap swap = new SegmentSwap(state, queue, lanes.read(), deletion);
     return new LogParts(

@@ -4,6 +4,7 @@ import static io.barnabas.log.LogFixture.IDENTITY;
 import static io.barnabas.log.LogFixture.batch;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.record.RecordBatch;
 import java.nio.ByteBuffer;
@@ -87,5 +88,18 @@ class SyncsBeforeAcknowledgementTest {
       assertThat(syncsOf(other, 100, 0, AppendOrigin.CLIENT)).isEqualTo(1);
       assertThat(syncsOf(other, 10_000, 0, AppendOrigin.CLIENT)).isBetween(2L, 3L);
     }
+  }
+
+  /** Two for the leader epochs, one for the renamed segments, and its own. */
+  @Test
+  void retentionSyncsNoFlushedSnapshotAgain() {
+    PartitionLog log = fixture.open(LogFixture.segmentsOf(300), StartPoint.UNKNOWN);
+    for (int i = 0; i < 13; i++) {
+      fixture.append(log, LogFixture.produced(1, 0, i, "a"));
+    }
+    fixture.await(log.flush());
+    fixture.volume.slowSyncsBy(SYNC_NS);
+    Stages.watch(log.deleteRecordsBefore(4));
+    assertThat(syncsOf(log, 1, 0, AppendOrigin.CLIENT)).isEqualTo(4);
   }
 }

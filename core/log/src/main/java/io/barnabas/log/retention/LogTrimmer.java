@@ -1,5 +1,6 @@
 package io.barnabas.log.retention;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.task.Stages;
@@ -17,6 +18,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -28,10 +30,27 @@ public final class LogTrimmer {
   private final WriteQueue queue;
   private final LogAppender appender;
   private final DelayedDeletion deletion;
+  private final LongSupplier recoveryPoint;
   private int removals;
 
+  /**
+   * @deprecated use the constructor that takes the recovery point
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public LogTrimmer(
       LogState state, WriteQueue queue, LogAppender appender, DelayedDeletion deletion) {
+    this(state, queue, appender, deletion, () -> 0);
+  }
+
+  @Internal
+  public LogTrimmer(
+      LogState state,
+      WriteQueue queue,
+      LogAppender appender,
+      DelayedDeletion deletion,
+      LongSupplier recoveryPoint) {
+    this.recoveryPoint = recoveryPoint;
     this.state = state;
     this.queue = queue;
     this.appender = appender;
@@ -45,7 +64,9 @@ public final class LogTrimmer {
   public CompletionStage<Void> trimTo(long logStartOffset) {
     state.raiseLogStartOffset(logStartOffset);
     Segment first = state.segments().floor(logStartOffset);
-    if (first != state.segments().first() && state.producers().count() > 0) {
+    if (first != state.segments().first()
+        && first.baseOffset() >= recoveryPoint.getAsLong()
+        && state.producers().count() > 0) {
       // Only this snapshot will know the producers of the deleted records. It precedes the epochs,
       // by which a recovery finishes the deletion.
       Stages.watch(
