@@ -34,7 +34,11 @@ final class LogOpening {
 
   /** Opens a log with what the journal has of it, or has spilled into its folder. */
   static DiskWork<Opened> of(
-      LogIdentity identity, StartPoint start, LogConfig config, RecoveredLog journaled) {
+      LogIdentity identity,
+      StartPoint start,
+      LogConfig config,
+      RecoveredLog journaled,
+      boolean isOverCopy) {
     return volume -> {
       JournalSpill spill = new JournalSpill(volume, identity.folder());
       Optional<RecoveredLog> spilled = spill.read();
@@ -42,7 +46,9 @@ final class LogOpening {
       LogLoader loader =
           new LogLoader(
               identity, start.withRecoveryPoint(content.recoveryPoint()), config, content);
-      LoadedLog loaded = new ReserveFile(identity.directory()).retryForLog(volume, loader::open);
+      LoadedLog loaded =
+          new ReserveFile(identity.directory())
+              .retryForLog(volume, it -> loader.open(it, isOverCopy));
       if (spilled.isPresent()) {
         spill.delete();
       }

@@ -31,6 +31,8 @@ class SecondCopyTest implements LogListener {
           .withRetention(new LogConfig.Retention(-1, -1, true))
           .withCompaction(new LogConfig.Compaction(1, 0, Long.MAX_VALUE, 0.1));
 
+  private static final Path MARK = LogFixture.DATA.resolve(".kafka_cleanshutdown");
+
   private final Map<Path, byte[]> copied = new TreeMap<>();
   private final List<Corruption> reported = new ArrayList<>();
   private LogFixture fixture;
@@ -101,6 +103,7 @@ class SecondCopyTest implements LogListener {
         fixture.volume.replace(file.getKey(), ByteBuffer.wrap(file.getValue()));
       }
     }
+    fixture.volume.replace(MARK, fixture.volume.readFully(MARK)); // it is of the last pass
     log =
         fixture.open(
             CONFIG,
@@ -211,5 +214,72 @@ class SecondCopyTest implements LogListener {
     fixture.await(log.flush());
     startOnTheCopy();
     assertThat(log.segmentCount()).isEqualTo(2);
+  }
+
+  @Test
+  void theMarkOfAnEarlierShutdownHidesNoJournal() throws IOException {
+    open(1);
+    put(new Random(1), 10);
+    log = fixture.restart(log);
+    fixture.volume.replace(MARK, ByteBuffer.allocate(0));
+    fixture.world.runFor(1_000_000_000L);
+    put(new Random(2), 10);
+    List<String> original = served();
+    log = fixture.crash(log);
+    assertThat(served()).isEqualTo(original);
+    assertThat(fixture.volume.exists(MARK)).isFalse();
+  }
+
+  @Test
+  void segmentsThatAnOperatorPutsIntoAnEmptyPartitionAreServed() throws IOException {
+    open(1);
+    put(new Random(1), 20);
+    fixture.await(log.flush());
+    List<String> original = served();
+    log.segments().all().forEach(it -> copy(it.paths().log()));
+    fixture.await(log.delete());
+    log = fixture.open(CONFIG, StartPoint.UNKNOWN);
+    startOnTheCopy();
+    assertThat(served()).isEqualTo(original);
+  }
+
+  @Test
+  void anOldCheckpointAndACorruptBatchCostNoOtherSegment() throws IOException {
+    open(1);
+    for (int key = 0; key < 40; key++) {
+      put(LogFixture.builder(), key, 70);
+    }
+    fixture.shutDown(log);
+    Path second = new SegmentPaths(LogFixture.IDENTITY.folder(), 4).log();
+    fixture.volume.flipBit(second, 8L * fixture.volume.content(second).length - 20);
+    assertThat(fixture.open(CONFIG, new StartPoint(0, 4, true)).logEndOffset()).isEqualTo(40);
+  }
+
+  /** Kafka's compaction keeps transaction indexes. */
+  @ParameterizedTest
+  @ValueSource(longs = {0, 20})
+  void anOrdinaryStartLeavesOldSegmentsAlone(long cleanedOffset) {
+    open(1);
+    put(LogFixture.builder().producer(5, (short) 0, 0).transactional(), 99, 1);
+    fixture.end(log, 5, 0, false);
+    for (int key = 0; key < 30; key++) {
+      put(LogFixture.builder(), key, 70);
+      fixture.world.runFor(1_000_000_000L);
+    }
+    SegmentPaths first = log.segments().first().paths();
+    StartPoint start = new StartPoint(0, log.logEndOffset(), cleanedOffset, true);
+    fixture.shutDown(log);
+    fixture.shutDown(fixture.open(CONFIG, start));
+    Path second = log.segments().floor(8).paths().log();
+    List<Path> touched = new ArrayList<>();
+    fixture.volume.setFaults(
+        it -> {
+          if (it.kind() == (cleanedOffset == 0 ? Kind.READ : Kind.WRITE)) {
+            touched.add(it.path());
+          }
+          return Fault.NONE;
+        });
+    fixture.open(CONFIG, start);
+    assertThat(touched).doesNotContain(cleanedOffset == 0 ? second : first.transactionChecksum());
   }
 }

@@ -95,9 +95,22 @@ record DirectoryContent(
       return Optional.empty();
     }
     ByteBuffer content = volume.readFully(mark);
+    boolean isCurrent = hasCurrentMark(volume, path);
+    if (!isCurrent) {
+      LOG.warn("Recovering {}: its journal is newer than {}", path, CLEAN_SHUTDOWN_FILE);
+    }
     volume.delete(mark);
     volume.syncDirectory(path);
-    return Optional.of(content);
+    return isCurrent ? Optional.of(content) : Optional.empty();
+  }
+
+  /** A copy over an earlier copy can have both the mark and a journal. The newer one counts. */
+  static boolean hasCurrentMark(Volume volume, Path path) throws IOException {
+    Path mark = path.resolve(CLEAN_SHUTDOWN_FILE);
+    Path journal = path.resolve("journal-checkpoint"); // written at each start and commit
+    return volume.exists(mark)
+        && (!volume.exists(journal)
+            || volume.lastModifiedMs(journal) <= volume.lastModifiedMs(mark));
   }
 
   boolean wasCleanShutdown() {

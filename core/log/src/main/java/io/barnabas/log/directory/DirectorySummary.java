@@ -38,7 +38,7 @@ public record DirectorySummary(
     return new DirectorySummary(
         path,
         MetaProperties.read(volume, path),
-        volume.exists(path.resolve(DirectoryContent.CLEAN_SHUTDOWN_FILE)),
+        DirectoryContent.hasCurrentMark(volume, path),
         DirectoryContent.listFolders(volume, path));
   }
 

@@ -151,7 +151,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
         return;
       }
     }
-    files.deleteStale(volume);
+    files.setAsideStale(volume);
     files.reuse(volume);
   }
 

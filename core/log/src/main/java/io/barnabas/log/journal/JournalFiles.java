@@ -84,7 +84,7 @@ final class JournalFiles {
   }
 
   private JournalFile begin(Volume volume, ByteBuffer buffer) throws IOException {
-    deleteStale(volume);
+    setAsideStale(volume);
     reservedBytes = 0;
     checkpointFreeFiles(volume);
     Path known = free.pollFirst();
@@ -108,14 +108,22 @@ final class JournalFiles {
   }
 
   /**
-   * Deletes what was found beside a clean shutdown, or the next crash would replay it. Not before
+   * Renames what was found beside a clean shutdown, or the next crash would replay it. Not before
    * the journal is used: a start that is refused leaves all as it was.
    */
-  void deleteStale(Volume volume) throws IOException {
+  void setAsideStale(Volume volume) throws IOException {
     if (isStale) {
       inUse.forEach(file -> free.add(file.path()));
       inUse.clear();
-      delete(volume, free.size());
+      checkpointFreeFiles(volume);
+      for (Path file : free) {
+        hasUnsyncedName = true;
+        if (volume.exists(file)) {
+          volume.move(file, file.resolveSibling(file.getFileName() + ".stale"));
+        }
+      }
+      free.clear();
+      syncNames(volume);
       isStale = false;
     }
   }

@@ -15,7 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a start finds of a journal, and whether that is all that was committed. Blocking. */
-record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss loss) {
+record JournalRecovery(
+    JournalFiles files, RecoveredEntries entries, DataLoss loss, boolean isOverCopy) {
   private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
   /**
@@ -50,6 +51,10 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
     if (!found.files().isEmpty()) {
       syncLastWrite(volume, folder, found.files().getLast());
     }
+    boolean isOverCopy = isStale && (checkpoint.exists(volume) || !found.files().isEmpty());
+    if (isOverCopy) {
+      LOG.warn("The journal of {} is not replayed: it is older than the clean shutdown", folder);
+    }
     if (isStale) {
       new FlushedOffsets(folder).delete(volume);
     }
@@ -61,7 +66,7 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
     } catch (IOException e) {
       LOG.warn("The journal checkpoint of {} can't be written yet: {}", folder, e.toString());
     }
-    return new JournalRecovery(files, entries, loss);
+    return new JournalRecovery(files, entries, loss, isOverCopy);
   }
 
   /**

@@ -47,6 +47,7 @@ public final class LogLoader {
   private final StartPoint start;
   private final LogConfig config;
   private final RecoveredLog journaled;
+  private boolean isOverCopy;
   private Optional<Corruption> damage = Optional.empty();
 
   /**
@@ -72,6 +73,13 @@ public final class LogLoader {
       sync(volume, loaded.segments());
     }
     return loaded;
+  }
+
+  /** Opens a log whose folder may be known to hold files of an earlier copy. */
+  @Internal
+  public LoadedLog open(Volume volume, boolean isOverCopy) throws IOException {
+    this.isOverCopy = isOverCopy;
+    return open(volume);
   }
 
   private static void sync(Volume volume, List<Segment> segments) throws IOException {
@@ -161,7 +169,7 @@ public final class LogLoader {
     boolean hasEpochs = entries.stream().anyMatch(it -> it.name().equals(LeaderEpochs.FILE_NAME));
     LeaderEpochs epochs = hasEpochs ? checkpoint.read() : new LeaderEpochs();
     if (endOffset == Long.MAX_VALUE) {
-      entries = new StaleFiles(volume, identity, start, epochs).clear(entries);
+      entries = new StaleFiles(volume, identity, start, epochs, isOverCopy).clear(entries);
     }
     Optional<Corruption> missing =
         MissingSegments.locate(volume, identity.folder(), entries, start, epochs);

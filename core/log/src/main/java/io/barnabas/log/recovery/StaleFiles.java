@@ -13,6 +13,7 @@ import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.SwapFiles;
+import io.barnabas.log.segment.TransactionIndex;
 import io.barnabas.log.segment.TransactionIndexChecksum;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
@@ -37,10 +38,13 @@ final class StaleFiles {
   private final LogIdentity log;
   private final StartPoint start;
   private final LeaderEpochs epochs;
+  private final boolean isOverCopy;
   private List<Volume.Entry> entries = List.of();
   private NavigableSet<Long> logs = new TreeSet<>();
 
-  StaleFiles(Volume volume, LogIdentity log, StartPoint start, LeaderEpochs epochs) {
+  StaleFiles(
+      Volume volume, LogIdentity log, StartPoint start, LeaderEpochs epochs, boolean isOverCopy) {
+    this.isOverCopy = isOverCopy;
     this.volume = volume;
     this.log = log;
     this.start = start;
@@ -54,7 +58,7 @@ final class StaleFiles {
   List<Volume.Entry> clear(List<Volume.Entry> listed) throws IOException {
     take(listed);
     settleSwaps();
-    if (isOfDeletedTopic()) {
+    if (isOverCopy && isOfDeletedTopic()) {
       setAside(0, Long.MAX_VALUE, logs);
     }
 
@@ -66,9 +70,10 @@ final class StaleFiles {
       if (next == null) {
         break;
       }
-      long staleEnd = staleEnd(base, next);
+      long staleEnd = mayPrecedeStale(base, next) ? staleEnd(base, next) : next;
       // Compaction deletes the index. A stale one would hide the producer's committed records.
-      if (aborted.contains(base) && (staleEnd > next || next <= start.cleanedOffset())) {
+      if (aborted.contains(base)
+          && (staleEnd > next || (next <= start.cleanedOffset() && lacksMarker(paths(base))))) {
         new TransactionIndexChecksum(0, 0).write(volume, paths(base));
       }
       if (staleEnd > next) {
@@ -76,6 +81,34 @@ final class StaleFiles {
       }
     }
     return entries;
+  }
+
+  /** Spares a start reading every segment: one that has replaced the next was written after it. */
+  private boolean mayPrecedeStale(long base, long next) throws IOException {
+    return isOverCopy
+        || base < start.cleanedOffset()
+        || next >= start.recoveryPoint()
+        || !logs.contains(next)
+        || volume.lastModifiedMs(paths(base).log()) >= volume.lastModifiedMs(paths(next).log());
+  }
+
+  /** Whether the transaction index names a marker that is gone. Kafka's compaction keeps both. */
+  private boolean lacksMarker(SegmentPaths paths) throws IOException {
+    if (!volume.exists(paths.offsetIndex())) {
+      return true;
+    }
+    try (VolumeFile file = volume.open(paths.log(), OpenMode.READ)) {
+      BatchLocator locator = new BatchLocator(volume, paths, file, file.size());
+      for (var aborted : TransactionIndex.decode(volume.readFully(paths.transactionIndex()))) {
+        RecordBatch marker = locator.intactBatchAt(aborted.lastOffset(), Integer.MAX_VALUE);
+        if (marker == null
+            || marker.baseOffset() != aborted.lastOffset()
+            || marker.recordCount() == 0) {
+          return true;
+        }
+      }
+      return false;
+    }
   }
 
   /**
@@ -121,7 +154,7 @@ final class StaleFiles {
     }
     // Kafka's compaction leaves gaps too.
     boolean mayBeLast = mayHaveClosedAt(offset) && offset >= start.cleanedOffset();
-    return mayBeLast && (end == null || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
+    return mayBeLast && (firstOf(base) == null || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
   }
 
   /** A clean shutdown leaves the recovery point at the log end offset, or at the last record. */

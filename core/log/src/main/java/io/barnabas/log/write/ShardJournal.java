@@ -2,6 +2,7 @@ package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
@@ -59,6 +60,12 @@ public final class ShardJournal {
     ShardJournal begun = new ShardJournal(shard, journal, memory);
     Stages.watch(journal.subscribe(shard, begun::onFileBegun));
     return begun;
+  }
+
+  /** See {@link Journal#isOverCopy}. */
+  @Internal
+  public boolean isOverCopy() {
+    return journal.isOverCopy();
   }
 
   BypassedBytes bypassed() {
