@@ -60,5 +60,10 @@ class IndexRebuildTest {
     assertThat(fixture.read(log, 3, 1).getFirst().baseOffset()).isEqualTo(3);
     fixture.world.runFor(1_000_000_000L);
     assertThat(fixture.volume.content(index)).isEqualTo(sound);
+
+    fixture.volume.lose(index);
+    assertThat(fixture.read(log, 3, 1).getFirst().baseOffset()).isEqualTo(3);
+    fixture.world.runFor(1_000_000_000L);
+    assertThat(fixture.volume.content(index)).isEqualTo(sound);
   }
 }

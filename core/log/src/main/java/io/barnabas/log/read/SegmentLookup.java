@@ -88,10 +88,7 @@ record SegmentLookup(
   private Answer openAndFind(Volume volume, @Nullable VolumeFile file) throws IOException {
     VolumeFile opened = file != null ? file : volume.open(paths.log(), OpenMode.READ);
     try {
-      long from =
-          indexPosition == OffsetIndex.ASK_FILE
-              ? IndexFile.floorPosition(volume, paths, maxIndexEntries, request.offset())
-              : indexPosition;
+      long from = indexPosition == OffsetIndex.ASK_FILE ? askIndex(volume) : indexPosition;
       SegmentSpan cached = new CachedLookup(this, opened).findFrom(from);
       if (cached != null) {
         boolean keepsIndex = wantsIndex && indexPosition == OffsetIndex.ASK_FILE;
@@ -102,6 +99,18 @@ record SegmentLookup(
     } catch (IOException | RuntimeException e) {
       opened.close();
       throw e;
+    }
+  }
+
+  /** -1 if a sealed segment has lost its index, which is then rebuilt like a corrupt one. */
+  private int askIndex(Volume volume) throws IOException {
+    try {
+      return IndexFile.floorPosition(volume, paths, maxIndexEntries, request.offset());
+    } catch (NoSuchFileException e) {
+      if (maxIndexEntries < Integer.MAX_VALUE || !volume.exists(paths.log())) {
+        throw e;
+      }
+      return -1;
     }
   }
 
