@@ -21,7 +21,7 @@ record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
   public void report(Throwable failure) {
     if (failure instanceof DamagedSegmentException
         && isCurrent()
-        && state.segments().active().unsynced() != null) {
+        && log.recoveryPoint() < state.writtenOffset()) {
       Stages.whenDone(log.flush(), (_, _) -> tell(failure));
     } else {
       tell(failure);

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.journal.JournalTerms;
 import java.io.IOException;
@@ -91,12 +92,18 @@ class FailedWriteBackTest implements LogListener {
     assertReopensWhole();
   }
 
-  @Test
-  void aReaderThatComesFirstGetsARetriableError() {
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void aReaderThatComesFirstGetsARetriableError(boolean isFlushing) {
     open(1, 1 << 20);
     append(60, 10_000);
     failWriteBack();
     fixture.volume.evictPages(true);
+    if (isFlushing) {
+      fixture.volume.slowSyncsBy(500_000_000);
+      Stages.watch(log.flush());
+      fixture.world.runFor(100_000_000);
+    }
     assertThatThrownBy(() -> fixture.readAll(log)).isInstanceOf(LogException.StorageFailure.class);
     fixture.world.runFor(1_000_000_000);
     assertReopensWhole();

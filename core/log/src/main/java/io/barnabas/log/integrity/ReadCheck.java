@@ -35,8 +35,7 @@ public final class ReadCheck {
     this.owner = state.shard();
     this.integrity = state.integrity();
     boolean isReplaceable = integrity.isReplaceable();
-    this.isRetriable = isReplaceable || segment.unsynced() != null; // the journal has a copy
-
+    this.isRetriable = isReplaceable || segment.awaitsSync();
     this.check =
         SegmentCheck.of(
             state, segment, isReplaceable ? state.epochs().forChecks() : new LeaderEpochs());

@@ -268,8 +268,7 @@ public final class LogReader {
           state.identity().topicPartition() + " was truncated, closed or deleted during the read");
     }
     LogException refusal =
-        LogIntegrity.refusal(
-            error, state.integrity().isReplaceable() || segment.unsynced() != null);
+        LogIntegrity.refusal(error, state.integrity().isReplaceable() || segment.awaitsSync());
     if (error instanceof IOException) {
       state.integrity().report(error);
     }

@@ -24,6 +24,7 @@ public final class Segment {
   private @Nullable SegmentTail tail;
   private IntConsumer tailWatcher = _ -> {};
   private boolean retired;
+  private int syncsUnderWay;
 
   /**
    * A segment whose bytes are all written.
@@ -162,7 +163,20 @@ public final class Segment {
   public @Nullable VolumeFile takeUnsynced() {
     VolumeFile taken = unsynced;
     unsynced = null;
+    syncsUnderWay += taken == null ? 0 : 1;
     return taken;
+  }
+
+  /** The flush that took {@link #unsynced} has ended. */
+  @Internal
+  public void noteSyncEnded() {
+    syncsUnderWay--;
+  }
+
+  /** Whether bad bytes in the file may be a failed write-back, which the journal makes good. */
+  @Internal
+  public boolean awaitsSync() {
+    return unsynced != null || syncsUnderWay > 0;
   }
 
   /** Closes the files; slices that are on their way stay good. */

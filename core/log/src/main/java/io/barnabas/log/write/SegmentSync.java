@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 final class SegmentSync {
   private final SegmentPaths paths;
   private final @Nullable VolumeFile file;
+  private final Runnable onEnd;
   private final boolean hasAborted;
   private final long fileBytes;
   private final long endOffset;
@@ -29,6 +30,7 @@ final class SegmentSync {
     VolumeFile written = segment.takeUnsynced();
     VolumeFile open = segment.file();
     this.file = written != null || open == null ? written : open.retain();
+    this.onEnd = written == null ? () -> {} : segment::noteSyncEnded;
     this.paths = segment.paths();
     this.hasAborted = segment.aborted().size() > 0;
     this.fileBytes = segment.fileBytes();
@@ -82,5 +84,6 @@ final class SegmentSync {
 
   void close() {
     Segment.close(file);
+    onEnd.run();
   }
 }
