@@ -147,4 +147,34 @@ class FailedWriteBackTest implements LogListener {
     log.takeOffline(new IOException("No space left on device"));
     assertReopensWhole();
   }
+
+  /** The recovery point reaches a segment before its producer snapshot is synced. */
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 0", "false, 1", "true, 1"})
+  void anUnreadableSnapshotAtTheRecoveryPointIsReplaced(boolean restarts, int laterRecords) {
+    open(1, 1 << 20);
+    append(5, 100);
+    append(1, (1 << 20) - 500);
+    fixture.world.runFor(1_000_000_000);
+    if (laterRecords == 0) {
+      fixture.await(log.truncateTo(5));
+      acknowledged.removeLast();
+    }
+    assertThat(log.recoveryPoint()).isEqualTo(5);
+    Path snapshot = log.segments().active().paths().producerSnapshot();
+    fixture.volume.setFaults(
+        it -> {
+          if (it.path().equals(snapshot) && it.kind() == Kind.TRUNCATE) {
+            fixture.volume.setFaults(FaultPlan.NONE);
+          }
+          return it.path().equals(snapshot) && it.kind() == Kind.READ ? Fault.FAIL : Fault.NONE;
+        });
+    if (restarts) {
+      fixture.process.kill();
+      fixture.process = fixture.world.start(fixture.volume, 1);
+      log = fixture.open(log.config(), new StartPoint(0, 5, false), this);
+    }
+    log.takeOffline(new IOException("No space left on device"));
+    assertReopensWhole();
+  }
 }

@@ -91,11 +91,13 @@ public final class LogLoader {
   }
 
   private boolean truncateUnreadable(Volume volume) throws IOException {
-    if (!config.flush().journaled() || journaled.isDamaged() || journaled.appends().isEmpty()) {
+    if (!config.flush().journaled() || journaled.isDamaged() || start.cleanShutdown()) {
       return false;
     }
     long offset =
-        Math.max(start.recoveryPoint(), journaled.appends().getFirst().span().baseOffset());
+        journaled.appends().isEmpty()
+            ? Long.MAX_VALUE
+            : Math.max(start.recoveryPoint(), journaled.appends().getFirst().span().baseOffset());
     return unreadable(volume).truncate(offset);
   }
 
@@ -128,7 +130,7 @@ public final class LogLoader {
       }
     } catch (IOException e) {
       boolean isLost = e instanceof DamagedSegmentException || !unreadable(volume).isEmpty();
-      if (!isLost || !replayJournal(volume)) {
+      if (!isLost || !(replayJournal(volume) || truncateUnreadable(volume))) {
         throw e;
       }
     }

@@ -12,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.TreeMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,11 +35,13 @@ final class UnreadableEnds {
         volume.exists(folder)
             ? volume.list(folder).stream().map(Volume.Entry::name).toList()
             : List.of();
-    Long first = MissingSegments.bases(names, SegmentPaths.LOG).floor(recoveryPoint);
+    NavigableSet<Long> bases = MissingSegments.bases(names, SegmentPaths.LOG);
+    Long first = bases.floor(recoveryPoint);
     for (String name : names) {
-      // Nothing could replace the snapshot before the first of these segments, which is synced.
-      int above = name.endsWith(SegmentPaths.PRODUCER_SNAPSHOT) ? 1 : 0;
-      if (baseOf(name) >= (first == null ? 0 : first) + above) {
+      // Nothing could replace the snapshot of the log's first segment, which is synced.
+      boolean isKept =
+          name.endsWith(SegmentPaths.PRODUCER_SNAPSHOT) && bases.lower(baseOf(name)) == null;
+      if (baseOf(name) >= (first == null ? 0 : first) && !isKept) {
         probe(name);
       }
     }
