@@ -1,7 +1,5 @@
 package io.barnabas.replication;
 
-import static io.barnabas.environment.task.Stages.recovery;
-
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.task.Backoff;
@@ -448,11 +446,15 @@ public final class Replica {
     LOG.info("Truncating {} fully and starting at offset {}", log.topicPartition(), offset);
     StartPoint start = new StartPoint(offset, offset, false);
     LogIdentity identity = log.identity();
+    ShardJournal journal = owner.journal();
+    // Journal entries without their folder would pass for corruption after a crash.
     Supplier<CompletionStage<Void>> deletion =
-        () -> PartitionLog.deleteUnopened(world.shard(), identity, owner.journal());
+        () ->
+            (journal == null ? Stages.done() : journal.forgetDurably(identity))
+                .thenCompose(_ -> PartitionLog.deleteUnopened(world.shard(), identity, null));
     return cutting(
-        log.delete()
-            .exceptionallyCompose(recovery(_ -> untilDone(deletion)))
+        Stages.settled(log.discard())
+            .thenCompose(_ -> untilDone(deletion))
             .thenCompose(_ -> untilDone(preparation))
             .thenCompose(_ -> untilDone(() -> continueIn(identity, start, owner.journal())))
             .thenCompose(_ -> owner.onCut()));

@@ -151,8 +151,14 @@ public final class ShardJournal {
 
   /** A log that can't be opened is deleted; completes when nothing of it can come back. */
   public CompletionStage<Void> forgetFound(LogIdentity identity) {
+    return Stages.settled(forgetDurably(identity));
+  }
+
+  /** As {@link #forgetFound}, but fails if the journal can't be written. */
+  @Internal
+  public CompletionStage<Void> forgetDurably(LogIdentity identity) {
     settle(identity);
-    return Stages.settled(journal.forget(shard, key(identity)));
+    return journal.forget(shard, key(identity)).thenAccept(_ -> {});
   }
 
   /**

@@ -2,6 +2,9 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.simulated.SimulatedCluster;
+import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.Catalog;
@@ -99,5 +102,37 @@ class TieringRacesTest {
     assertThat(topic.fetch(1, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
     topic.pass(2);
     tiered.assertStartsAt(3);
+  }
+
+  @Test
+  void aCrashDuringAFullTruncationOnAFullDiskIsNoCorruption() throws IOException {
+    topic.stop(3);
+    topic.start(3);
+    topic.assertHealed(); // the journal begins within the log
+    tiered.cluster.link(3, 1).cut();
+    tiered.cluster.link(3, SimulatedCluster.CONTROLLER).cut();
+    topic.pass(10);
+    tiered.fill(30);
+    topic
+        .disk(3)
+        .setFaults(
+            it ->
+                it.kind() == FaultPlan.Kind.WRITE
+                        && it.path().toString().matches(".*(\\.journal|/t-0/.*)")
+                    ? FaultPlan.Fault.FAIL
+                    : FaultPlan.Fault.NONE);
+    try (Warnings warnings = new Warnings()) {
+      tiered.cluster.link(3, 1).heal();
+      tiered.cluster.link(3, SimulatedCluster.CONTROLLER).heal();
+      topic.pass(5);
+      assertThat(warnings.with("Full truncation of t-0 failed")).isNotEmpty();
+      topic.kill(3);
+      topic.disk(3).setFaults(FaultPlan.NONE);
+      topic.start(3);
+
+      topic.assertHealed();
+      assertThat(warnings.with("Replica of t-0")).noneMatch(it -> it.contains("ERROR"));
+    }
+    assertThat(topic.quarantined(3)).isEmpty();
   }
 }
