@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.journal.JournalTerms;
 import java.io.IOException;
@@ -91,12 +92,18 @@ class FailedWriteBackTest implements LogListener {
     assertReopensWhole();
   }
 
-  @Test
-  void aReaderThatComesFirstGetsARetriableError() {
+  @ParameterizedTest
+  @CsvSource({"false", "true"})
+  void aReaderThatComesFirstGetsARetriableError(boolean isFlushing) {
     open(1, 1 << 20);
     append(60, 10_000);
     failWriteBack();
     fixture.volume.evictPages(true);
+    if (isFlushing) {
+      fixture.volume.slowSyncsBy(500_000_000);
+      Stages.watch(log.flush());
+      fixture.world.runFor(100_000_000);
+    }
     assertThatThrownBy(() -> fixture.readAll(log)).isInstanceOf(LogException.StorageFailure.class);
     fixture.world.runFor(1_000_000_000);
     assertReopensWhole();
@@ -136,6 +143,36 @@ class FailedWriteBackTest implements LogListener {
       fixture.volume.evictPages(true);
       fixture.process = fixture.world.start(fixture.volume, 1);
       log = fixture.open(log.config(), StartPoint.UNKNOWN, this);
+    }
+    log.takeOffline(new IOException("No space left on device"));
+    assertReopensWhole();
+  }
+
+  /** The recovery point reaches a segment before its producer snapshot is synced. */
+  @ParameterizedTest
+  @CsvSource({"false, 0", "true, 0", "false, 1", "true, 1"})
+  void anUnreadableSnapshotAtTheRecoveryPointIsReplaced(boolean restarts, int laterRecords) {
+    open(1, 1 << 20);
+    append(5, 100);
+    append(1, (1 << 20) - 500);
+    fixture.world.runFor(1_000_000_000);
+    if (laterRecords == 0) {
+      fixture.await(log.truncateTo(5));
+      acknowledged.removeLast();
+    }
+    assertThat(log.recoveryPoint()).isEqualTo(5);
+    Path snapshot = log.segments().active().paths().producerSnapshot();
+    fixture.volume.setFaults(
+        it -> {
+          if (it.path().equals(snapshot) && it.kind() == Kind.TRUNCATE) {
+            fixture.volume.setFaults(FaultPlan.NONE);
+          }
+          return it.path().equals(snapshot) && it.kind() == Kind.READ ? Fault.FAIL : Fault.NONE;
+        });
+    if (restarts) {
+      fixture.process.kill();
+      fixture.process = fixture.world.start(fixture.volume, 1);
+      log = fixture.open(log.config(), new StartPoint(0, 5, false), this);
     }
     log.takeOffline(new IOException("No space left on device"));
     assertReopensWhole();

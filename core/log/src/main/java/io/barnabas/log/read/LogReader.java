@@ -8,6 +8,7 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.VolumeFile;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogException;
@@ -43,6 +44,7 @@ public final class LogReader {
   private final ReadAheadCheck ahead;
   private final LongSupplier cleanedOffset;
   private final Supplier<CompletionStage<Void>> settle;
+  private boolean isRebuilding;
 
   /**
    * A reader that takes every gap in the offsets for one of compaction.
@@ -205,6 +207,10 @@ public final class LogReader {
     if (answer == null) {
       return onError(segment, request, error);
     }
+    if (answer.isIndexCorrupt() && segment.index() == null && !isRebuilding) {
+      isRebuilding = true;
+      Stages.whenDone(state.integrity().rebuildIndexes(segment), (_, _) -> isRebuilding = false);
+    }
     segment.adopt(answer.file());
     segment.keepIndex(answer.index());
     state.segments().noteUse(segment);
@@ -262,8 +268,7 @@ public final class LogReader {
           state.identity().topicPartition() + " was truncated, closed or deleted during the read");
     }
     LogException refusal =
-        LogIntegrity.refusal(
-            error, state.integrity().isReplaceable() || segment.unsynced() != null);
+        LogIntegrity.refusal(error, state.integrity().isReplaceable() || segment.awaitsSync());
     if (error instanceof IOException) {
       state.integrity().report(error);
     }

@@ -47,6 +47,7 @@ public final class LogLoader {
   private final StartPoint start;
   private final LogConfig config;
   private final RecoveredLog journaled;
+  private boolean isOverCopy;
   private Optional<Corruption> damage = Optional.empty();
 
   /**
@@ -82,12 +83,21 @@ public final class LogLoader {
     return loaded;
   }
 
+  /** Opens a log whose folder may be known to hold files of an earlier copy. */
+  @Internal
+  public LoadedLog open(Volume volume, boolean isOverCopy) throws IOException {
+    this.isOverCopy = isOverCopy;
+    return open(volume);
+  }
+
   private boolean truncateUnreadable(Volume volume) throws IOException {
-    if (!config.flush().journaled() || journaled.isDamaged() || journaled.appends().isEmpty()) {
+    if (!config.flush().journaled() || journaled.isDamaged() || start.cleanShutdown()) {
       return false;
     }
     long offset =
-        Math.max(start.recoveryPoint(), journaled.appends().getFirst().span().baseOffset());
+        journaled.appends().isEmpty()
+            ? Long.MAX_VALUE
+            : Math.max(start.recoveryPoint(), journaled.appends().getFirst().span().baseOffset());
     return unreadable(volume).truncate(offset);
   }
 
@@ -120,7 +130,7 @@ public final class LogLoader {
       }
     } catch (IOException e) {
       boolean isLost = e instanceof DamagedSegmentException || !unreadable(volume).isEmpty();
-      if (!isLost || !replayJournal(volume)) {
+      if (!isLost || !(replayJournal(volume) || truncateUnreadable(volume))) {
         throw e;
       }
     }
@@ -183,7 +193,7 @@ public final class LogLoader {
     boolean hasEpochs = entries.stream().anyMatch(it -> it.name().equals(LeaderEpochs.FILE_NAME));
     LeaderEpochs epochs = hasEpochs ? checkpoint.read() : new LeaderEpochs();
     if (endOffset == Long.MAX_VALUE) {
-      entries = new StaleFiles(volume, identity, start, epochs).clear(entries);
+      entries = new StaleFiles(volume, identity, start, epochs, isOverCopy).clear(entries);
     }
     Optional<Corruption> missing =
         MissingSegments.locate(volume, identity.folder(), entries, start, epochs);
