@@ -39,6 +39,7 @@ final class CheckpointKeeper {
   private final List<Wait> waiting = new ArrayList<>();
   private final Set<Path> due = new LinkedHashSet<>();
   private final Set<Path> busy = new HashSet<>();
+  private final Set<Path> ended = new HashSet<>();
   private final Tasks tasks;
   private final Task writes;
   private boolean isShuttingDown;
@@ -165,7 +166,7 @@ final class CheckpointKeeper {
   }
 
   private CompletionStage<Set<Path>> writeIn(Path directory, List<CheckpointedOffsets> offsets) {
-    return tasks.isClosed()
+    return ended.contains(directory)
         ? CompletableFuture.completedStage(Set.of())
         : files.writeIn(List.of(directory), current(offsets));
   }
@@ -174,9 +175,12 @@ final class CheckpointKeeper {
    * Writes what was left when the logs were closed; completes with the directories in which that
    * failed.
    */
-  CompletionStage<Set<Path>> writeLast(List<CheckpointedOffsets> all) {
-    tasks.close();
-    return files.write(current(all));
+  CompletionStage<Set<Path>> writeLast(List<Path> directories, List<CheckpointedOffsets> all) {
+    ended.addAll(directories);
+    if (ended.containsAll(files.directories())) {
+      tasks.close();
+    }
+    return files.writeIn(directories, current(all));
   }
 
   /** Leaves out what was deleted, or given to others, since it was asked. */

@@ -17,6 +17,8 @@ import io.barnabas.broker.takeover.KafkaTakeover;
 import io.barnabas.broker.takeover.TieredTopics;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -36,6 +38,7 @@ import io.barnabas.replication.InSyncChanges;
 import io.barnabas.zookeeper.ZooKeeperStore;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -409,16 +412,31 @@ public final class ClusterMember {
     heartbeats.end();
     directories.close();
     slowDisks.close();
-    return absent
-        .close()
-        .thenCompose(_ -> local.close())
-        .whenComplete((_, _) -> remote.ifPresent(RemoteStorage::close))
-        .thenCompose(
-            inOrder ->
-                controller
-                    .close()
-                    .exceptionally(recovery(ClusterMember::warn))
-                    .thenCompose(_ -> logDirs.close(inOrder)));
+    return absent.close().thenCompose(_ -> closeDirectories());
+  }
+
+  /** None waits for another, so a process that is killed over a hung disk leaves the rest clean. */
+  private CompletionStage<Void> closeDirectories() {
+    Path metadataDir = Path.of(config.storage().metadataLogDir());
+    CompletableFuture<Void> firstClosed = new CompletableFuture<>();
+    CompletionStage<Void> metadata =
+        firstClosed
+            .thenCompose(_ -> controller.close())
+            .exceptionally(recovery(ClusterMember::warn));
+    List<CompletionStage<?>> closes = new ArrayList<>();
+    List<CompletionStage<?>> ends = new ArrayList<>(List.of(metadata));
+    for (LogDirectory directory : logDirs.directories()) {
+      CompletionStage<Boolean> logs =
+          local.close(List.of(directory.path())).thenApply(inOrder -> inOrder.test(directory));
+      closes.add(logs);
+      Stages.runAfter(logs, () -> firstClosed.complete(null));
+      // A directory's lock also guards the metadata log in it.
+      ends.add(
+          (directory.path().equals(metadataDir) ? metadata.thenCompose(_ -> logs) : logs)
+              .thenCompose(isInOrder -> logDirs.release(directory, isInOrder)));
+    }
+    Stages.runAfter(Stages.all(closes), () -> remote.ifPresent(RemoteStorage::close));
+    return Stages.all(ends);
   }
 
   private static @Nullable Void warn(Throwable failure) {

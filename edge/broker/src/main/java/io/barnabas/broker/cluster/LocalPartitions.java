@@ -303,24 +303,30 @@ public final class LocalPartitions {
    * logs in them were closed in order.
    */
   public CompletionStage<Predicate<LogDirectory>> close() {
+    return close(checkpoints.files().directories());
+  }
+
+  /** Begins to close all logs, but waits only for those of some directories. May be repeated. */
+  CompletionStage<Predicate<LogDirectory>> close(List<Path> directories) {
     tasks.close();
     logDirWatch.stop();
     checkpoints.stopRetrying();
     logDirs.losses().close();
     return partitions
-        .askAll(home, ShardPartitions::close)
+        .askAll(home, shard -> shard.close(directories::contains))
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList())
-        .thenCompose(this::remember);
+        .thenCompose(closed -> remember(directories, closed));
   }
 
-  private CompletionStage<Predicate<LogDirectory>> remember(List<ClosedPartition> closed) {
+  private CompletionStage<Predicate<LogDirectory>> remember(
+      List<Path> directories, List<ClosedPartition> closed) {
     Set<Path> failed =
         closed.stream()
             .filter(partition -> !partition.inOrder())
             .map(partition -> partition.offsets().identity().directory())
             .collect(Collectors.toSet());
     return checkpoints
-        .writeLast(closed.stream().map(ClosedPartition::offsets).toList())
+        .writeLast(directories, closed.stream().map(ClosedPartition::offsets).toList())
         .thenApply(
             notWritten ->
                 directory ->

@@ -20,6 +20,7 @@ import io.barnabas.replication.repair.ReplicaLifecycle;
 import io.barnabas.replication.repair.Standing;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -189,6 +190,13 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   /** The directory of the log can't be used any more. */
   void takeOffline(IOException cause) {
     log().filter(log -> log.unavailable().isEmpty()).ifPresent(log -> log.takeOffline(cause));
+  }
+
+  /** That of the log, and that to which it is being moved. */
+  List<Path> directories() {
+    MoveOrder order = mover == null ? wanted : mover.order();
+    Path own = identity().directory();
+    return order == null ? List.of(own) : List.of(own, order.target().directory());
   }
 
   CompletionStage<ClosedPartition> close() {

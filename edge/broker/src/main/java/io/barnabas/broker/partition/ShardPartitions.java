@@ -27,14 +27,17 @@ import io.barnabas.replication.remote.RemoteShard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,6 +58,9 @@ public final class ShardPartitions {
    */
   private final Map<TopicPartition, CompletionStage<Boolean>> deletions = new HashMap<>();
 
+  /** The log directories that each deletion under way, and each close, works in. */
+  private final Map<CompletionStage<?>, List<Path>> endings = new LinkedHashMap<>();
+
   /** Partitions whose logs are in no directory that works, and why. */
   private final Map<TopicPartition, RefusedException> lost = new HashMap<>();
 
@@ -73,7 +79,8 @@ public final class ShardPartitions {
   private @Nullable RemoteShard remote;
 
   /** Those that were here at the close: a checkpoint that is written meanwhile must have them. */
-  private List<HostedPartition> closed = List.of();
+  private final Map<HostedPartition, CompletionStage<ClosedPartition>> closed =
+      new LinkedHashMap<>();
 
   private Consumer<Path> onStorageFailure = _ -> {};
   private Function<Path, CompletionStage<Void>> checkpoints =
@@ -121,7 +128,7 @@ public final class ShardPartitions {
 
   /** What is to be remembered of the logs here, those too that are being opened or closed. */
   public List<CheckpointedOffsets> offsets() {
-    return (tasks.isClosed() ? closed : partitions.values())
+    return (tasks.isClosed() ? closed.keySet() : partitions.values())
         .stream().map(HostedPartition::offsets).toList();
   }
 
@@ -414,9 +421,12 @@ public final class ShardPartitions {
       listeners.onEnded(partition);
       CompletionStage<Boolean> before =
           deletions.getOrDefault(partition, CompletableFuture.completedStage(true));
+      List<Path> directories = hosted.directories();
       CompletionStage<Boolean> deletion =
           hosted.life().delete().thenCombine(before, Boolean::logicalAnd);
       deletions.put(partition, deletion);
+      endings.put(deletion, directories);
+      Stages.runAfter(deletion, () -> endings.remove(deletion));
       Stages.runAfter(deletion, () -> deletions.remove(partition, deletion));
     }
   }
@@ -453,14 +463,29 @@ public final class ShardPartitions {
    * of the logs.
    */
   public CompletionStage<List<ClosedPartition>> close() {
-    tasks.close();
-    closed = List.copyOf(partitions.values());
+    return close(_ -> true);
+  }
+
+  /** Begins to close all logs, but waits only for those of some directories. May be repeated. */
+  @Internal
+  public CompletionStage<List<ClosedPartition>> close(Predicate<Path> isAwaited) {
     partitions.keySet().forEach(listeners::onEnded);
-    List<CompletableFuture<ClosedPartition>> closing =
-        partitions.values().stream().map(hosted -> hosted.close().toCompletableFuture()).toList();
-    closed.forEach(hosted -> hosted.activity().remove());
+    for (HostedPartition hosted : partitions.values()) {
+      List<Path> directories = hosted.directories();
+      endings.put(closed.computeIfAbsent(hosted, HostedPartition::close), directories);
+    }
+    partitions.values().forEach(hosted -> hosted.activity().remove());
+    tasks.close();
     partitions.clear();
-    return Stages.all(Stream.concat(closing.stream(), deletions.values().stream()).toList())
-        .thenApply(_ -> closing.stream().map(CompletableFuture::join).toList());
+    Set<CompletionStage<?>> awaited = new LinkedHashSet<>();
+    endings.forEach(
+        (ending, directories) -> {
+          if (directories.stream().anyMatch(isAwaited)) {
+            awaited.add(ending);
+          }
+        });
+    return Stages.all(List.copyOf(awaited))
+        .thenCompose(
+            _ -> Stages.gather(closed.values().stream().filter(awaited::contains).toList()));
   }
 }

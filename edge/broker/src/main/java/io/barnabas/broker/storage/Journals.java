@@ -95,7 +95,7 @@ public final class Journals {
     return Stages.all(byDirectory.entrySet(), it -> close(it.getKey(), it.getValue()));
   }
 
-  /** Ends that of a directory which is not used after all. */
+  /** Ends that of one directory. */
   CompletionStage<Void> close(Path path) {
     Journal journal = byDirectory.remove(path);
     return journal == null ? Stages.done() : close(path, journal);

@@ -221,18 +221,16 @@ public final class LogDirs {
    *     need not recover them
    */
   public CompletionStage<Void> close(Predicate<LogDirectory> inOrder) {
+    return Stages.all(directories(), it -> release(it, inOrder.test(it)));
+  }
+
+  /** Gives one directory back, whatever the others do. */
+  @Internal
+  public CompletionStage<Void> release(LogDirectory directory, boolean isInOrder) {
     return journals
-        .close()
+        .close(directory.path())
         .thenCompose(
-            _ ->
-                Stages.all(
-                    directories(),
-                    directory ->
-                        close(
-                            directory,
-                            inOrder.test(directory)
-                                ? directory.markCleanShutdown()
-                                : CompletableFuture.completedStage(null))));
+            _ -> close(directory, isInOrder ? directory.markCleanShutdown() : Stages.done()));
   }
 
   private static CompletionStage<Void> close(
