@@ -2,6 +2,7 @@ package io.barnabas.network;
 
 import io.netty.buffer.ByteBuf;
 import java.nio.ByteBuffer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A piece of memory that frames were read into. It is given back when the reader is done with it
@@ -12,6 +13,7 @@ final class FrameMemory {
   private final ByteBuffer bytes;
   private final ConnectionMemory account;
   private int owners = 1;
+  private @Nullable Runnable endExemption;
 
   FrameMemory(ByteBuf buffer, ConnectionMemory account) {
     this.buffer = buffer;
@@ -43,10 +45,20 @@ final class FrameMemory {
     return bytes.slice(index, length);
   }
 
+  /** See {@link RequestMemory#exempt}. */
+  void exempt() {
+    if (endExemption == null) {
+      endExemption = account.process().exempt(buffer.capacity());
+    }
+  }
+
   /** One owner less. */
   void release() {
     owners--;
     if (owners == 0) {
+      if (endExemption != null) {
+        endExemption.run();
+      }
       account.giveBack(buffer.capacity());
       buffer.release();
     }

@@ -112,6 +112,7 @@ final class NettyExchange implements Exchange {
 
   @Override
   public Runnable retain() {
+    memory.exempt();
     released = true;
     return () -> {
       giveBack();

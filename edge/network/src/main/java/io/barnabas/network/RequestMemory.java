@@ -18,6 +18,7 @@ final class RequestMemory {
   private final long resumeBelowBytes;
   private final AtomicLong wakeUps = new AtomicLong();
   private final AtomicLong usedBytes = new AtomicLong();
+  private final AtomicLong exemptBytes = new AtomicLong();
   private final ConcurrentLinkedQueue<Waiter> waiters = new ConcurrentLinkedQueue<>();
   private final AtomicReference<@Nullable Waiter> overdrawing = new AtomicReference<>();
 
@@ -70,6 +71,22 @@ final class RequestMemory {
     if (usedBytes.addAndGet(-bytes) < resumeBelowBytes && !waiters.isEmpty()) {
       wakeAll();
     }
+  }
+
+  /**
+   * Stops counting memory that a hung disk holds, up to half the limit, so that other disks get
+   * requests. The result counts it again.
+   */
+  Runnable exempt(int bytes) {
+    if (exemptBytes.addAndGet(bytes) > maxBytes / 2) {
+      exemptBytes.addAndGet(-bytes);
+      return () -> {};
+    }
+    giveBack(bytes);
+    return () -> {
+      exemptBytes.addAndGet(-bytes);
+      take(bytes);
+    };
   }
 
   /** Has the waiter told once, at the next good moment. */

@@ -72,4 +72,15 @@ class RequestMemoryTest {
     memory.giveBack(1000);
     assertThat(woken).isEmpty();
   }
+
+  @Test
+  void aHungDiskLeavesHalfTheLimitToTheOthers() {
+    memory.take(1000);
+    memory.await(() -> woken.add("waiter"));
+    List<Runnable> exemptions = List.of(memory.exempt(500), memory.exempt(500));
+    assertThat(woken).containsExactly("waiter");
+    assertThat(memory.usedBytes()).isEqualTo(500);
+    exemptions.forEach(Runnable::run);
+    assertThat(memory.usedBytes()).isEqualTo(1000);
+  }
 }

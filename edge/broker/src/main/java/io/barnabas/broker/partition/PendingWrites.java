@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public final class PendingWrites {
-  /** A directory that writes sooner may use more than its share of the request memory. */
+  /** A directory that completes writes more often may exceed its share of the request memory. */
   private static final long LATE_NS = 500_000_000;
 
   private final Shard shard;
@@ -25,6 +25,9 @@ public final class PendingWrites {
   private @Nullable Write first;
   private @Nullable Write last;
   private long heldBytes;
+
+  /** When the oldest write became the oldest. */
+  private long progressNs;
 
   PendingWrites(Shard shard, IntSupplier directories) {
     this.shard = shard;
@@ -65,6 +68,7 @@ public final class PendingWrites {
     void link() {
       if (previous == null) {
         first = this;
+        progressNs = sinceNs;
       } else {
         previous.next = this;
       }
@@ -76,6 +80,7 @@ public final class PendingWrites {
     void unlink() {
       if (previous == null) {
         first = next;
+        progressNs = shard.clock().monotonicNs();
       } else {
         previous.next = next;
       }
@@ -111,9 +116,8 @@ public final class PendingWrites {
   private boolean exceedsShare() {
     int count = directories.getAsInt();
     return count > 1
-        && first != null
         && heldBytes > shard.budget().perShard(Share.REQUESTS) / count
-        && shard.clock().monotonicNs() - first.sinceNs > LATE_NS;
+        && shard.clock().monotonicNs() - progressNs > LATE_NS;
   }
 
   /** Answers the producers that have waited long, and had better retry. */
