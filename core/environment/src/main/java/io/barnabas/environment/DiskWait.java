@@ -4,6 +4,7 @@ import io.barnabas.environment.task.Stages;
 import java.nio.file.Path;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** Keeps work that visits all log directories from waiting for a stalled one. */
@@ -14,8 +15,20 @@ public record DiskWait(Shard shard, Path directory) {
 
   /** The work's result, or the fallback once the disk is stalled. Work that has begun goes on. */
   public <T> CompletionStage<T> orElse(T fallback, Supplier<CompletionStage<T>> work) {
+    return or(() -> CompletableFuture.completedStage(fallback), work);
+  }
+
+  /** The work's result, or a failure once the disk is stalled. */
+  public <T> CompletionStage<T> orFail(
+      Function<String, RuntimeException> failure, Supplier<CompletionStage<T>> work) {
+    return or(
+        () -> CompletableFuture.failedStage(failure.apply(directory + " does not respond")), work);
+  }
+
+  private <T> CompletionStage<T> or(
+      Supplier<CompletionStage<T>> fallback, Supplier<CompletionStage<T>> work) {
     if (isStalled()) {
-      return CompletableFuture.completedStage(fallback);
+      return fallback.get();
     }
     CompletableFuture<T> result = new CompletableFuture<>();
     Stages.forward(Stages.attempt(work), result);
@@ -23,11 +36,11 @@ public record DiskWait(Shard shard, Path directory) {
     return result;
   }
 
-  public boolean isStalled() {
+  private boolean isStalled() {
     return shard.disk().of(directory).isStalled();
   }
 
-  private <T> void watch(CompletableFuture<T> result, T fallback) {
+  private <T> void watch(CompletableFuture<T> result, Supplier<CompletionStage<T>> fallback) {
     if (!result.isDone()) {
       Timers.Timer timer =
           shard
@@ -36,7 +49,7 @@ public record DiskWait(Shard shard, Path directory) {
                   CHECK_MS,
                   () -> {
                     if (isStalled()) {
-                      result.complete(fallback);
+                      Stages.forward(fallback.get(), result);
                     }
                     watch(result, fallback);
                   });

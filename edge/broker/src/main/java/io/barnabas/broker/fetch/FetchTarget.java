@@ -32,8 +32,9 @@ import org.slf4j.LoggerFactory;
 final class FetchTarget {
   private static final Logger log = LoggerFactory.getLogger(FetchTarget.class);
 
+  /** The disk may only be busy, and some clients show a storage error to the application. */
   private static final Failure LATE =
-      new Failure(ErrorCode.KAFKA_STORAGE_ERROR, "the read is late");
+      new Failure(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the read is late");
 
   private final FetchPartition wanted;
   private final long followersHighWatermark;

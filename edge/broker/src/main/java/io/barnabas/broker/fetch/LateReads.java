@@ -4,28 +4,40 @@ import io.barnabas.environment.DeadlineTimer;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.replication.fetch.FetchPartition;
-import java.util.ArrayDeque;
+import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
  * Keeps a fetch over several log directories from waiting for one of them. A late read goes on, and
- * fills the page cache; until it ends, no fetch repeats it. One shard.
+ * fills the page cache; until it ends, no fetch repeats it. Its repeat gets more time, so that a
+ * slow disk is served too. One shard.
  */
 final class LateReads {
   private static final long PATIENCE_MS = 1_000;
 
+  /** Below a client's request timeout. */
+  private static final long MAX_PATIENCE_MS = 20_000;
+
+  private final Shard shard;
   private final DeadlineTimer timer;
-  private final ArrayDeque<Read> reads = new ArrayDeque<>();
+  private final Queue<Read> reads = new PriorityQueue<>(Comparator.comparingLong(Read::deadlineNs));
+  private final Map<FetchPartition, Long> repeatMs = new HashMap<>();
   private final Set<FetchPartition> late = new HashSet<>();
 
   private record Read(FetchPartition wanted, long deadlineNs, CompletableFuture<?> result) {}
 
   LateReads(Shard shard) {
+    this.shard = shard;
     timer = new DeadlineTimer(shard, this::expire);
   }
 
@@ -36,23 +48,33 @@ final class LateReads {
   /** Fails with {@link TimeoutException} if the read is late, and then discards its result. */
   <T> CompletionStage<T> limit(
       FetchPartition wanted, CompletionStage<T> read, Consumer<T> discard) {
+    if (read.toCompletableFuture().isDone()) {
+      return read;
+    }
+    long startNs = shard.clock().monotonicNs();
     CompletableFuture<T> result = new CompletableFuture<>();
     Stages.whenDone(
         read,
         (value, failure) -> {
           if (!(failure == null ? result.complete(value) : result.completeExceptionally(failure))) {
-            late.remove(wanted);
+            allowRepeat(wanted, startNs);
             Stages.onSuccess(read, discard::accept);
           }
           while (!reads.isEmpty() && reads.element().result().isDone()) {
             reads.remove();
           }
         });
-    if (!result.isDone()) {
-      reads.add(new Read(wanted, timer.after(PATIENCE_MS), result));
-      timer.watch(reads.element().deadlineNs());
-    }
+    reads.add(new Read(wanted, timer.after(repeatMs.getOrDefault(wanted, PATIENCE_MS)), result));
+    timer.watch(reads.element().deadlineNs());
     return result;
+  }
+
+  private void allowRepeat(FetchPartition wanted, long startNs) {
+    long tookMs = TimeUnit.NANOSECONDS.toMillis(shard.clock().monotonicNs() - startNs);
+    long patienceMs = Math.min(2 * tookMs, MAX_PATIENCE_MS);
+    late.remove(wanted);
+    repeatMs.put(wanted, patienceMs);
+    shard.timers().schedule(MAX_PATIENCE_MS, () -> repeatMs.remove(wanted, patienceMs));
   }
 
   private long expire(long nowNs) {

@@ -4,6 +4,7 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.task.Stages;
@@ -88,25 +89,27 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
           new RefusedException(
               ErrorCode.UNSUPPORTED_VERSION, "no such timestamp: " + asked.timestamp()));
     }
+    PartitionQuestion<List<TimestampedOffset>> question =
+        leader ->
+            leader
+                .inEpoch(asked.currentLeaderEpoch())
+                .thenCompose(current -> requireKnown(current, wanted, call.version()))
+                .thenCompose(current -> requireLeading(current, wanted))
+                .thenCompose(
+                    current ->
+                        call.version() == 0
+                            ? oldStyle(wanted, current.whole(), asked.maxNumOffsets())
+                            : find(wanted, current).thenApply(List::of));
+    TopicPartition partition = new TopicPartition(topic, asked.partitionIndex());
     return call.rights()
         .ifAllowed(
             DESCRIBE,
             TOPIC,
             topic,
             () ->
-                leaders.ask(
-                    call.shard(),
-                    new TopicPartition(topic, asked.partitionIndex()),
-                    leader ->
-                        leader
-                            .inEpoch(asked.currentLeaderEpoch())
-                            .thenCompose(current -> requireKnown(current, wanted, call.version()))
-                            .thenCompose(current -> requireLeading(current, wanted))
-                            .thenCompose(
-                                current ->
-                                    call.version() == 0
-                                        ? oldStyle(wanted, current.whole(), asked.maxNumOffsets())
-                                        : find(wanted, current).thenApply(List::of))));
+                wanted instanceof WantedOffset.AtTime || wanted instanceof WantedOffset.MaxTimestamp
+                    ? leaders.askDisk(call.shard(), partition, question)
+                    : leaders.ask(call.shard(), partition, question));
   }
 
   /** The end has the leader's epoch, also before that has a record. */

@@ -2,6 +2,7 @@ package io.barnabas.broker.handler;
 
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.environment.DiskWait;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -34,6 +35,19 @@ public final class TopicLeaders {
             new RefusedException(
                 ErrorCode.UNKNOWN_TOPIC_OR_PARTITION, "there is no partition " + partition))
         : partitions.ask(asker, partition, question);
+  }
+
+  /** Asks one leader what needs its disk; fails with KAFKA_STORAGE_ERROR while that is stalled. */
+  <R> CompletionStage<R> askDisk(
+      Shard asker, TopicPartition partition, PartitionQuestion<R> question) {
+    return ask(
+        asker,
+        partition,
+        leader ->
+            new DiskWait(partitions.shardOf(partition), leader.log().identity().directory())
+                .orFail(
+                    why -> new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, why),
+                    () -> question.ask(leader)));
   }
 
   /**

@@ -1,6 +1,7 @@
 package io.barnabas.broker.share;
 
 import io.barnabas.coordinator.share.delivery.ShareLog;
+import io.barnabas.environment.DiskWait;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Outbound;
@@ -23,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +69,9 @@ final class LeaderShareLog implements ShareLog {
   public CompletionStage<Long> offsetAt(long timestampMs) {
     long end = endOffset(false);
     return leader
-        .unlessAwaited(leader.deletedBelow(), () -> leader.whole().offsetForTimestamp(timestampMs))
+        .unlessAwaited(
+            leader.deletedBelow(),
+            () -> unlessStalled(() -> leader.whole().offsetForTimestamp(timestampMs)))
         .thenApply(found -> Math.min(end, found.map(TimestampedOffset::offset).orElse(end)));
   }
 
@@ -76,23 +80,28 @@ final class LeaderShareLog implements ShareLog {
     int bytes = Math.min(maxBytes, memory.maxReadBytes());
     // The wait for a remote read takes no turn: readers of local records need those.
     CompletionStage<Integer> cached =
-        leader.whole().isRemote(offset)
-            ? whenRetryIsDue()
-                .thenCompose(_ -> sizeFrom(offset, bytes, isReadCommitted))
-                .whenComplete(
-                    (_, failure) ->
-                        retryNs =
-                            failure == null ? retryNs : shard.clock().monotonicNs() + RETRY_NS)
-            : CompletableFuture.completedStage(0);
-    return cached.thenCompose(
-        _ ->
-            memory.inTurn(
-                () ->
-                    find(offset, bytes, isReadCommitted)
-                        .thenCompose(
-                            read ->
-                                load(read)
-                                    .thenApply(batches -> sliceOf(batches, read.aborted())))));
+        whenRetryIsDue()
+            .thenCompose(
+                _ ->
+                    leader.whole().isRemote(offset)
+                        ? sizeFrom(offset, bytes, isReadCommitted)
+                        : CompletableFuture.completedStage(0));
+    Supplier<CompletionStage<Slice>> slice =
+        () ->
+            find(offset, bytes, isReadCommitted)
+                .thenCompose(
+                    read -> load(read).thenApply(batches -> sliceOf(batches, read.aborted())));
+    return cached
+        .thenCompose(_ -> memory.inTurn(() -> unlessStalled(slice)))
+        .whenComplete(
+            (_, failure) ->
+                retryNs = failure == null ? retryNs : shard.clock().monotonicNs() + RETRY_NS);
+  }
+
+  /** The fetch has other partitions, and other reads need the turn. */
+  private <T> CompletionStage<T> unlessStalled(Supplier<CompletionStage<T>> read) {
+    return new DiskWait(shard, leader.log().identity().directory())
+        .orFail(why -> new LogException.StorageFailure(why, null), read);
   }
 
   /** After a storage error, members fetch again without a pause. */
@@ -103,7 +112,8 @@ final class LeaderShareLog implements ShareLog {
 
   @Override
   public CompletionStage<Integer> sizeFrom(long offset, int maxBytes, boolean isReadCommitted) {
-    return find(offset, maxBytes, isReadCommitted).thenApply(LeaderShareLog::sizeOf);
+    return unlessStalled(
+        () -> find(offset, maxBytes, isReadCommitted).thenApply(LeaderShareLog::sizeOf));
   }
 
   private static int sizeOf(ReadResult read) {

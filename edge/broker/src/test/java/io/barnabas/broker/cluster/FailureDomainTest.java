@@ -2,6 +2,7 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.Broker;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
@@ -19,8 +20,15 @@ import io.barnabas.protocol.message.FetchRequest.FetchPartition;
 import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.message.ProduceResponse;
+import io.barnabas.protocol.message.ShareFetchRequest;
+import io.barnabas.protocol.message.ShareFetchResponse;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.record.RecordBatches;
@@ -29,14 +37,17 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 has two disks. Partition 0 is on the good one, and partition 1 on the bad one. */
 class FailureDomainTest {
@@ -56,13 +67,14 @@ class FailureDomainTest {
 
   private final SimulatedCluster cluster = new SimulatedCluster(5);
   private Topics topics;
+  private Broker broker;
 
   private void start(Integer... replicas) {
     start(TWO_DISKS, replicas);
   }
 
   private void start(Map<String, String> settings, Integer... replicas) {
-    cluster.await(cluster.begin(1, settings));
+    broker = cluster.await(cluster.begin(1, settings));
     if (replicas.length > 1) {
       cluster.start(2);
     }
@@ -126,7 +138,7 @@ class FailureDomainTest {
     }
   }
 
-  private List<PartitionData> fetch(long offset) {
+  private static FetchRequest fetchRequest(long offset) {
     FetchTopic topic =
         new FetchTopic()
             .topic("t")
@@ -139,10 +151,11 @@ class FailureDomainTest {
                                 .fetchOffset(offset)
                                 .partitionMaxBytes(1_000))
                     .toList());
-    FetchResponse response =
-        topics
-            .client()
-            .ask(12, new FetchRequest().maxWaitMs(500).minBytes(1).topics(List.of(topic)));
+    return new FetchRequest().maxWaitMs(500).minBytes(1).topics(List.of(topic));
+  }
+
+  private List<PartitionData> fetch(long offset) {
+    FetchResponse response = topics.client().ask(12, fetchRequest(offset));
     return response.responses().getFirst().partitions();
   }
 
@@ -230,7 +243,7 @@ class FailureDomainTest {
     for (int seconds : List.of(2, 1)) {
       List<PartitionData> read = within(seconds, () -> fetch(0));
       assertThat(read.get(0).records().sizeBytes()).isPositive();
-      assertThat(read.get(1).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+      assertThat(read.get(1).errorCode()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
     }
     hang(false);
     pass(1);
@@ -265,5 +278,132 @@ class FailureDomainTest {
     assertThat(cluster.volume(1).content(GOOD.resolve("cleaner-offset-checkpoint")))
         .asString(StandardCharsets.UTF_8)
         .contains("table 0 2");
+  }
+
+  @Test
+  void aDiskOnWhichEveryReadIsLateIsServed() {
+    start(1);
+    keepsWriting(1);
+    for (int i = 0; i < 2; i++) {
+      hang(true);
+      topics.client().send(12, fetchRequest(0));
+      pass(2);
+      hang(false);
+      pass(1);
+      FetchResponse response = topics.client().receive(12, new FetchRequest());
+      assertThat(response.responses().getFirst().partitions().get(1).errorCode() == 0)
+          .isEqualTo(i == 1);
+    }
+  }
+
+  @Test
+  void aFloodedDiskThatCompletesWritesRefusesNone() {
+    cluster.world().useBudget(new ResourceBudget(32 << 20, 32 << 20, 65_536, 1));
+    start(1);
+    cluster.volume(1).slowSyncsBy(BAD, SECOND_NS / 25);
+    List<WireClient> clients = new ArrayList<>();
+    for (int i = 0; i < 60; i++) {
+      clients.add(sendToBadDisk(1, "t", Topics.batch(600_000)));
+      cluster.world().runFor(SECOND_NS / 50);
+    }
+    assertThat(clients.stream().map(FailureDomainTest::errorOf)).containsOnly(ErrorCode.NONE);
+  }
+
+  @Test
+  void aTopicThatRollsOnASlowDiskHoldsAnotherForAFewSyncsOnly() {
+    start(Map.of("log.dirs", BAD.toString(), "log.segment.bytes", "1048576"), 1);
+    topics.create("other", 3);
+    pass(1);
+    for (int i = 0; i < 3; i++) {
+      write("other", i, 10);
+    }
+    cluster.volume(1).slowSyncsBy(BAD, SECOND_NS / 2);
+    for (int i = 0; i < 12; i++) {
+      sendToBadDisk(1, "t", Topics.batch(600_000));
+      cluster.world().runFor(SECOND_NS / 10);
+      write("other", i % 3, 10);
+    }
+  }
+
+  /** The first directory has the metadata log. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aShutdownMarksTheDiskThatWorks(boolean hangsFirst) throws IOException {
+    start(1);
+    Path hung = hangsFirst ? GOOD : BAD;
+    cluster.volume(1).setHung(hung, true);
+    CompletableFuture<Void> stopped = broker.stop().toCompletableFuture();
+    pass(10);
+    assertThat(cluster.volume(1).exists((hangsFirst ? BAD : GOOD).resolve(".kafka_cleanshutdown")))
+        .isTrue();
+    assertThat(cluster.volume(1).exists(hung.resolve(".kafka_cleanshutdown"))).isFalse();
+    cluster.volume(1).setHung(hung, false);
+    cluster.await(stopped);
+    assertThat(cluster.volume(1).exists(hung.resolve(".kafka_cleanshutdown"))).isTrue();
+  }
+
+  @Test
+  void aLookUpByTimeOverBothDisksGetsWhatTheGoodOneHas() {
+    start(1);
+    keepsWriting(1);
+    hang(true);
+    var topic =
+        new ListOffsetsRequest.ListOffsetsTopic()
+            .name("t")
+            .partitions(
+                Stream.of(0, 1)
+                    .map(
+                        it ->
+                            new ListOffsetsRequest.ListOffsetsPartition()
+                                .partitionIndex(it)
+                                .timestamp(0))
+                    .toList());
+    ListOffsetsResponse found =
+        within(5, () -> topics.client().ask(6, new ListOffsetsRequest().topics(List.of(topic))));
+    assertThat(found.topics().getFirst().partitions())
+        .map(it -> ErrorCode.forCode(it.errorCode()))
+        .containsExactly(ErrorCode.NONE, ErrorCode.KAFKA_STORAGE_ERROR);
+  }
+
+  @Test
+  void aShareFetchOverBothDisksGetsWhatTheGoodOneHas() {
+    Map<String, String> settings = new HashMap<>(TWO_DISKS);
+    settings.put("offsets.topic.num.partitions", "2");
+    settings.put("share.coordinator.state.topic.num.partitions", "1");
+    start(settings, 1);
+    WireClient client = topics.client();
+    client.ask(3, new FindCoordinatorRequest().key("g"));
+    pass(2);
+    ShareGroupHeartbeatResponse joined =
+        client.ask(
+            1,
+            new ShareGroupHeartbeatRequest()
+                .groupId("g")
+                .memberId("m")
+                .subscribedTopicNames(List.of("t")));
+    var topic =
+        new ShareFetchRequest.FetchTopic()
+            .topicId(joined.assignment().topicPartitions().getFirst().topicId())
+            .partitions(
+                Stream.of(1, 0)
+                    .map(it -> new ShareFetchRequest.FetchPartition().partitionIndex(it))
+                    .toList());
+    var request =
+        new ShareFetchRequest()
+            .groupId("g")
+            .memberId("m")
+            .maxRecords(100)
+            .maxWaitMs(500)
+            .topics(List.of(topic));
+    client.ask(2, request);
+    keepsWriting(1);
+    hang(true);
+    for (int epoch = 1; epoch <= 2; epoch++) {
+      write("t", 0, 10);
+      request.shareSessionEpoch(epoch);
+      ShareFetchResponse read = within(5, () -> client.ask(2, request));
+      assertThat(read.responses().getFirst().partitions())
+          .anyMatch(it -> it.partitionIndex() == 0 && !it.acquiredRecords().isEmpty());
+    }
   }
 }
