@@ -23,7 +23,8 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   private final Volume volume;
   private final CommitWork<E, R> work;
   private final CommitPriority priority;
-  private final CallClock clock;
+  private final CallClock clock = new CallClock();
+  private final List<CallClock> clocks;
   private final Thread thread;
   private final Inbox<Waiting<E, R>> inbox = new Inbox<>();
   private volatile boolean finishing;
@@ -31,9 +32,9 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   /** Set before the last look at the inbox, so whoever finds it unset need wake nobody. */
   private volatile boolean isIdle;
 
-  private CommitThread(String name, Volume volume, CommitWork<E, R> work, CallClock clock) {
+  private CommitThread(String name, Volume volume, CommitWork<E, R> work, List<CallClock> clocks) {
     this.volume = volume;
-    this.clock = clock;
+    this.clocks = clocks;
     this.work = work;
     priority = volume instanceof NioVolume real ? real.priority() : new CommitPriority();
     thread =
@@ -46,8 +47,8 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   }
 
   static <E, R> CommitThread<E, R> start(
-      String name, Volume volume, CommitWork<E, R> work, CallClock clock) {
-    CommitThread<E, R> started = new CommitThread<>(name, volume, work, clock);
+      String name, Volume volume, CommitWork<E, R> work, List<CallClock> clocks) {
+    CommitThread<E, R> started = new CommitThread<>(name, volume, work, clocks);
     started.thread.start();
     return started;
   }
@@ -85,6 +86,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   public void run() {
     TransferBuffer.reserve();
     clock.attach();
+    clocks.add(clock);
     List<Waiting<E, R>> group = new ArrayList<>();
     long endedNs = System.nanoTime();
     boolean isQuiet = false;
@@ -106,6 +108,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
         inbox.await(Long.MAX_VALUE);
         isIdle = false;
       } else if (inbox.closeIfEmpty()) {
+        clocks.remove(clock);
         return;
       }
     }

@@ -8,6 +8,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -128,7 +129,13 @@ public final class DiskThreads implements AutoCloseable {
       implements Disk {
     @Override
     public Disk of(Path directory) {
-      return directories.isEmpty() ? this : directories.getOrDefault(keyOf(directory), this);
+      Disk known = directories.isEmpty() ? this : directories.get(directory);
+      return known != null ? known : directories.getOrDefault(keyOf(directory), this);
+    }
+
+    @Override
+    public Disk of(VolumeFile segment) {
+      return directories.isEmpty() ? this : Disk.super.of(segment);
     }
 
     @Override
@@ -147,7 +154,7 @@ public final class DiskThreads implements AutoCloseable {
           "commit-" + owner.commitThreads.incrementAndGet() + owner.suffix,
           owner.volume,
           work,
-          owner.newClock());
+          owner.clocks);
     }
 
     @Override

@@ -80,7 +80,8 @@ public final class SlowDisks {
       Path path = directory.path();
       DiskSpeed speed = new DiskSpeed(path, config.storage().diskTimeoutMs() / CHECK_MS);
       directories.put(
-          path, new Watched(path, logDirs.directoryId(path), new SyncProbe(home, path), speed));
+          path,
+          new Watched(path, logDirs.directoryId(path), new SyncProbe(home, tasks, path), speed));
     }
     local.partitions().faults().measureSyncsBy(this::syncTimes);
   }

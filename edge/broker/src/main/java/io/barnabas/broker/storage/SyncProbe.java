@@ -5,6 +5,8 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -13,19 +15,22 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times the sync of one byte in a log directory. It has a thread of its own from its first use on,
- * so it measures the device and not our queues. To be used on the home shard.
+ * Times the sync of one byte in a log directory. It has a thread of its own while it is in use, so
+ * it measures the device and not our queues. To be used on the home shard.
  */
 final class SyncProbe {
   private static final long NOT_RUNNING = Long.MIN_VALUE;
+  private static final long IDLE_MS = 10_000;
 
   private final Shard home;
   private final Path directory;
+  private final Task expiry;
   private @Nullable CommitLane<Path, Long> lane;
   private volatile long beganNs = NOT_RUNNING;
   private volatile long lastMs;
 
-  SyncProbe(Shard home, Path directory) {
+  SyncProbe(Shard home, Tasks tasks, Path directory) {
+    this.expiry = tasks.timer("sync probe expiry", this::close);
     this.home = home;
     this.directory = directory;
   }
@@ -44,6 +49,7 @@ final class SyncProbe {
     if (lane == null) {
       lane = home.disk().of(directory).commitLane((volume, _) -> List.of(time(volume)));
     }
+    expiry.runIn(IDLE_MS);
     beganNs = home.clock().monotonicNs();
     Stages.whenDone(
         lane.submit(home, directory),
@@ -72,6 +78,7 @@ final class SyncProbe {
   void close() {
     if (lane != null) {
       lane.close();
+      lane = null;
     }
   }
 }
