@@ -23,11 +23,15 @@ import java.util.concurrent.CompletionStage;
 final class FollowerWrites {
   private static final long PATIENCE_MS = 50;
 
+  /** On one disk, a fetch that goes ahead misses the running sync and delays the next. */
+  private static final long ONE_DISK_PATIENCE_MS = 1_000;
+
   private final Shard shard;
   private final long maxHeldBytes;
   private final Runnable onLateEnd;
   private final DeadlineTimer timer;
   private final Set<PartitionFollower> writing = new HashSet<>();
+  private final Set<Path> directories = new HashSet<>();
 
   /** Followers whose last write was late: no fetch waits for their next. */
   private final Set<FetchKey> slow = new HashSet<>();
@@ -59,7 +63,10 @@ final class FollowerWrites {
 
   /** Completes when the next fetch is to go out. */
   CompletionStage<Void> await(List<Write> writes, long responseBytes) {
-    long dueNs = timer.after(PATIENCE_MS);
+    for (Write write : writes) {
+      directories.add(directoryOf(write.follower()));
+    }
+    long dueNs = timer.after(directories.size() > 1 ? PATIENCE_MS : ONE_DISK_PATIENCE_MS);
     deadlineNs = dueNs;
     round = new CompletableFuture<>();
     timer.watch(dueNs);
