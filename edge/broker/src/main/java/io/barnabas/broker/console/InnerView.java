@@ -5,6 +5,7 @@ import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.security.BootstrapUsers;
 import io.barnabas.broker.security.ConsoleAccounts;
+import io.barnabas.broker.storage.SlowDisks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.console.figures.AuditEvent;
@@ -29,6 +30,7 @@ import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.protocol.Principal;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -138,6 +140,13 @@ public final class InnerView implements ObservedBroker, ObservedNode {
         .remoteMetrics()
         .map(it -> it.status(shard, _ -> false).toCompletableFuture().join().troubles())
         .orElse(Map.of());
+  }
+
+  @Internal
+  @Override
+  public List<String> slowDirectories() {
+    SlowDisks disks = metrics.health(config).member().slowDisks();
+    return config.storage().logDirs().stream().filter(it -> disks.isSlow(Path.of(it))).toList();
   }
 
   @Override

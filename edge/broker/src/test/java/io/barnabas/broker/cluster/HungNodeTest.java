@@ -299,4 +299,22 @@ class HungNodeTest {
       assertThat(write(client, 0)).isEqualTo(ErrorCode.NONE);
     }
   }
+
+  @ParameterizedTest
+  @CsvSource({"1,2", "1,3", "3,1"})
+  void clientsOfALeaderThatLosesOnePeerGoOn(int leader, int peer) {
+    start(Map.of());
+    cluster.link(leader, peer).cut();
+    cluster.link(peer, leader).cut();
+    WireClient client = cluster.connect(leader);
+    long startMs = nowMs();
+    cluster.await(
+        () -> {
+          MetadataResponse told = client.ask(12, new MetadataRequest().topics(null));
+          int named = told.topics().getFirst().partitions().get(leader - 1).leaderId();
+          return write(cluster.connect(named), leader - 1) == ErrorCode.NONE;
+        });
+
+    assertThat(nowMs() - startMs).as("1.5 times replica.lag.time.max.ms").isLessThan(46_000);
+  }
 }

@@ -17,6 +17,7 @@ import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.message.ProduceRequest;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -177,7 +178,7 @@ class SlowReplicaTest {
     "3,2,600,300,150",
     "3,1,1000,1000,0",
     "3,3,1000,0,0",
-    "2,1,1000,0,0",
+    "2,2,1000,0,0",
     "1,1,1000,0,0",
     "3,2,100,0,0"
   })
@@ -289,5 +290,45 @@ class SlowReplicaTest {
     topic.pass(4);
 
     assertThat(topic.partition().isr()).containsExactly(1, 2);
+  }
+
+  @Test
+  void oneOfTwoReplicasLeavesWhereTheMinimumIsOne() {
+    start(2, 1);
+    slow(1, 1_000);
+    writeFor(15);
+    assertThat(partitions()).noneMatch(it -> it.isr().contains(1));
+    assertWritesWithin(600);
+    slow(1, 0);
+    pass(25_000);
+    assertThat(partitions()).allMatch(it -> it.isr().size() == 2);
+  }
+
+  @Test
+  void followersOnOrdinarySlowDisksShareTheirSyncs() {
+    start(3, 2);
+    var wide = new CreatableTopic().name("wide").numPartitions(24).replicationFactor((short) 3);
+    cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(wide)));
+    pass(2_000);
+    List.of(1, 2, 3).forEach(it -> slow(it, 150));
+    long waitedNs = 0;
+    for (int round = 0; round < 8; round++) {
+      WireClient client = cluster.connect(1);
+      int sent = 0;
+      for (int i = 0; i < 24; i++) {
+        if (cluster.image(3).topics().find("wide").partition(i).leader() == 1) {
+          for (int k = 0; k < 3; k++, sent++) {
+            client.send(9, Topics.request(-1, "wide", Map.of(i, Topics.batch(100))));
+          }
+          pass(20);
+        }
+      }
+      long startNs = cluster.world().nowNs();
+      for (; sent > 0; sent--) {
+        client.receive(9, new ProduceRequest());
+      }
+      waitedNs += cluster.world().nowNs() - startNs;
+    }
+    assertThat(waitedNs / 8 / MS_NS).isLessThan(400);
   }
 }

@@ -33,6 +33,7 @@ final class AlertText {
           "%2$,d replicas of this broker can't be written: their disk is full, hangs or has failed.";
       case CONTROLLER_DOWN -> "Controller %1$s is down: it does not fetch from the active one.";
       case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
+      case DISK_SLOW -> "Slow disk: syncs in log directory %1$s take 200 ms or more.";
       case NEAR_LIMIT -> "The limit on %1$s is %2$d%% used. At 100%% this node refuses new ones.";
       case TASK_FAILING -> "Task '%1$s' keeps failing or has stopped. barnabas doctor says more.";
       case UNEXPECTED_FAILURE ->
@@ -69,6 +70,7 @@ final class AlertText {
           case REPLICA_UNWRITABLE -> "all replicas of this broker can be written.";
           case CONTROLLER_DOWN -> "controller %1$s is no longer down.";
           case DISK_FILLS -> "log directory %1$s has enough free space.";
+          case DISK_SLOW -> "log directory %1$s is no longer slow.";
           case NEAR_LIMIT -> "the limit on %1$s is less than 80%% used.";
           case REMOTE_STORAGE ->
               finding.about().isEmpty()

@@ -26,6 +26,7 @@ record Finding(Kind kind, String about, long count, long seconds, String detail)
     TASK_FAILING(2, false),
     UNEXPECTED_FAILURE(1, false),
     DISK_FILLS(2, false),
+    DISK_SLOW(1, false),
     REMOTE_STORAGE(2, false),
     MIRROR_LINK(3, false),
     MIRROR_LAG(2, false),

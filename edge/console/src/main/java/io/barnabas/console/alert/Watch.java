@@ -196,6 +196,9 @@ public final class Watch implements AutoCloseable {
       alerting.report(LimitCheck.findings(broker.limitUsage()), LimitCheck::checks);
       alerting.report(MirrorCheck.findings(broker.mirrors()), MirrorCheck::checks);
       alerting.report(
+          broker.slowDirectories().stream().map(it -> Finding.of(Kind.DISK_SLOW, it, 0)).toList(),
+          it -> it.kind() == Kind.DISK_SLOW);
+      alerting.report(
           broker.remoteTroubles().entrySet().stream()
               .map(it -> new Finding(Kind.REMOTE_STORAGE, it.getKey(), 0, 0, it.getValue()))
               .toList(),

@@ -24,6 +24,12 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
     return Map.of();
   }
 
+  /** The log directories whose syncs have been slow for a while. */
+  @Internal
+  default List<String> slowDirectories() {
+    return List.of();
+  }
+
   /** As {@link RemoteStatus#troubles}. Waits for all shards. */
   @Internal
   default Map<String, String> remoteTroubles() {

@@ -16,6 +16,7 @@ const places = {
   LAG_UNKNOWN: '/groups',
   MORE_GROUPS_BEHIND: '/groups',
   HISTORY_FAILED: '/alerts',
+  DISK_SLOW: '/alerts',
   REMOTE_STORAGE: '/alerts',
   TASK_FAILING: '/alerts',
   UNEXPECTED_FAILURE: '/alerts',
