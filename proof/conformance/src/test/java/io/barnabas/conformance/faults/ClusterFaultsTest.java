@@ -1,6 +1,5 @@
 package io.barnabas.conformance.faults;
 
-
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
