@@ -11,6 +11,7 @@ import io.barnabas.log.FileChange;
 import io.barnabas.log.LeaderEpochs;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogException;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.LogState;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.directory.PartitionMetadata;
@@ -234,18 +235,22 @@ public final class LogAppender {
 
   /**
    * The syncs overlap with the group's own. The topic id is durable before the first record is in a
-   * segment, or a recreated topic could inherit that; the write of the epochs syncs the folder.
+   * segment, or a recreated topic could inherit that; the write of the epochs syncs the folder. The
+   * folder's own name is synced too: by that a start finds the journal that has the records.
    */
   private void writeEpochsBeside(WriteStep.Group group) {
     FileChange epochs = epochsWrite();
-    Path topicId = state.identity().folder().resolve(PartitionMetadata.FILE_NAME);
+    LogIdentity log = state.identity();
+    FileChange claim =
+        volume -> {
+          Flusher.sync(volume, log.folder().resolve(PartitionMetadata.FILE_NAME));
+          volume.syncDirectory(log.directory());
+        };
     boolean isFirst = isFirst(group);
     group.writeBeside(
         () -> {
           CompletionStage<?> claimed =
-              isFirst
-                  ? flushLane.submit(FileChange.work(volume -> Flusher.sync(volume, topicId)))
-                  : Stages.done();
+              isFirst ? flushLane.submit(FileChange.work(claim)) : Stages.done();
           return lane.submit(FileChange.work(epochs)).runAfterBoth(claimed, () -> {});
         });
   }
