@@ -29,6 +29,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -59,6 +60,7 @@ public final class LogDirs {
   private final Map<TopicPartition, Path> wishes = new LinkedHashMap<>();
   private Supplier<CompletionStage<Boolean>> metadataDirBackup =
       () -> CompletableFuture.completedStage(true);
+  private Consumer<OwnedDirectory> onOpened = _ -> {};
   private volatile List<Path> cordoned = List.of();
   private Optional<Uuid> metadataDirId = Optional.empty();
   private Function<Path, OptionalLong> usableBytes = _ -> OptionalLong.of(0);
@@ -73,6 +75,13 @@ public final class LogDirs {
   void add(OwnedDirectory directory, Collection<TopicPartition> partitions) {
     owned.add(directory);
     partitions.forEach(it -> placement.add(it, directory.directory()));
+    onOpened.accept(directory);
+  }
+
+  /** Tells of each directory that is open, now or later. */
+  void follow(Consumer<OwnedDirectory> listener) {
+    owned.forEach(listener);
+    onOpened = onOpened.andThen(listener);
   }
 
   static List<TopicPartition> partitionsIn(List<PartitionFolder> folders) {

@@ -22,11 +22,11 @@ import io.barnabas.replication.PartitionLeader;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
  * Finds the replicas whose disk is far slower than their peers'. It rests until a write is slow.
@@ -47,7 +47,7 @@ public final class SlowDisks {
   private final Tasks tasks;
   private final Task checks;
   private final Task probes;
-  private final Map<Path, Watched> directories = new LinkedHashMap<>();
+  private final Map<Path, Watched> directories = new ConcurrentSkipListMap<>();
   private final Set<Path> suspects = ConcurrentHashMap.newKeySet();
 
   /** By broker and directory id. Kafka's brokers and those before 0.4 tell of none. */
@@ -76,14 +76,15 @@ public final class SlowDisks {
     this.tasks = new Tasks(home);
     this.checks = tasks.timer("slow disk check", this::check);
     this.probes = tasks.timer("sync probe", () -> directories.keySet().forEach(this::probe));
-    for (OwnedDirectory directory : logDirs.owned()) {
-      Path path = directory.path();
-      DiskSpeed speed = new DiskSpeed(path, config.storage().diskTimeoutMs() / CHECK_MS);
-      directories.put(
-          path,
-          new Watched(path, logDirs.directoryId(path), new SyncProbe(home, tasks, path), speed));
-    }
+    logDirs.follow(this::watch);
     local.partitions().faults().measureSyncsBy(this::syncTimes);
+  }
+
+  private void watch(OwnedDirectory directory) {
+    Path path = directory.path();
+    DiskSpeed speed = new DiskSpeed(path, config.storage().diskTimeoutMs() / CHECK_MS);
+    directories.put(
+        path, new Watched(path, directory.id(), new SyncProbe(home, tasks, path), speed));
   }
 
   /** Any thread. */
