@@ -82,10 +82,13 @@ public final class AbsentDirectories {
   private Map<Uuid, String> unrecorded(DirectorySurvey survey) {
     BrokerRegistration lastRun = given.get().image().brokers().get(given.get().nodeId());
     ArrayDeque<Uuid> gone = new ArrayDeque<>(lastRun == null ? List.of() : lastRun.logDirs());
+    boolean hadSharedId = Set.copyOf(gone).size() < gone.size();
     boolean isSameMachine = gone.removeAll(logDirs.directoryIds());
     if (isSameMachine
         && (survey.hasRoster()
-            || (gone.isEmpty() && absent().stream().allMatch(given.get()::mayBeNew)))) {
+            || (gone.isEmpty()
+                && !hadSharedId
+                && absent().stream().allMatch(given.get()::mayBeNew)))) {
       return Map.of();
     }
     // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.

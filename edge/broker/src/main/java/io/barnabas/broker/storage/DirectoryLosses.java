@@ -16,6 +16,7 @@ import io.barnabas.log.FileChange;
 import io.barnabas.log.directory.DataLossMarker;
 import io.barnabas.log.directory.IncarnationFile;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.protocol.primitive.Uuid;
@@ -75,7 +76,9 @@ public final class DirectoryLosses {
   private CompletionStage<Void> assess(OwnedDirectory owned, BrokerRegistration lastRun) {
     LogDirectory directory = owned.directory();
     Path path = directory.path();
-    if (!lastRun.logDirs().contains(owned.id())) {
+    // The id that it had in the last run; one that was shared has been replaced since.
+    Uuid id = directory.metaProperties().flatMap(MetaProperties::directoryId).orElse(owned.id());
+    if (!lastRun.logDirs().contains(id)) {
       return logDirs.directoryIds().containsAll(lastRun.logDirs())
           ? CompletableFuture.completedStage(null)
           : mark(path, DataLoss.likely(path + " was wiped or replaced"));

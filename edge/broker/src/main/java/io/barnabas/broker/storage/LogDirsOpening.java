@@ -15,6 +15,7 @@ import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -137,7 +138,10 @@ final class LogDirsOpening {
   private CompletionStage<Void> openEach(Predicate<Path> isDue) {
     return Stages.each(
         shard,
-        unopened().stream().filter(isDue).toList(),
+        unopened().stream()
+            .filter(isDue)
+            .sorted(Comparator.comparing(this::hasIdOfMetadataDir))
+            .toList(),
         1,
         path -> open(path, this::add).exceptionallyCompose(recovery(it -> leaveOut(path, it))));
   }
@@ -171,16 +175,40 @@ final class LogDirsOpening {
     Optional<MetaProperties> found = directory.metaProperties();
     Optional<String> cluster = Optional.of(logDirs.clusterId());
     DirectoryOwner.check(directory.path(), found, cluster, node.nodeId(), version);
-    Optional<Uuid> id = found.flatMap(MetaProperties::directoryId).or(() -> Optional.of(uuid()));
     // The roster would not miss one of two directories with one id.
-    if (id.filter(logDirs.directoryIds()::contains).isPresent()) {
-      throw new ForeignDirectoryException(
-          "Log directory %s has the same directory.id as another one: take the copy out of log.dirs. If both are needed, delete that line from the copy's meta.properties and meta.properties.backup"
-              .formatted(directory.path()));
-    }
+    Optional<Uuid> id =
+        found
+            .flatMap(MetaProperties::directoryId)
+            .filter(it -> !isTaken(it, directory))
+            .or(() -> Optional.of(uuid()));
     MetaProperties own = new MetaProperties(version, cluster, node.nodeId(), id);
     return (found.equals(Optional.of(own)) ? Stages.done() : directory.write(own))
         .thenApply(_ -> new OwnedDirectory(directory, own));
+  }
+
+  /** Whether an open directory has the id. Refuses a copy of that directory. */
+  private boolean isTaken(Uuid id, LogDirectory directory) {
+    OwnedDirectory twin =
+        logDirs.owned().stream().filter(it -> it.id().equals(id)).findAny().orElse(null);
+    if (twin == null) {
+      return false;
+    }
+    if (LogDirs.partitionsIn(directory.partitionFolders()).stream()
+        .anyMatch(it -> logDirs.placement().mayBeIn(it, twin.directory()))) {
+      throw new ForeignDirectoryException(
+          "Log directories %s and %s have the same directory.id and a partition in common: take the copy out of log.dirs. If both are needed, delete that line from the copy's meta.properties and meta.properties.backup"
+              .formatted(twin.path(), directory.path()));
+    }
+    log.warn("{} has the directory.id of {}, and gets a new one", directory.path(), twin.path());
+    return true;
+  }
+
+  /** Such a folder is opened last, and so gets a new id: the quorum knows its voter by the old. */
+  private boolean hasIdOfMetadataDir(Path path) {
+    Optional<Uuid> id = survey.owner(path).flatMap(MetaProperties::directoryId);
+    Optional<Path> other = node.metadataDir().filter(it -> !it.equals(path));
+    return id.isPresent()
+        && id.equals(other.flatMap(survey::owner).flatMap(MetaProperties::directoryId));
   }
 
   private CompletionStage<Void> leaveOut(Path path, Throwable failure) {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
@@ -271,10 +272,44 @@ class MissingDiskTest {
     assertThat(volume.list(B)).hasSize(1);
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void ofTwoDirectoriesWithOneIdThatWithTheMetadataLogKeepsIt(boolean isFirst) throws IOException {
+    fillAndStop();
+    mounts.dropRosters();
+    MetaProperties shared = MetaProperties.read(volume, A).orElseThrow();
+    volume.replace(B.resolve("meta.properties"), shared.encode());
+    broker.set("log.dirs", isFirst ? BOTH : B + "," + A).set("metadata.log.dir", A.toString());
+    broker.start();
+    assertThat(List.of(produce(0), produce(1))).containsOnly(1L);
+    assertThat(offline()).isEmpty();
+    assertThat(MetaProperties.read(volume, A)).contains(shared);
+
+    broker.stop();
+    mounts.unmount(B);
+    broker.start();
+    assertThat(produce(1)).isEqualTo(REFUSED);
+  }
+
+  @Test
+  void theSyncsOfADiskThatReturnsAreTimed() throws IOException {
+    fillAndStop();
+    mounts.unmount(B);
+    broker.start();
+    mounts.mount(B);
+    broker.runForMs(2_000);
+    broker.volume().slowSyncsBy(B, 1_000_000_000);
+    broker.connect().ask(4, SyncTimes.request());
+    broker.runForMs(3_000);
+
+    assertThat(SyncTimes.in(broker.connect().ask(4, SyncTimes.request())).directories())
+        .anyMatch(it -> it.syncMs() >= 1_000);
+  }
+
   @Test
   void aCopyOfADirectoryIsRefusedBesideTheOriginal() throws IOException {
     fillAndStop();
-    volume.createDirectories(C);
+    volume.createDirectories(C.resolve("orders-1"));
     volume.replace(C.resolve("meta.properties"), volume.readFully(B.resolve("meta.properties")));
     broker.set("log.dirs", BOTH + "," + C);
 
