@@ -222,6 +222,7 @@ public final class LocalPartitions {
     public void resume(Predicate<TopicPartition> isReady) {
       logDirWatch.refresh();
       Objects.requireNonNull(hosting).resume(isReady);
+      logDirMoves.resume();
     }
   }
 

@@ -1,6 +1,7 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
@@ -209,6 +210,10 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     if (mover != null) {
       mover.move(order);
     }
+  }
+
+  CompletionStage<Void> moveRecorded() {
+    return mover == null ? Stages.done() : mover.recorded();
   }
 
   /** The copy of the log in the directory that it is being moved to. */

@@ -1,9 +1,13 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.FileChange;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.LogLanes;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.Replica;
@@ -53,8 +57,11 @@ final class PartitionMover implements FutureReplica.Mover {
   private final Host host;
   private @Nullable Move move;
 
-  /** When the copies of earlier moves are gone; the next may have the same name. */
-  private CompletionStage<Void> cleared = CompletableFuture.completedStage(null);
+  /** An order that came during the last steps of a move. */
+  private @Nullable MoveOrder following;
+
+  /** In turn, since the next copy may have the name of the last. */
+  private CompletionStage<Void> folderChanges = Stages.done();
 
   private @Nullable LogSwitch switching;
   private CompletableFuture<Void> settled = CompletableFuture.completedFuture(null);
@@ -74,21 +81,34 @@ final class PartitionMover implements FutureReplica.Mover {
 
   /**
    * Begins to move the log, in place of a move to another directory that may be under way; to where
-   * it is already means to let it stay there. During the last steps of a move another is not begun.
+   * it is already means to let it stay there. During the last steps of a move another waits.
    */
   void move(MoveOrder order) {
+    following = switching == null ? null : order;
     if (switching != null
         || (move != null && move.directory().equals(order.target().directory()))) {
       return;
     }
-    CompletionStage<Void> before = cancel();
+    Stages.watch(cancel());
     if (order.target().directory().equals(replica.log().identity().directory())) {
       return;
     }
     Move next = new Move(order, new FutureReplica(replica, order.copy(), this));
     move = next;
     log.info("Partition {} is being moved to {}", replica.log().topicPartition(), next.directory());
-    Stages.runAfter(before, () -> addIfWanted(next));
+    changeFolder(order.copy(), volume -> volume.createDirectoriesDurably(order.copy().folder()));
+    Stages.runAfter(folderChanges, () -> addIfWanted(next));
+  }
+
+  /** Completes when the next start would know of the last order: by the copy's folder. */
+  CompletionStage<Void> recorded() {
+    return folderChanges;
+  }
+
+  private void changeFolder(LogIdentity copy, FileChange change) {
+    Lane lane = LogLanes.of(shard, copy).flush();
+    folderChanges =
+        folderChanges.thenCompose(_ -> Stages.settled(lane.submit(FileChange.work(change))));
   }
 
   /** Null without a move. */
@@ -119,11 +139,20 @@ final class PartitionMover implements FutureReplica.Mover {
     if (cancelled != null) {
       move = null;
       host.resume();
-      cleared = cleared.thenCombine(Stages.settled(cancelled.future().discard()), (_, _) -> null);
+      folderChanges =
+          folderChanges.thenCombine(Stages.settled(cancelled.future().discard()), (_, _) -> null);
+      LogIdentity copy = cancelled.order().copy();
+      changeFolder(
+          copy,
+          volume -> {
+            if (volume.deleteRecursively(copy.folder())) {
+              volume.syncDirectory(copy.directory());
+            }
+          });
       queue.remove(cancelled.future());
       listener.onGivenUp(replica.log().topicPartition());
     }
-    return cleared;
+    return folderChanges;
   }
 
   @Override
@@ -171,6 +200,9 @@ final class PartitionMover implements FutureReplica.Mover {
       listener.onGivenUp(place.identity().topicPartition());
     }
     settledSwitch.deleteRest(place);
+    if (following != null) {
+      move(following);
+    }
     host.resume();
   }
 
@@ -201,6 +233,7 @@ final class PartitionMover implements FutureReplica.Mover {
 
   private CompletionStage<Void> settle() {
     if (switching != null) {
+      following = null;
       switching.giveUp();
     }
     return settled;

@@ -2,6 +2,7 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.Role;
 import java.util.ArrayList;
@@ -60,6 +61,19 @@ public final class Partitions {
     ShardPartitions owner = ownerOf(partition);
     return ShardQuestion.ask(
         asker, owner.shard(), () -> owner.askToAppend(partition, bytes, question));
+  }
+
+  /** Begins to move a log; completes when a restart would go on with that. */
+  @Internal
+  public CompletionStage<Void> move(Shard asker, MoveOrder order) {
+    TopicPartition name = order.target().topicPartition();
+    ShardPartitions owner = ownerOf(name);
+    order(name, it -> it.move(order));
+    // Like a question, the order waits while the log opens or changes its place.
+    PartitionQuestion<Void> turn = PartitionQuestion.toAny(_ -> Stages.done());
+    return Stages.settled(ShardQuestion.askLater(asker, owner.shard(), () -> owner.ask(name, turn)))
+        .thenCompose(
+            _ -> ShardQuestion.askLater(asker, owner.shard(), () -> owner.moveRecorded(name)));
   }
 
   /** The shard that a partition belongs to, hosted or not. */

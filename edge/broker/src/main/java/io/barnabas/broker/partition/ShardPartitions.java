@@ -373,6 +373,11 @@ public final class ShardPartitions {
     }
   }
 
+  CompletionStage<Void> moveRecorded(TopicPartition partition) {
+    HostedPartition hosted = partitions.get(partition);
+    return hosted == null ? Stages.done() : hosted.moveRecorded();
+  }
+
   /** The copies of logs that are to be in another directory. */
   public List<FutureReplica> futureReplicas() {
     return partitions.values().stream().flatMap(hosted -> hosted.future().stream()).toList();

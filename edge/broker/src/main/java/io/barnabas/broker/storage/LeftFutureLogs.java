@@ -45,12 +45,32 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
       return directory.delete(folder);
     }
     if (logDirs.has(partition)) {
-      logDirs.wish(partition, directory.path());
-      return directory.delete(folder);
+      return LogDirs.lane(shard, directory.path())
+          .submit(volume -> empty(volume, directory.path().resolve(folder.name())))
+          .thenAccept(
+              exists -> {
+                if (exists) {
+                  logDirs.wish(partition, directory.path());
+                }
+              });
     }
     return logDirs.whyOffline(partition).isPresent()
         ? Stages.done()
         : promote(directory, folder, topicId.get());
+  }
+
+  /** The folder stays, so that another crash does not forget the move. False if there is none. */
+  private static boolean empty(Volume volume, Path copy) throws IOException {
+    if (!volume.exists(copy)) {
+      return false;
+    }
+    for (Volume.Entry entry : volume.list(copy)) {
+      if (!entry.isFolder()) {
+        volume.delete(copy.resolve(entry.name()));
+      }
+    }
+    volume.syncDirectory(copy); // or a crash could leave a part that passes for a complete copy
+    return true;
   }
 
   private CompletionStage<Void> promote(

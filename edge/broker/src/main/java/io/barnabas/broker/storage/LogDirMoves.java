@@ -6,7 +6,9 @@ import io.barnabas.broker.partition.MoveOrder;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
@@ -15,11 +17,14 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -27,6 +32,9 @@ import java.util.function.Supplier;
  * used on the home shard, but for {@link #alter}.
  */
 public final class LogDirMoves {
+  /** A hung disk or a long recovery holds a response no longer. */
+  private static final long MAX_WAIT_MS = 5_000;
+
   private final Shard home;
   private final LogDirs logDirs;
   private final LogDirWatch watch;
@@ -52,7 +60,28 @@ public final class LogDirMoves {
   /** Hears of moves from now on, and begins those anew that the last run did not finish. */
   public void start() {
     partitions.orderAll(shard -> shard.tellOfMoves(new Remembering(shard)));
-    logDirs.takeWishes().forEach(this::begin);
+    resume();
+  }
+
+  /** The folders that {@link LeftFutureLogs} has emptied go once the moves have new ones. */
+  @Internal
+  public void resume() {
+    Map<TopicPartition, CompletionStage<Void>> recorded = new HashMap<>();
+    Map<TopicPartition, Path> wishes = logDirs.takeWishes();
+    wishes.forEach((partition, path) -> begin(partition, path, it -> recorded.put(partition, it)));
+    for (LogDirectory directory : logDirs.directories()) {
+      for (PartitionFolder folder : directory.partitionFolders()) {
+        TopicPartition name = folder.topicPartition();
+        if (folder.kind() == PartitionFolder.Kind.FUTURE
+            && wishes.containsKey(name)
+            && logDirs.has(name)) {
+          Stages.watch(
+              recorded
+                  .getOrDefault(name, Stages.done())
+                  .thenCompose(_ -> directory.delete(folder)));
+        }
+      }
+    }
   }
 
   /** Begins to move logs; completes on the asking shard with Kafka's error code for each. */
@@ -63,12 +92,14 @@ public final class LogDirMoves {
         home,
         () -> {
           Map<TopicPartition, ErrorCode> answers = new LinkedHashMap<>();
-          wanted.forEach((partition, path) -> answers.put(partition, begin(partition, path)));
-          return CompletableFuture.completedStage(answers);
+          List<CompletionStage<Void>> recorded = new ArrayList<>();
+          wanted.forEach((name, path) -> answers.put(name, begin(name, path, recorded::add)));
+          return Stages.all(recorded).applyToEither(Stages.after(home, MAX_WAIT_MS), _ -> answers);
         });
   }
 
-  private ErrorCode begin(TopicPartition partition, Path path) {
+  private ErrorCode begin(
+      TopicPartition partition, Path path, Consumer<CompletionStage<Void>> onOrdered) {
     Optional<String> copyName = PartitionFolder.futureName(partition, home.randomness().nextUuid());
     if (copyName.isEmpty()) {
       return ErrorCode.INVALID_TOPIC_EXCEPTION;
@@ -93,16 +124,16 @@ public final class LogDirMoves {
     }
     logDirs.directories().stream()
         .filter(directory -> directory.path().equals(path))
-        .forEach(directory -> order(directory, partition, topic, copyName.get()));
+        .forEach(directory -> onOrdered.accept(order(directory, partition, topic, copyName.get())));
     return ErrorCode.NONE;
   }
 
-  private void order(
+  private CompletionStage<Void> order(
       LogDirectory directory, TopicPartition partition, TopicImage topic, String copyName) {
     LogIdentity target = directory.identity(partition, topic.id());
     LogIdentity copy = new LogIdentity(directory.path().resolve(copyName), partition, topic.id());
     logDirs.placement().expect(partition, directory);
-    partitions.order(partition, shard -> shard.move(new MoveOrder(copy, target)));
+    return partitions.move(home, new MoveOrder(copy, target));
   }
 
   /** Hears of the moves of one shard. */

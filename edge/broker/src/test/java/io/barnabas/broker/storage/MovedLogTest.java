@@ -165,6 +165,60 @@ class MovedLogTest {
     assertThat(produce().baseOffset()).isEqualTo(6);
   }
 
+  /** On one shard, behind a throttled move. */
+  private void queueAMove() {
+    broker = new SimulatedBroker(1).set("log.dirs", A + "," + B);
+    broker.set("replica.alter.log.dirs.io.max.bytes.per.second", "100000");
+    startWithRecords();
+    topics().create("first", 1);
+    IntStream.range(0, 6).forEach(_ -> topics().produce("first", 0, Topics.batch(MB / 4)));
+    alter("first", A);
+    assertThat(alter(TOPIC, B)).isEqualTo(ErrorCode.NONE);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aQueuedMoveOutlastsPowerCutsUnlessItIsCancelled(boolean isCancelled) throws IOException {
+    queueAMove();
+    if (isCancelled) {
+      alter(TOPIC, A);
+    }
+    for (int i = 0; i < 3; i++) {
+      broker.crash();
+      broker.start();
+    }
+    broker.runForMs(60_000);
+
+    assertIsIn(isCancelled ? A : B);
+  }
+
+  @Test
+  void aMoveGoesOnWhenItsDirectoryReturns() throws IOException {
+    queueAMove();
+    broker.stop();
+    new Mounts(broker.volume()).unmount(B);
+    broker.start();
+    new Mounts(broker.volume()).mount(B);
+    broker.runForMs(60_000);
+
+    assertIsIn(B);
+  }
+
+  @Test
+  void aMoveThatIsWantedDuringTheLastStepsOfAnotherFollowsIt() throws IOException {
+    start();
+    broker.volume().slowSyncsBy(20_000_000);
+    alter(TOPIC, B);
+    for (int ms = 0; ms < 5_000 && broker.volume().exists(A.resolve("orders-0")); ms++) {
+      broker.runForMs(1);
+    }
+    assertThat(alter(TOPIC, A)).isEqualTo(ErrorCode.NONE);
+    broker.runForMs(10_000);
+
+    assertIsIn(A);
+    assertThat(produce().baseOffset()).isOne();
+  }
+
   @Test
   void aMoveToADirectoryWithoutRoomIsGivenUp() throws IOException {
     broker.set("log.disk.reserve.bytes", Long.toString(1L << 32));
@@ -250,6 +304,21 @@ class MovedLogTest {
     assertThat(Topics.error(topics().produce("first", 0, Topics.batch(1))))
         .isEqualTo(ErrorCode.NONE);
     assertThat(broker.volume().exists(A.resolve("first-0"))).isTrue();
+  }
+
+  @Test
+  void aNewPartitionStaysWithItsJournalInAPowerCut() {
+    start();
+    for (int i = 0; i < 6; i++) {
+      produce(); // the journal's first file syncs the directory
+      alter("new" + i, A);
+      topics().create("new" + i, 1);
+      topics().produce("new" + i, 0, Topics.batch(10));
+      broker.crash();
+      broker.start();
+
+      assertThat(topics().produce("new" + i, 0, Topics.batch(10)).baseOffset()).isOne();
+    }
   }
 
   @Test
