@@ -68,6 +68,40 @@ class JournalBypassTest {
   }
 
   @Test
+  void aFloodIsWrittenOnceButForTheStartOfEachSegment() throws IOException {
+    fixture = new LogFixture(1, true, new JournalTerms(64 << 20, 2), 32 << 20);
+    log = fixture.open(LogFixture.segmentsOf(16_100_000), StartPoint.UNKNOWN);
+    fixture.volume.slowSyncsBy(10_000_000);
+    String value = "x".repeat(1_000_000);
+    for (int i = 0; i < 36; i++) {
+      append(value);
+    }
+
+    long twiceBytes = 0;
+    for (Path file : fixture.volume.fileSizes().keySet()) {
+      if (file.toString().endsWith(".journal")) {
+        for (byte it : fixture.volume.content(file)) {
+          twiceBytes += it == 'x' ? 1 : 0;
+        }
+      }
+    }
+    assertThat(twiceBytes / value.length()).isEqualTo(2L * log.segmentCount());
+    assertThat(afterCrash().equals(acknowledged)).isTrue();
+  }
+
+  @Test
+  void aPowerCutKeepsTheWriteThatHasWaitedForTheFlushOfARoll() {
+    for (int seed = 0; seed < 8; seed++) {
+      open(seed, LogFixture.segmentsOf(1_900_000));
+      fixture.volume.slowSyncsBy(10_000_000);
+      for (int i = 0; i < 6; i++) {
+        append(i + LARGE.repeat(3));
+      }
+      assertThat(afterCrash().equals(acknowledged)).as("seed %d", seed).isTrue();
+    }
+  }
+
+  @Test
   void aPowerCutAtAnyMomentKeepsWhatWasAcknowledgedInEitherWay() {
     for (int seed = 0; seed < 60; seed++) {
       open(seed, LogFixture.segmentsOf(700_000));

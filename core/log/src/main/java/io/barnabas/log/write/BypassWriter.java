@@ -2,6 +2,7 @@ package io.barnabas.log.write;
 
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
+import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.TailMemory;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -15,11 +16,13 @@ import org.jspecify.annotations.Nullable;
  * are durable.
  *
  * <p>A mark speaks for the whole log. So older segments and the names of files are synced before a
- * segment's first bypassed group. Nobody waits for that: until then, groups go through the journal.
+ * segment's first bypassed group. Until then groups go through the journal, so light traffic does
+ * not wait. A flood does: it would be written twice, and delay those syncs.
  */
 public final class BypassWriter implements LogWriter {
   private static final int SMALLEST_PART = 16;
   private static final long MAX_CREDIT_BYTES = 2 << 20;
+  private static final long MAX_DETOUR_BYTES = 1 << 20;
 
   /** After such a pause the disk has kept up, and one sync is quicker than two. */
   private static final long CREDIT_LIFETIME_NS = 250_000_000;
@@ -29,7 +32,6 @@ public final class BypassWriter implements LogWriter {
   private final Flusher flusher;
   private final TailMemory memory;
 
-  private boolean isPreparing;
   private @Nullable CompletionStage<Void> room;
   private boolean isWaiting;
   private boolean isClosed;
@@ -44,6 +46,9 @@ public final class BypassWriter implements LogWriter {
 
   private long busyAtNs;
 
+  /** Of the large groups that have taken the journal during the flush that they began. */
+  private long detourBytes;
+
   public BypassWriter(TailWriter tails, JournaledLog journaled, Flusher flusher) {
     this.tails = tails;
     this.journaled = journaled;
@@ -52,17 +57,19 @@ public final class BypassWriter implements LogWriter {
   }
 
   boolean takes(WriteStep.Group group) {
-    return isLarge(group) && flusher.isDurableBefore(group.segment());
+    boolean isFlood = group.position() > 0 && detourBytes + group.sizeBytes() > MAX_DETOUR_BYTES;
+    return isLarge(group) && (isFlood || flusher.isDurableBefore(group.segment()));
   }
 
   /** Begins the syncs that a large group finds missing. A flush syncs no name of an empty file. */
   void prepareFor(WriteStep.Group group) {
-    if (!isPreparing
-        && group.position() > 0
-        && isLarge(group)
-        && !flusher.isDurableBefore(group.segment())) {
-      isPreparing = true;
-      Stages.whenDone(flusher.sync(), (_, _) -> isPreparing = false);
+    if (group.position() == 0 || !isLarge(group)) {
+      return;
+    }
+    boolean isPreparing = detourBytes > 0;
+    detourBytes += group.sizeBytes();
+    if (!isPreparing) {
+      Stages.whenDone(flusher.sync(), (_, _) -> detourBytes = 0);
     }
   }
 
@@ -82,14 +89,22 @@ public final class BypassWriter implements LogWriter {
     creditBytes =
         Math.clamp(creditLeft() + group.sizeBytes() - journaled.bypassBytes(), 0, MAX_CREDIT_BYTES);
     busyAtNs = journaled.nowNs();
-    return tails
-        .settle()
+    return prepare(group.segment())
         .thenCompose(_ -> roomFor(group))
         .thenCompose(_ -> writeAndSync(group))
         .thenCompose(_ -> mark(group))
         .thenAccept(sequence -> journaled.note(sequence, group.endOffset()))
         .thenCompose(_ -> group.sideWrites())
         .thenRun(() -> onMarked(group));
+  }
+
+  /** A flush that is under way may be all that it takes. */
+  private CompletionStage<Void> prepare(Segment segment) {
+    return flusher.isDurableBefore(segment)
+        ? tails.settle()
+        : flusher
+            .idle()
+            .thenCompose(_ -> flusher.isDurableBefore(segment) ? tails.settle() : flusher.sync());
   }
 
   private CompletionStage<Void> roomFor(WriteStep.Group group) {

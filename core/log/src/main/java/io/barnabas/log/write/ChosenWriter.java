@@ -52,7 +52,7 @@ public final class ChosenWriter implements LogWriter {
     last = writerOf(group);
     if (last != pagecache) {
       pagecache.release();
-      if (bypass != null && journal.isJoined()) {
+      if (bypass != null && last == journal && journal.isJoined()) {
         bypass.prepareFor(group);
       }
       return last.write(group);

@@ -41,6 +41,7 @@ public final class Flusher {
   private long namesSyncedTo = -1;
   private long recoveredOffset;
   private CompletionStage<Void> lastFlush = Stages.done();
+  private CompletableFuture<Void> lastReadBack = CompletableFuture.completedFuture(null);
   private Timers.@Nullable Timer timer;
   private @Nullable Throwable failure;
 
@@ -126,6 +127,7 @@ public final class Flusher {
       source.onFlushed(flushedOffset);
       return CompletableFuture.completedFuture(null);
     }
+    boolean readsBack = wasEvicted(state.segments().active());
     List<SegmentSync> targets = new ArrayList<>();
     long nextRecoveryPoint = collect(first, targets, written);
     long youngestFile = youngestFile(targets.getLast());
@@ -142,6 +144,9 @@ public final class Flusher {
                   source.onFlushed(flushedOffset);
                 });
     lastFlush = flush;
+    if (readsBack) {
+      lastReadBack = flush.toCompletableFuture();
+    }
     return flush;
   }
 
@@ -159,8 +164,12 @@ public final class Flusher {
 
   /** Whether a sync of this segment's log file alone would make the whole log durable. */
   boolean isDurableBefore(Segment segment) {
+    return namesSyncedTo >= segment.baseOffset() && !wasEvicted(segment) && lastReadBack.isDone();
+  }
+
+  private static boolean wasEvicted(Segment segment) {
     VolumeFile unsynced = segment.unsynced();
-    return namesSyncedTo >= segment.baseOffset() && (unsynced == null || unsynced.hasStayedOpen());
+    return unsynced != null && !unsynced.hasStayedOpen();
   }
 
   /** One sync each. Leaves out the segments that an earlier flush has finished meanwhile. */
