@@ -32,6 +32,7 @@ public final class LogScrub {
   private long position;
   private long nextOffset;
   private boolean isDone;
+  private boolean isCutOff;
 
   /**
    * @deprecated rebuilds no index; use {@link #LogScrub(LogState, LongSupplier, WriteQueue)}
@@ -57,6 +58,14 @@ public final class LogScrub {
 
   /** Verifies about so many bytes; completes with how many were read. Never fails. */
   CompletionStage<Long> step(Lane lane, int maxBytes) {
+    // A batch whose rest is in memory looks like one with a corrupt length, until all is in the
+    // file.
+    return isCutOff && queue != null && state.integrity().isCurrent()
+        ? Stages.settled(queue.settle()).thenCompose(_ -> verifyNext(lane, maxBytes))
+        : verifyNext(lane, maxBytes);
+  }
+
+  private CompletionStage<Long> verifyNext(Lane lane, int maxBytes) {
     if (!state.segments().holds(segment)) {
       begin(state.segments().floor(nextOffset));
     }
@@ -139,7 +148,10 @@ public final class LogScrub {
     position = result.position();
     nextOffset = result.nextOffset();
     isDone = nextOffset >= endOffset;
-    if (state.segments().holds(segment) && (bytes == 0 || position == check.fileBytes())) {
+    isCutOff = !isCutOff && bytes == 0 && position < check.fileBytes();
+    if (state.segments().holds(segment)
+        && !isCutOff
+        && (bytes == 0 || position == check.fileBytes())) {
       Segment next = state.segments().after(segment);
       if (next == null) {
         isDone = true;

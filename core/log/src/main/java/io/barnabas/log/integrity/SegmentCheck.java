@@ -26,13 +26,15 @@ import org.jspecify.annotations.Nullable;
  */
 public record SegmentCheck(
     SegmentPaths paths, long fileBytes, boolean isAllInFile, long endOffset, LeaderEpochs epochs) {
-  /** Of a segment as it is now; on the log's shard. */
+  /**
+   * Of a segment as it is now; on the log's shard. A write splits a batch only at a block's end.
+   */
   public static SegmentCheck of(LogState state, Segment segment, LeaderEpochs epochs) {
     Segment next = state.segments().after(segment);
     return new SegmentCheck(
         segment.paths(),
         segment.fileBytes(),
-        segment.fileBytes() == segment.sizeBytes(),
+        segment.pendingBytes() == 0 || segment.fileBytes() % Volume.BLOCK_BYTES != 0,
         next == null ? state.logEndOffset() : next.baseOffset(),
         epochs);
   }

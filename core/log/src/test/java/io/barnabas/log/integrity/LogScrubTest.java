@@ -8,9 +8,16 @@ import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.log.ColdSegment;
+import io.barnabas.log.LogFixture;
+import io.barnabas.log.LogListener;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.StartPoint;
+import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.segment.DamagedSegmentException;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -52,6 +59,31 @@ class LogScrubTest {
     SegmentCheck check = ColdSegment.in(folder, valueBytes, 5_500_123);
 
     assertThatThrownBy(() -> scrub(check)).isInstanceOf(DamagedSegmentException.class);
+  }
+
+  /** The larger batches leave a file that ends within one. */
+  @ParameterizedTest
+  @ValueSource(ints = {100, 100_000})
+  void aCorruptLengthIsFoundWhileTheEndIsInMemory(int valueBytes) throws IOException {
+    List<Corruption> reported = new ArrayList<>();
+    LogListener listener =
+        new LogListener() {
+          @Override
+          public void onCorruption(PartitionLog corrupt, Corruption found) {
+            reported.add(found);
+          }
+        };
+    LogFixture fixture = new LogFixture(1, true, new JournalTerms(4 << 20, 4), 256 << 10);
+    PartitionLog log = fixture.open(LogFixture.CONFIG, StartPoint.UNKNOWN, listener);
+    fixture.append(log, LogFixture.batch("first"));
+    fixture.await(log.flush());
+    fixture.append(log, LogFixture.batch("x".repeat(valueBytes)));
+    fixture.volume.flipBit(log.segments().active().paths().log(), 8 * 9 + 4);
+
+    new Scrubber(fixture.shard(), 1 << 20, 60_000, () -> List.of(log)).start();
+    fixture.world.runFor(5_000_000_000L);
+
+    assertThat(reported).hasSize(1);
   }
 
   @Test
