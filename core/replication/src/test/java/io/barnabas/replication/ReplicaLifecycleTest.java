@@ -87,6 +87,17 @@ class ReplicaLifecycleTest implements ReplicaLifecycle.Host {
   }
 
   @Test
+  void aLogThatFailsBeforeItsOpeningHasEndedIsOpenedAgain() {
+    cluster.onFollow =
+        () -> cluster.followers.getLast().log().takeOffline(new IOException("unplugged"));
+    ReplicaLifecycle life = open(new Assignment(2, 0, 0, BOTH, BOTH), DataLoss.NONE);
+    assertThat(fault).map(ReplicaFault::kind).contains(ReplicaFault.Kind.DISK);
+    cluster.passMs(2_000);
+    assertThat(life.replica().orElseThrow().log().unavailable()).isEmpty();
+    assertThat(fault).isEmpty();
+  }
+
+  @Test
   void aLogInDoubtFollowsOnlyAfterAHandoverAndACheckpoint() {
     ReplicaLifecycle life = open(new Assignment(1, 0, 0, BOTH, BOTH), DataLoss.likely("torn"));
     assertThat(fault).map(ReplicaFault::standing).contains(Standing.LOST);

@@ -54,6 +54,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   final List<PartitionFollower> followers = new ArrayList<>();
   int cuts;
   Mirrors mirrors = Mirrors.NONE;
+  Runnable onFollow = () -> {};
   Runnable onProposal = () -> {};
 
   /** The replica, of which the log is open. */
@@ -144,6 +145,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   @Override
   public void begin(PartitionFollower follower) {
     followers.add(follower);
+    onFollow.run();
   }
 
   @Override

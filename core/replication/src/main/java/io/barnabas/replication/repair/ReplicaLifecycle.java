@@ -804,6 +804,15 @@ public final class ReplicaLifecycle {
     if (!isClosed()) {
       askWaiting();
       host.onOpened(opened);
+      reviewOpened(opened.log());
+    }
+  }
+
+  /** A log works, and so may fail, before its opening has ended. It tells of that only once. */
+  private void reviewOpened(PartitionLog log) {
+    if (log.unavailable().orElse(null) instanceof LogException.StorageFailure failure) {
+      new Events().onStorageFailure(log, failure);
+    } else {
       review();
     }
   }
@@ -882,7 +891,7 @@ public final class ReplicaLifecycle {
           if (hasLog(failed) && failure == null) {
             LOG.info("Partition {} is online again", partition());
             onWorking();
-            review();
+            reviewOpened(failed);
           } else if (hasLog(failed) && failure != null) {
             noteUnopenable(failure, failed.leaderEpochs().forChecks());
           }
@@ -955,7 +964,7 @@ public final class ReplicaLifecycle {
     Assignment asked = assignment();
     CopySearch search = new CopySearch(world, asked, ownLog(sought), () -> !isClosed());
     step(
-        search::run,
+        () -> (isKept ? Stages.done() : flushForRepair()).thenCompose(_ -> search.run()),
         (found, _) -> {
           Result result = Objects.requireNonNullElse(found, new Result.NotFound(false));
           long tookNs = shard.clock().monotonicNs() - beganNs;
@@ -977,6 +986,11 @@ public final class ReplicaLifecycle {
             review();
           }
         });
+  }
+
+  /** After a failed flush only a log that is still open gets its end back from the journal. */
+  private CompletionStage<Void> flushForRepair() {
+    return replica != null && isWorking() ? replica.log().flush() : Stages.done();
   }
 
   private CopySearch.Own ownLog(Damage sought) {
@@ -1074,7 +1088,7 @@ public final class ReplicaLifecycle {
     Replica old = replica;
     step(
         () ->
-            endForRepair(PartitionLog::close, Stages::done)
+            endForRepair(ReplicaLifecycle::closeLog, Stages::done)
                 .thenRun(() -> stored = old == null ? stored : Stored.of(old.log(), true))
                 .thenCompose(_ -> change(it -> aside.copy(it, range.start(), roomBytes)))
                 .thenCompose(_ -> search.patch(found)),

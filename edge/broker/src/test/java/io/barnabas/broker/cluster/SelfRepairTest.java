@@ -115,6 +115,29 @@ class SelfRepairTest {
   }
 
   @Test
+  void aRepairWhoseFlushFailsLosesNothingThatOnlyTheJournalHas() throws IOException {
+    ReplicatedTopic topic = stopped(2, Map.of());
+    topic.start(1, 2, 3);
+    topic.cluster.await(() -> topic.partition().isr().size() == 3);
+    topic.produce(5);
+    try (Warnings warnings = new Warnings()) {
+      topic.damage(3, FIRST_SEGMENT.resolveSibling("00000000000000000010.log"), "delete");
+      topic.disk(3).setFaults(segmentFailsOnce(FaultPlan.Kind.WRITE));
+      topic.pass(30);
+      assertThat(warnings.with("Replica of t-0 is corrupt")).isNotEmpty();
+      assertThat(warnings.with("has lost records")).isEmpty();
+    }
+    topic.assertHealed();
+  }
+
+  private static FaultPlan segmentFailsOnce(FaultPlan.Kind kind) {
+    return FaultPlan.onNth(
+        1,
+        it -> it.kind() == kind && it.path().toString().matches(".*/t-0/.*log"),
+        FaultPlan.Fault.FAIL);
+  }
+
+  @Test
   void theScrubFindsWhatNobodyReadsAndOneQuarantineIsKept() throws IOException {
     ReplicatedTopic topic = stopped(2, Map.of());
     topic.start(1, 2, 3);
