@@ -199,7 +199,7 @@ public final class LogLoader {
         MissingSegments.locate(volume, identity.folder(), entries, start, epochs);
     LogFolder folder = LogFolder.inspect(volume, identity.folder(), entries);
     if (isClaimed && !(folder.segmentBytes().isEmpty() && journaled.appends().isEmpty())) {
-      syncClaim(volume);
+      syncClaim(volume, folder);
     }
     List<LeaderEpochs.Entry> epochsBefore = epochs.entries();
     if (epochs.truncateFromStart(start.logStartOffset())) {
@@ -332,8 +332,12 @@ public final class LogLoader {
     }
   }
 
-  private void syncClaim(Volume volume) throws IOException {
-    LOG.info("{} had no topic id, and gets {}", identity.folder(), identity.topicId());
+  /** Also for an empty segment, or a later topic of this name could inherit its start offset. */
+  private void syncClaim(Volume volume, LogFolder folder) throws IOException {
+    if (!journaled.appends().isEmpty()
+        || folder.segmentBytes().values().stream().anyMatch(it -> it > 0)) {
+      LOG.info("{} had no topic id, and gets {}", identity.folder(), identity.topicId());
+    }
     Flusher.sync(volume, identity.folder().resolve(PartitionMetadata.FILE_NAME));
     volume.syncDirectory(identity.folder());
   }
