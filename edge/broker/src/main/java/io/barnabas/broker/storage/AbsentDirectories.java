@@ -101,14 +101,16 @@ public final class AbsentDirectories {
         lastRun != null
             && opening.node().hasPeers()
             && absent().stream().anyMatch(given.get()::hasOneReplica);
+    // Restored metadata have no registrations, and ZooKeeper keeps none.
+    boolean mayHaveRun = lastRun != null || opening.node().metadataDir().isEmpty();
     Map<Uuid, String> found = new LinkedHashMap<>();
     for (Path path : survey.hasRoster() ? List.<Path>of() : opening.node().logDirs()) {
       Optional<Uuid> own = survey.owner(path).flatMap(MetaProperties::directoryId);
       boolean isOpen = !opening.unopened().contains(path);
-      boolean wasUnformatted = survey.owner(path).isEmpty();
+      boolean looksUnmounted = mayHaveRun && survey.owner(path).isEmpty();
       if (own.isPresent() && (gone.remove(own.get()) || survey.verdict(path) == Verdict.OWN)) {
         found.put(own.get(), DirectorySurvey.nameOf(path));
-      } else if (isOpen ? wasUnformatted && lacksOnlyReplica : wasUnformatted || hasRun) {
+      } else if (isOpen ? looksUnmounted && lacksOnlyReplica : looksUnmounted || hasRun) {
         found.put(gone.isEmpty() ? opening.uuid() : gone.remove(), DirectorySurvey.nameOf(path));
       }
     }
