@@ -22,10 +22,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.kafka.common.message.FetchResponseData;
+import org.apache.kafka.common.message.FetchSnapshotResponseData;
 import org.apache.kafka.common.message.VoteResponseData;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiKeys;
@@ -59,7 +61,7 @@ final class Peers implements NetworkChannel {
   private final List<Outgoing> outgoing = new ArrayList<>();
 
   private volatile long leadersHighWatermark = Long.MAX_VALUE;
-  private volatile int epochLedBySelf = -1;
+  private BiPredicate<Integer, Integer> admitsLeader = (_, _) -> true;
   private BooleanSupplier withholdsVoteRequests = () -> false;
   private int lastCorrelationId;
 
@@ -109,6 +111,11 @@ final class Peers implements NetworkChannel {
     withholdsVoteRequests = condition;
   }
 
+  /** A response is lost unless its leader id and epoch pass. On the library's thread. */
+  void admitLeadersBy(BiPredicate<Integer, Integer> test) {
+    admitsLeader = test;
+  }
+
   /** The result never fails: the library could not bear it. */
   @Override
   public CompletionStage<RaftResponse.Inbound> send(RaftRequest.Outbound request) {
@@ -125,7 +132,10 @@ final class Peers implements NetworkChannel {
     Consumer<ApiMessage> delivery =
         it ->
             answer.complete(
-                new RaftResponse.Inbound(request.correlationId(), it, request.destination()));
+                new RaftResponse.Inbound(
+                    request.correlationId(),
+                    admits(it) ? it : noAnswer(api),
+                    request.destination()));
     Supplier<CompletionStage<ApiMessage>> asking = () -> ask(node, address, api, message);
     Runnable sending =
         () ->
@@ -187,15 +197,9 @@ final class Peers implements NetworkChannel {
     if (tasks.isClosed()) {
       return;
     }
-    if (response instanceof VoteResponseData vote) {
-      vote.topics().stream()
-          .flatMap(topic -> topic.partitions().stream())
-          .forEach(it -> noteLeader(it.leaderId(), it.leaderEpoch()));
-    } else if (response instanceof FetchResponseData fetched) {
+    if (response instanceof FetchResponseData fetched) {
       var partitions =
           fetched.responses().stream().flatMap(it -> it.partitions().stream()).toList();
-      partitions.forEach(
-          it -> noteLeader(it.currentLeader().leaderId(), it.currentLeader().leaderEpoch()));
       if (fetched.errorCode() != 0 || partitions.stream().anyMatch(it -> it.errorCode() != 0)) {
         tasks
             .timer("quorum fetch pause", () -> thread.run(_ -> delivery.accept(response)))
@@ -207,15 +211,24 @@ final class Peers implements NetworkChannel {
     thread.run(_ -> delivery.accept(response));
   }
 
-  private void noteLeader(int node, int epoch) {
-    if (node == self.nodeId()) {
-      epochLedBySelf = epoch;
-    }
-  }
-
-  /** The last epoch whose leader has this node's id, as others say; else -1. Any thread. */
-  int epochLedBySelf() {
-    return epochLedBySelf;
+  private boolean admits(ApiMessage response) {
+    return switch (response) {
+      case VoteResponseData vote ->
+          vote.topics().stream()
+              .flatMap(it -> it.partitions().stream())
+              .allMatch(it -> admitsLeader.test(it.leaderId(), it.leaderEpoch()));
+      case FetchResponseData fetch ->
+          fetch.responses().stream()
+              .flatMap(it -> it.partitions().stream())
+              .map(it -> it.currentLeader())
+              .allMatch(it -> admitsLeader.test(it.leaderId(), it.leaderEpoch()));
+      case FetchSnapshotResponseData fetch ->
+          fetch.topics().stream()
+              .flatMap(it -> it.partitions().stream())
+              .map(it -> it.currentLeader())
+              .allMatch(it -> admitsLeader.test(it.leaderId(), it.leaderEpoch()));
+      default -> true;
+    };
   }
 
   private void noteHighWatermark(FetchResponseData.PartitionData fetched) {

@@ -71,6 +71,9 @@ final class RaftNode implements RaftThread.Pollable {
   /** An election that fails may have failed for another voter's slow disk: the next allows more. */
   private static final long WRITE_MS_PER_FAILED_ELECTION = 500;
 
+  /** Time enough for the others to replace a leader that is gone. */
+  private static final int FETCH_TIMEOUTS_PER_SUCCESSION = 4;
+
   private final QuorumMember member;
   private final Peers peers;
   private final Inbox inbox;
@@ -97,6 +100,12 @@ final class RaftNode implements RaftThread.Pollable {
   private boolean isCaughtUp;
   private int epochGivenUp = -1;
   private volatile short kraftVersion;
+
+  /** An epoch that others say this node leads, and when they said so first and last. */
+  private int claimedEpoch = -1;
+
+  private long firstClaimMs;
+  private long lastClaimMs;
 
   /** Takes what was committed, and the news that this is all there was at the start. */
   interface Sink extends CommitListener.Sink {
@@ -134,6 +143,7 @@ final class RaftNode implements RaftThread.Pollable {
     log = opened;
     opened.reportEndTo(repair);
     peers.withholdVoteRequestsWhile(repair::isUnderWay);
+    peers.admitLeadersBy(this::admitsLeader);
     endAtStart = repair.acknowledgedEnd().offset();
     QuorumSettings settings = member.settings();
     Endpoints endpoints =
@@ -208,7 +218,8 @@ final class RaftNode implements RaftThread.Pollable {
   public void poll() {
     long writes = guard().file().writes();
     long startMs = time.milliseconds();
-    pollLibrary();
+    requireNoOtherSelf();
+    client().poll();
     long nowMs = time.milliseconds();
     int epoch = client().leaderAndEpoch().epoch();
     if (committed.nextOffset() != committedEnd) {
@@ -230,18 +241,31 @@ final class RaftNode implements RaftThread.Pollable {
     peers.flush();
   }
 
-  /** The library takes it for a bug of its own to be named as the leader of a later epoch. */
-  private void pollLibrary() {
-    try {
-      client().poll();
-    } catch (IllegalStateException e) {
-      if (peers.epochLedBySelf() <= client().leaderAndEpoch().epoch()) {
-        throw e;
-      }
+  /**
+   * The library fails if it is named as the leader of an epoch that it does not lead. A leader that
+   * has lost its metadata log hears that until the others have elected its successor.
+   */
+  private boolean admitsLeader(int leader, int epoch) {
+    LeaderAndEpoch known = client().leaderAndEpoch();
+    if (leader != member.nodeId()
+        || epoch < known.epoch()
+        || (epoch == known.epoch() && known.isLeader(leader))) {
+      return true;
+    }
+    lastClaimMs = time.milliseconds();
+    if (epoch > claimedEpoch) {
+      claimedEpoch = epoch;
+      firstClaimMs = lastClaimMs;
+    }
+    return false;
+  }
+
+  private void requireNoOtherSelf() {
+    long patienceMs = (long) FETCH_TIMEOUTS_PER_SUCCESSION * member.settings().fetchTimeoutMs();
+    if (lastClaimMs - firstClaimMs > patienceMs) {
       throw new MetadataStoreException(
           "Other controllers name node %d as their leader, which this process is not: another has the same node.id, or %s has lost data"
-              .formatted(member.nodeId(), member.folder()),
-          e);
+              .formatted(member.nodeId(), member.folder()));
     }
   }
 

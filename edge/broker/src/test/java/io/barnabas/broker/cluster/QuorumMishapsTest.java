@@ -80,6 +80,23 @@ class QuorumMishapsTest {
     assertThat(warnings.with("is fenced")).singleElement().asString().contains("Broker " + gone);
   }
 
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void aLeaderThatLostItsMetadataLogWaitsForItsSuccessor(int lost) throws IOException {
+    cluster.start(1, 2, 3);
+    pass(1);
+    cluster.link(lost % 3 + 1, (lost + 1) % 3 + 1).cut(); // delays the election
+    cluster.kill(lost);
+    cluster.volume(lost).restart();
+    cluster.volume(lost).deleteRecursively(SimulatedBroker.LOG_DIR.resolve("__cluster_metadata-0"));
+    CompletableFuture<Broker> started = cluster.begin(lost, Map.of());
+    pass(1);
+    cluster.link(lost % 3 + 1, (lost + 1) % 3 + 1).heal();
+    cluster.await(started);
+    create(lost, "after");
+    cluster.await(() -> topics(lost).equals(List.of("after")));
+  }
+
   @Test
   void eachNodeNamesTheControllerThatItDoesNotReach() {
     cluster.start(1, 2);
