@@ -373,12 +373,12 @@ public final class PartitionLog {
    */
   public CompletionStage<Void> deleteRecordsBefore(long offset) {
     return life.ask(
-        _ -> {
+        parts -> {
           if (offset > highWatermark()) {
             return CompletableFuture.failedFuture(outOfRange(offset, highWatermark()));
           }
           return offset <= logStartOffset()
-              ? Stages.done()
+              ? parts.trimmer().lastTrim()
               : trimTo(offset, "records were deleted");
         });
   }

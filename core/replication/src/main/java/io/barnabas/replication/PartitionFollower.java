@@ -124,7 +124,7 @@ public final class PartitionFollower implements Role {
             assignment.leaderEpoch(),
             log.writtenOffset(),
             whole().lastEpoch(),
-            whole().startOffset(),
+            replica.durableStartOffset(),
             maxBytes);
   }
 

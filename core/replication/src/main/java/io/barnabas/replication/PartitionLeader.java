@@ -33,6 +33,9 @@ public final class PartitionLeader implements Role {
    */
   static final int MARKER_BYTES = 1 << 30;
 
+  /** As in Kafka, a deletion that awaits no follower succeeds even with a timeout of 0. */
+  private static final int MIN_CHECKPOINT_WAIT_MS = 5_000;
+
   private final Replica replica;
   private final Clock clock;
   private final LeaderEpoch leaderEpoch;
@@ -114,7 +117,7 @@ public final class PartitionLeader implements Role {
       return;
     }
     PartitionLog log = log();
-    deletions.complete(commonStart());
+    completeDeletions();
     proof.settle();
     if (inSync.isBelowMinimum()
         || !log.advanceHighWatermark(inSync.commonEnd(log.writtenOffset()))) {
@@ -130,13 +133,17 @@ public final class PartitionLeader implements Role {
     }
   }
 
+  void completeDeletions() {
+    deletions.complete(commonStart());
+  }
+
   private long commonStart() {
-    return inSync.commonStart(whole().startOffset());
+    return inSync.commonStart(replica.durableStartOffset());
   }
 
   /**
    * Deletes the records before an offset; completes with where the log begins on all replicas in
-   * service when none of them has those records any more.
+   * service when none of them has those records any more, even after a crash.
    */
   public CompletionStage<Long> deleteRecordsBefore(long offset, int timeoutMs) {
     if (mirror != null) {
@@ -150,9 +157,12 @@ public final class PartitionLeader implements Role {
                 return deposed();
               }
               feed.announceBounds();
+              boolean awaitsFollowers = inSync.commonStart(offset) < offset;
+              int waitMs =
+                  awaitsFollowers ? timeoutMs : Math.max(timeoutMs, MIN_CHECKPOINT_WAIT_MS);
               return commonStart() >= offset
                   ? CompletableFuture.completedStage(commonStart())
-                  : deletions.add(offset, timeoutMs);
+                  : deletions.add(offset, waitMs);
             });
   }
 

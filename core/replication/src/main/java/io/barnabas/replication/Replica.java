@@ -63,12 +63,23 @@ public final class Replica {
 
   private long timedSinceNs;
 
+  /** No crash takes the log start offset below it. */
+  private long checkpointedStart;
+
+  private boolean isCheckpointingStart;
+
   /** Hears of the log, and remembers for it. */
   public interface Owner extends LogListener {
     /**
      * The log was cut, or begun anew: completes when what the checkpoints say of it is true again.
      */
     CompletionStage<Void> onCut();
+
+    /** Completes when the directory's checkpoint has the current log start offset. */
+    @Internal
+    default CompletionStage<Void> checkpointStart() {
+      return Stages.done();
+    }
 
     /** The replica has another role than before. */
     void onRole(Replica replica);
@@ -118,6 +129,7 @@ public final class Replica {
     this.owner = owner;
     this.whole = whole;
     this.log = whole.local();
+    this.checkpointedStart = log.logStartOffset();
     this.terms = terms;
     this.role = newRole();
     configureRemote();
@@ -221,6 +233,34 @@ public final class Replica {
   @Internal
   public WholeLog whole() {
     return whole;
+  }
+
+  /**
+   * The log start offset that a crash would leave, by which DeleteRecords is confirmed. If it lags,
+   * it catches up in the background.
+   */
+  long durableStartOffset() {
+    long offset = whole.startOffset();
+    if (offset > checkpointedStart && !isCheckpointingStart) {
+      checkpointStart(offset);
+    }
+    return Math.min(offset, checkpointedStart);
+  }
+
+  /** Awaits the deletion too: recovery trusts the checkpoint only if the leader epochs agree. */
+  private void checkpointStart(long offset) {
+    isCheckpointingStart = true;
+    Stages.whenDone(
+        log.deleteRecordsBefore(offset).thenCompose(_ -> owner.checkpointStart()),
+        (_, failure) -> {
+          isCheckpointingStart = false;
+          if (failure == null) {
+            checkpointedStart = Math.min(offset, log.logStartOffset());
+            if (role instanceof PartitionLeader leader) {
+              leader.completeDeletions();
+            }
+          }
+        });
   }
 
   ReplicaWorld world() {
@@ -419,6 +459,7 @@ public final class Replica {
 
   private void onCut() {
     cutting = null;
+    checkpointedStart = Math.min(checkpointedStart, log.logStartOffset());
     ReplicaTerms waiting = nextTerms;
     if (waiting != null && !ended) {
       nextTerms = null;

@@ -108,7 +108,7 @@ public class WholeLog {
     return local.offsetOfMaxTimestamp();
   }
 
-  /** Raises the log start offset durably. It needs no object store. */
+  /** Raises the log start offset. It needs no object store. */
   public CompletionStage<Void> deleteRecordsBefore(long offset) {
     return local.deleteRecordsBefore(offset);
   }

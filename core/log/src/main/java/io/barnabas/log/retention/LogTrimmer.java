@@ -32,6 +32,7 @@ public final class LogTrimmer {
   private final DelayedDeletion deletion;
   private final LongSupplier recoveryPoint;
   private int removals;
+  private CompletionStage<Void> lastTrim = Stages.done();
 
   /**
    * @deprecated use the constructor that takes the recovery point
@@ -77,7 +78,14 @@ public final class LogTrimmer {
               }));
     }
     appender.noteLogStart(logStartOffset);
-    return removeSegments();
+    lastTrim = removeSegments();
+    return lastTrim;
+  }
+
+  /** Completes when the log's files have followed the current log start offset. */
+  @Internal
+  public CompletionStage<Void> lastTrim() {
+    return lastTrim;
   }
 
   /** The same, and logs why. */

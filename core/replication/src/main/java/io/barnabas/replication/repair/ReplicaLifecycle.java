@@ -146,6 +146,11 @@ public final class ReplicaLifecycle {
     /** Completes when the directory's checkpoints say what {@link #stored} does. */
     CompletionStage<Void> checkpoint();
 
+    /** As {@link #checkpoint}, where only the log start offset has changed: a move goes on. */
+    default CompletionStage<Void> checkpointStart() {
+      return checkpoint();
+    }
+
     /** Takes room on the disk; false where that would eat into the reserve. */
     boolean takeRoom(long bytes);
 
@@ -618,6 +623,11 @@ public final class ReplicaLifecycle {
     @Override
     public CompletionStage<Void> onCut() {
       return host.checkpoint();
+    }
+
+    @Override
+    public CompletionStage<Void> checkpointStart() {
+      return host.checkpointStart();
     }
 
     @Override

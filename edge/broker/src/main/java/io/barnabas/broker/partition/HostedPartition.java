@@ -226,6 +226,11 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     if (mover != null) {
       mover.beginAgain(); // a copy of what was truncated would outlive it
     }
+    return checkpointStart();
+  }
+
+  @Override
+  public CompletionStage<Void> checkpointStart() {
     return owner.onCut(identity().directory());
   }
 
