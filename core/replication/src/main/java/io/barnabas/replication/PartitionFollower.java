@@ -124,7 +124,7 @@ public final class PartitionFollower implements Role {
             assignment.leaderEpoch(),
             log.writtenOffset(),
             whole().lastEpoch(),
-            replica.durableStartOffset(),
+            replica.durableStart.offset(),
             maxBytes);
   }
 

@@ -33,9 +33,6 @@ public final class PartitionLeader implements Role {
    */
   static final int MARKER_BYTES = 1 << 30;
 
-  /** As in Kafka, a deletion that awaits no follower succeeds even with a timeout of 0. */
-  private static final int MIN_CHECKPOINT_WAIT_MS = 5_000;
-
   private final Replica replica;
   private final Clock clock;
   private final LeaderEpoch leaderEpoch;
@@ -112,12 +109,12 @@ public final class PartitionLeader implements Role {
    * Moves the high watermark up, if it can move. With fewer replicas in sync than the topic wants
    * it stays, so that what consumers have seen is on as many (KIP-966).
    */
-  private void advance() {
+  void advance() {
     if (ended) {
       return;
     }
     PartitionLog log = log();
-    completeDeletions();
+    deletions.complete(commonStart());
     proof.settle();
     if (inSync.isBelowMinimum()
         || !log.advanceHighWatermark(inSync.commonEnd(log.writtenOffset()))) {
@@ -133,12 +130,8 @@ public final class PartitionLeader implements Role {
     }
   }
 
-  void completeDeletions() {
-    deletions.complete(commonStart());
-  }
-
   private long commonStart() {
-    return inSync.commonStart(replica.durableStartOffset());
+    return inSync.commonStart(replica.durableStart.offset());
   }
 
   /**
@@ -159,7 +152,7 @@ public final class PartitionLeader implements Role {
               feed.announceBounds();
               boolean awaitsFollowers = inSync.commonStart(offset) < offset;
               int waitMs =
-                  awaitsFollowers ? timeoutMs : Math.max(timeoutMs, MIN_CHECKPOINT_WAIT_MS);
+                  awaitsFollowers ? timeoutMs : Math.max(timeoutMs, DurableStart.MIN_WAIT_MS);
               return commonStart() >= offset
                   ? CompletableFuture.completedStage(commonStart())
                   : deletions.add(offset, waitMs);

@@ -38,6 +38,7 @@ public final class Replica {
 
   private static final Backoff RETRY = Backoff.fixed(1_000);
 
+  final DurableStart durableStart;
   private final ReplicaWorld world;
   private final Owner owner;
   private final Arrivals arrivals = new Arrivals();
@@ -62,11 +63,6 @@ public final class Replica {
   private long timedOffset = -1;
 
   private long timedSinceNs;
-
-  /** No crash takes the log start offset below it. */
-  private long checkpointedStart;
-
-  private boolean isCheckpointingStart;
 
   /** Hears of the log, and remembers for it. */
   public interface Owner extends LogListener {
@@ -129,7 +125,7 @@ public final class Replica {
     this.owner = owner;
     this.whole = whole;
     this.log = whole.local();
-    this.checkpointedStart = log.logStartOffset();
+    this.durableStart = new DurableStart(this, owner);
     this.terms = terms;
     this.role = newRole();
     configureRemote();
@@ -233,34 +229,6 @@ public final class Replica {
   @Internal
   public WholeLog whole() {
     return whole;
-  }
-
-  /**
-   * The log start offset that a crash would leave, by which DeleteRecords is confirmed. If it lags,
-   * it catches up in the background.
-   */
-  long durableStartOffset() {
-    long offset = whole.startOffset();
-    if (offset > checkpointedStart && !isCheckpointingStart) {
-      checkpointStart(offset);
-    }
-    return Math.min(offset, checkpointedStart);
-  }
-
-  /** Awaits the deletion too: recovery trusts the checkpoint only if the leader epochs agree. */
-  private void checkpointStart(long offset) {
-    isCheckpointingStart = true;
-    Stages.whenDone(
-        log.deleteRecordsBefore(offset).thenCompose(_ -> owner.checkpointStart()),
-        (_, failure) -> {
-          isCheckpointingStart = false;
-          if (failure == null) {
-            checkpointedStart = Math.min(offset, log.logStartOffset());
-            if (role instanceof PartitionLeader leader) {
-              leader.completeDeletions();
-            }
-          }
-        });
   }
 
   ReplicaWorld world() {
@@ -459,7 +427,7 @@ public final class Replica {
 
   private void onCut() {
     cutting = null;
-    checkpointedStart = Math.min(checkpointedStart, log.logStartOffset());
+    durableStart.onCut();
     ReplicaTerms waiting = nextTerms;
     if (waiting != null && !ended) {
       nextTerms = null;
