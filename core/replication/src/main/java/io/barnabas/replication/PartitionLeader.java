@@ -109,7 +109,7 @@ public final class PartitionLeader implements Role {
    * Moves the high watermark up, if it can move. With fewer replicas in sync than the topic wants
    * it stays, so that what consumers have seen is on as many (KIP-966).
    */
-  private void advance() {
+  void advance() {
     if (ended) {
       return;
     }
@@ -131,12 +131,12 @@ public final class PartitionLeader implements Role {
   }
 
   private long commonStart() {
-    return inSync.commonStart(whole().startOffset());
+    return inSync.commonStart(replica.durableStart.offset());
   }
 
   /**
    * Deletes the records before an offset; completes with where the log begins on all replicas in
-   * service when none of them has those records any more.
+   * service when none of them has those records any more, even after a crash.
    */
   public CompletionStage<Long> deleteRecordsBefore(long offset, int timeoutMs) {
     if (mirror != null) {
@@ -150,9 +150,12 @@ public final class PartitionLeader implements Role {
                 return deposed();
               }
               feed.announceBounds();
+              boolean awaitsFollowers = inSync.commonStart(offset) < offset;
+              int waitMs =
+                  awaitsFollowers ? timeoutMs : Math.max(timeoutMs, DurableStart.MIN_WAIT_MS);
               return commonStart() >= offset
                   ? CompletableFuture.completedStage(commonStart())
-                  : deletions.add(offset, timeoutMs);
+                  : deletions.add(offset, waitMs);
             });
   }
 

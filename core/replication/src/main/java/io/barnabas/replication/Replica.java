@@ -38,6 +38,7 @@ public final class Replica {
 
   private static final Backoff RETRY = Backoff.fixed(1_000);
 
+  final DurableStart durableStart;
   private final ReplicaWorld world;
   private final Owner owner;
   private final Arrivals arrivals = new Arrivals();
@@ -69,6 +70,12 @@ public final class Replica {
      * The log was cut, or begun anew: completes when what the checkpoints say of it is true again.
      */
     CompletionStage<Void> onCut();
+
+    /** Completes when the directory's checkpoint has the current log start offset. */
+    @Internal
+    default CompletionStage<Void> checkpointStart() {
+      return Stages.done();
+    }
 
     /** The replica has another role than before. */
     void onRole(Replica replica);
@@ -118,6 +125,7 @@ public final class Replica {
     this.owner = owner;
     this.whole = whole;
     this.log = whole.local();
+    this.durableStart = new DurableStart(this, owner);
     this.terms = terms;
     this.role = newRole();
     configureRemote();
@@ -419,6 +427,7 @@ public final class Replica {
 
   private void onCut() {
     cutting = null;
+    durableStart.onCut();
     ReplicaTerms waiting = nextTerms;
     if (waiting != null && !ended) {
       nextTerms = null;
