@@ -62,14 +62,18 @@ public final class BypassWriter implements LogWriter {
   }
 
   /** Begins the syncs that a large group finds missing. A flush syncs no name of an empty file. */
-  void prepareFor(WriteStep.Group group) {
-    if (group.position() == 0 || !isLarge(group)) {
+  void prepareFor(WriteStep.Group group, CompletionStage<Void> written) {
+    if (!isLarge(group)) {
       return;
     }
     boolean isPreparing = detourBytes > 0;
     detourBytes += group.sizeBytes();
     if (!isPreparing) {
-      Stages.whenDone(flusher.sync(), (_, _) -> detourBytes = 0);
+      // The queue notes the written offset in a later callback.
+      Stages.whenDone(
+          written.thenComposeAsync(
+              _ -> isClosed ? Stages.done() : flusher.sync(), flusher.shard()::execute),
+          (_, _) -> detourBytes = 0);
     }
   }
 

@@ -52,10 +52,11 @@ public final class ChosenWriter implements LogWriter {
     last = writerOf(group);
     if (last != pagecache) {
       pagecache.release();
-      if (bypass != null && last == journal && journal.isJoined()) {
-        bypass.prepareFor(group);
+      CompletionStage<Void> written = last.write(group);
+      if (bypass != null && last == journal) {
+        bypass.prepareFor(group, written);
       }
-      return last.write(group);
+      return written;
     }
     return journal
         .settle()

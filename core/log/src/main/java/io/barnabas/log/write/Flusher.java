@@ -4,6 +4,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
@@ -113,6 +114,10 @@ public final class Flusher {
   public CompletionStage<Void> flush() {
     long written = state.writtenOffset();
     return source.prepare().thenCompose(_ -> flushTo(written));
+  }
+
+  Shard shard() {
+    return state.shard();
   }
 
   /** As {@link #flush}, but waits for nothing that is queued: for one who is waited for there. */
