@@ -70,9 +70,11 @@ public final class BypassWriter implements LogWriter {
     detourBytes += group.sizeBytes();
     if (!isPreparing) {
       // The queue notes the written offset in a later callback.
+      CompletableFuture<Void> noted = new CompletableFuture<>();
       Stages.whenDone(
-          written.thenComposeAsync(
-              _ -> isClosed ? Stages.done() : flusher.sync(), flusher.shard()::execute),
+          written, (_, _) -> flusher.shard().execute(() -> Stages.forward(written, noted)));
+      Stages.whenDone(
+          noted.thenCompose(_ -> isClosed ? Stages.done() : flusher.sync()),
           (_, _) -> detourBytes = 0);
     }
   }
