@@ -13,6 +13,8 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterConfigsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.InitializeShareGroupStateRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest;
@@ -67,6 +69,19 @@ class ClusterRestoreTest {
     assertThat(node.report).anyMatch(it -> it.contains("t-0: start offset 0, end offset 4"));
     assertThat(node.troubles()).isEmpty();
     assertThat(node.restore().start().read("t", 0).keySet()).isEqualTo(visible);
+  }
+
+  @Test
+  void anUnformattedSecondLogDirectoryIsNotMissing() throws IOException {
+    node.topics.create("t", 1);
+    node.fill("t", 2);
+    node.awaitBackup();
+    var first = node.restore().broker.config().storage().logDirs().getFirst();
+    node.broker.set("log.dirs", first + "," + first + "b");
+
+    assertThat(node.start().read("t", 0)).hasSize(2);
+    DescribeLogDirsResponse answer = node.client.ask(4, new DescribeLogDirsRequest());
+    assertThat(answer.results()).hasSize(2).allMatch(it -> it.errorCode() == 0);
   }
 
   @Test
