@@ -41,6 +41,12 @@ public final class AbsentDirectories {
   /** Time for a late mount, and for peers that start too, before replicas are fetched again. */
   private static final int PATIENT_LOOKS = 10;
 
+  /**
+   * The upper half of the roster's id for a directory of a node that came back with none. That
+   * counts as replaced once peers have shown that they still have theirs.
+   */
+  private static final long MAYBE_REPLACED = 0;
+
   private final Shard home;
   private final LogDirs logDirs;
   private final LogDirsOpening opening;
@@ -112,6 +118,8 @@ public final class AbsentDirectories {
         found.put(own.get(), DirectorySurvey.nameOf(path));
       } else if (isOpen ? looksUnmounted && lacksOnlyReplica : looksUnmounted || hasRun) {
         found.put(gone.isEmpty() ? opening.uuid() : gone.remove(), DirectorySurvey.nameOf(path));
+      } else if (looksUnmounted && !hasRun && lastRun != null && opening.node().hasPeers()) {
+        found.put(new Uuid(MAYBE_REPLACED, found.size() + 1L), DirectorySurvey.nameOf(path));
       }
     }
     if (isSameMachine || (hasRun && lacksOnlyReplica)) {
@@ -144,8 +152,10 @@ public final class AbsentDirectories {
 
   private CompletionStage<Long> look(Host host) {
     looks++;
+    Set<Uuid> dispensable =
+        mayBeReplaced() ? opening.survey().missing().keySet() : opening.removed();
     return opening
-        .record(Map.of(), absent().isEmpty() ? opening.removed() : Set.of())
+        .record(Map.of(), absent().isEmpty() ? dispensable : Set.of())
         .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
         .thenApply(_ -> tasks.isClosed() ? Task.IDLE : resume(host));
   }
@@ -156,12 +166,26 @@ public final class AbsentDirectories {
     return logDirs.offline().isEmpty() ? Task.IDLE : LOOK_EVERY_MS;
   }
 
-  /** A directory that has only failed still has its replicas. */
+  private boolean mayBeReplaced() {
+    Set<Uuid> missing = opening.survey().missing().keySet();
+    return !missing.isEmpty()
+        && missing.stream().allMatch(it -> it.mostSignificantBits() == MAYBE_REPLACED);
+  }
+
+  /**
+   * A directory that has only failed still has its replicas. Peers that went down with this node
+   * seem to have their disks until their sessions expire.
+   */
   private boolean isFetchedAgain(TopicPartition partition) {
-    return (looks > PATIENT_LOOKS || opening.unopened().isEmpty())
+    return (looks > PATIENT_LOOKS || (opening.unopened().isEmpty() && !hasStandIn()))
         && !opening.hasFailures()
         && !logDirs.has(partition)
-        && given.get().isSafeElsewhere(partition);
+        && (given.get().isSafeElsewhere(partition)
+            || (mayBeReplaced() && given.get().isMissingOnlyHere(partition)));
+  }
+
+  private boolean hasStandIn() {
+    return opening.node().logDirs().stream().anyMatch(opening.survey()::isPlaceOfMissing);
   }
 
   private CompletionStage<Void> attachIfDue(Path path, Host host) {

@@ -5,6 +5,7 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.ReplicaSet;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Optional;
@@ -60,13 +61,24 @@ public record GivenPartitions(ClusterImage image, int nodeId) {
    */
   boolean isSafeElsewhere(TopicPartition partition) {
     PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
-    if (found == null || found.isr().contains(nodeId)) {
-      return false;
-    }
-    BrokerRegistration leader = image.brokers().get(found.leader());
-    return leader != null
-        && leader.isInService()
-        && !leader.lacksDirectory(found.replicaSet().directoryOf(leader.id()));
+    return found != null && !found.isr().contains(nodeId) && isOnDisk(found, found.leader());
+  }
+
+  /** Whether all other replicas are on their disks: any of them may have the longest log. */
+  boolean isMissingOnlyHere(TopicPartition partition) {
+    PartitionImage found = image.topics().findPartition(partition.topic(), partition.partition());
+    return found != null
+        && found.replicas().size() > 1
+        && found.replicas().stream()
+            .filter(it -> !found.replicaSet().in(ReplicaSet.SUSPENDED_DIRECTORY).contains(it))
+            .allMatch(it -> it == nodeId || isOnDisk(found, it));
+  }
+
+  private boolean isOnDisk(PartitionImage partition, int replica) {
+    BrokerRegistration broker = image.brokers().get(replica);
+    return broker != null
+        && broker.isInService()
+        && !broker.lacksDirectory(partition.replicaSet().directoryOf(replica));
   }
 
   /** Whether a log is that of a replica that the node has. */

@@ -11,6 +11,7 @@ import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -21,6 +22,7 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -153,6 +155,97 @@ class MissingDiskInQuorumTest {
     runFor(5);
     awaitFullIsr();
     assertThat(produce("one", 0)).isEqualTo(returns ? 1 : 0);
+  }
+
+  /** Brokers 2 to 4 have one log directory each; the controller, node 1, has no replica. */
+  private void startBesideController() {
+    quorum = SimulatedQuorum.ofVoters(3, 1);
+    settings.put("log.dirs", A.toString());
+    start(1);
+    startBrokers(2, 3, 4);
+    create("three", 2, 3, 4);
+  }
+
+  private void startBrokers(int... nodes) {
+    for (int node : nodes) {
+      String listener = "PLAINTEXT://127.0.0.1:" + (10_000 + node);
+      quorum.await(quorum.begin(node, Map.of("process.roles", "broker", "listeners", listener)));
+    }
+  }
+
+  private void assertNoneMissing() {
+    runFor(3);
+    for (int node = 2; node <= 4; node++) {
+      var survey = DirectorySurvey.read(quorum.volume(node), node, List.of(A), Optional.of(A));
+      assertThat(survey.missing()).isEmpty();
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"mount", "mount in reverse", "give-up", "format"})
+  void replicasWaitIfNoBrokerHasADirectoryLeft(String end) throws IOException {
+    startBesideController();
+    kill(2).unmount(A);
+    runFor(15);
+    assertThat(produce("three", 0)).isEqualTo(1); // which broker 2 lacks
+    kill(3).unmount(A);
+    kill(4).unmount(A);
+    startBrokers(2, 3, 4);
+    runFor(40);
+    assertThat(produce("three", 0)).isNegative();
+    List.of(2, 3, 4).forEach(this::kill);
+    startBrokers(4, 3, 2);
+    runFor(20);
+    assertThat(produce("three", 0)).isNegative();
+
+    for (int node : end.equals("mount in reverse") ? List.of(4, 3, 2) : List.of(2, 3, 4)) {
+      if (end.startsWith("mount")) {
+        kill(node).mount(A);
+        startBrokers(node);
+        runFor(40);
+      } else if (end.equals("format")) {
+        Mounts mounts = kill(node);
+        mounts.volume().deleteRecursively(A);
+        mounts.volume().createDirectoriesDurably(A);
+        mounts.format(A, Path.of(A + ".away"));
+        startBrokers(node);
+      } else {
+        new Mounts(quorum.volume(node)).giveUp(A, A, A);
+      }
+    }
+    awaitFullIsr();
+    assertThat(produce("three", 0)).isEqualTo(end.startsWith("mount") ? 2 : 0);
+    assertNoneMissing();
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aWipedBrokerNeedsNoCommand(boolean isLastInSync) throws IOException {
+    startBesideController();
+    int[] peers = isLastInSync ? new int[] {3, 4} : new int[0];
+    IntStream.of(peers).forEach(this::kill);
+    quorum.await(() -> partition("three", 0).isr().size() == 3 - peers.length);
+    kill(2).unmount(A);
+    startBrokers(2);
+    runFor(15);
+    startBrokers(peers);
+    awaitFullIsr();
+
+    assertThat(produce("three", 0)).isEqualTo(1);
+    assertNoneMissing();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {2, 3, 4})
+  void aDiskThatIsLostInAPowerCutNeedsNoCommand(int node) throws IOException {
+    startBesideController();
+    List.of(2, 3, 4).forEach(this::kill);
+    new Mounts(quorum.volume(node)).unmount(A);
+    startBrokers(2, 3, 4);
+    awaitFullIsr();
+
+    assertThat(produce("three", 0)).isEqualTo(1);
+    assertNoneMissing();
   }
 
   @Test
