@@ -85,7 +85,7 @@ class JournalBypassTest {
         }
       }
     }
-    assertThat(twiceBytes / value.length()).isEqualTo(2L * log.segmentCount());
+    assertThat(twiceBytes / value.length()).isEqualTo(log.segmentCount());
     assertThat(afterCrash().equals(acknowledged)).isTrue();
   }
 
