@@ -21,6 +21,8 @@ import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.Mix.Feature;
 import io.barnabas.simulator.share.ClusterKnowledge;
 import java.nio.file.Path;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -327,8 +329,12 @@ public final class Site {
             InternalTopics.contains(partition.topic())
                 ? logs.stream().mapToLong(StoredLog::endOffset).min().orElseThrow()
                 : Long.MAX_VALUE;
+        // Those later records may have had earlier ones compacted away.
+        StoredLog longest = Collections.max(logs, Comparator.comparingLong(StoredLog::endOffset));
         for (StoredLog log : logs) {
-          log.requireSameAs(logs.getFirst(), endOffset);
+          log.below(endOffset)
+              .continuedBy(longest, endOffset)
+              .requireSameAs(longest, Long.MAX_VALUE);
           check.accept(partition, log);
         }
       }

@@ -8,6 +8,7 @@ import io.barnabas.record.RecordBatches;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +36,29 @@ public record StoredLog(String name, List<RecordBatch> batches) {
                 }
               });
     }
+    // As in Kafka, a follower truncates nothing below its leader's log start offset.
+    long startOffset = startOffsetOf(partition, node);
+    log.batches.removeIf(it -> it.nextOffset() <= startOffset && it.nextOffset() < log.endOffset());
     return log;
+  }
+
+  private static long startOffsetOf(SimulatedPartition partition, ClusterNode node) {
+    String prefix = partition.topic() + " " + partition.index() + " ";
+    return ClusterNode.DIRECTORIES.stream()
+        .map(
+            it ->
+                node.volume()
+                    .sureFiles(it)
+                    .getOrDefault("log-start-offset-checkpoint", new byte[0]))
+        .flatMap(it -> new String(it, StandardCharsets.UTF_8).lines())
+        .filter(it -> it.startsWith(prefix))
+        .mapToLong(it -> Long.parseLong(it.substring(prefix.length())))
+        .min()
+        .orElse(0);
+  }
+
+  StoredLog below(long offset) {
+    return new StoredLog(name, batches.stream().filter(it -> it.baseOffset() < offset).toList());
   }
 
   private void read(String file, ByteBuffer content) {
