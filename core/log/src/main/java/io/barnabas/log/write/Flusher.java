@@ -2,6 +2,7 @@ package io.barnabas.log.write;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.Clock;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
@@ -33,6 +34,8 @@ import org.jspecify.annotations.Nullable;
  * sync may take long, and appends are not to wait for it.
  */
 public final class Flusher {
+  private static final long TURN_NS = 50_000_000;
+
   private final LogState state;
   private final Lane lane;
   private final Source source;
@@ -208,14 +211,23 @@ public final class Flusher {
     };
   }
 
-  /** Lanes share threads. So an append waits behind one of these syncs, and not behind all. */
+  /**
+   * Lanes share threads. On a slow disk an append waits behind one of these syncs, and not behind
+   * all. On a fast one they share a turn, or the journal would outgrow the flushes.
+   */
   private CompletionStage<Void> syncInTurn(Iterator<FileChange> steps) {
     if (failure != null) {
       return failed(failure);
     }
-    return steps.hasNext()
-        ? syncBy(steps.next()).thenCompose(_ -> syncInTurn(steps))
-        : Stages.done();
+    Clock clock = state.shard().clock();
+    FileChange turn =
+        volume -> {
+          long startNs = clock.monotonicNs();
+          do {
+            steps.next().make(volume);
+          } while (steps.hasNext() && clock.monotonicNs() - startNs < TURN_NS);
+        };
+    return steps.hasNext() ? syncBy(turn).thenCompose(_ -> syncInTurn(steps)) : Stages.done();
   }
 
   /**
