@@ -29,6 +29,12 @@ public interface Disk {
     return this;
   }
 
+  /** The lane for a directory's own files, and for the names in it. */
+  @Internal
+  default Lane laneOf(Path directory) {
+    return of(directory).lane(directory.hashCode());
+  }
+
   /** The disk of a file in a partition's folder. */
   @Internal
   default Disk of(VolumeFile segment) {

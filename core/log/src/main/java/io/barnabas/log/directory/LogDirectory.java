@@ -44,7 +44,7 @@ public final class LogDirectory {
    * used; the message is for the operator.
    */
   public static CompletionStage<LogDirectory> open(Shard shard, Path path) {
-    Lane lane = shard.disk().of(path).lane(path.hashCode());
+    Lane lane = shard.disk().laneOf(path);
     return lane.submit(volume -> DirectoryContent.open(volume, path))
         .thenApply(content -> new LogDirectory(path, lane, content))
         .exceptionallyCompose(recovery(e -> CompletableFuture.failedFuture(failure(path, e))));

@@ -69,8 +69,7 @@ public final class Journal {
       Shard shard, Path folder, JournalTerms terms, DiskWork<Boolean> isNeeded, boolean isStale) {
     return shard
         .disk()
-        .of(folder)
-        .lane(folder.hashCode())
+        .laneOf(folder)
         .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume), isStale))
         .thenApply(found -> new Journal(shard.disk().of(folder), terms, found));
   }

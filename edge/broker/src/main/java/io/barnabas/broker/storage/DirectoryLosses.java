@@ -172,6 +172,6 @@ public final class DirectoryLosses {
   }
 
   private Lane lane(Path path) {
-    return home.disk().of(path).lane(path.hashCode());
+    return home.disk().laneOf(path);
   }
 }

@@ -41,7 +41,9 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
             logDirs.placement().directoriesOf(partition),
             1,
             it ->
-                LogDirs.lane(shard, it.path())
+                shard
+                    .disk()
+                    .laneOf(it.path())
                     .submit(volume -> FolderEnd.of(volume, it.path().resolve(partition.toString())))
                     .thenAccept(end -> found.add(new Found(it, end))))
         .thenCompose(_ -> keepLongest(partition, found))

@@ -45,7 +45,9 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
       return directory.delete(folder);
     }
     if (logDirs.has(partition)) {
-      return LogDirs.lane(shard, directory.path())
+      return shard
+          .disk()
+          .laneOf(directory.path())
           .submit(volume -> empty(volume, directory.path().resolve(folder.name())))
           .thenAccept(
               exists -> {
@@ -78,7 +80,9 @@ record LeftFutureLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
     TopicPartition partition = folder.topicPartition();
     Path copy = directory.path().resolve(folder.name());
     Path target = directory.path().resolve(partition.toString());
-    return LogDirs.lane(shard, directory.path())
+    return shard
+        .disk()
+        .laneOf(directory.path())
         .submit(volume -> promote(volume, copy, target, topicId))
         .thenAccept(
             isPromoted -> {

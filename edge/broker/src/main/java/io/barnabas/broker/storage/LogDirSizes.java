@@ -125,7 +125,7 @@ public final class LogDirSizes implements LogDirReport {
     DiskWork<DiskSpace> measure =
         volume -> new DiskSpace(volume.totalBytes(directory), volume.usableBytes(directory));
     return new DiskWait(asker, directory)
-        .orElse(known, () -> asker.disk().of(directory).lane(directory.hashCode()).submit(measure))
+        .orElse(known, () -> asker.disk().laneOf(directory).submit(measure))
         .thenApply(
             it -> new LogDir(path, ErrorCode.NONE, it.totalBytes(), it.usableBytes(), inside))
         .exceptionally(recovery(_ -> failed));

@@ -139,8 +139,7 @@ public final class LogDirWatch {
     DirectoryState before = states.getOrDefault(path, DirectoryState.unknown(path));
     boolean writes = suspects.remove(path) || before.hasFailed();
     return home.disk()
-        .of(path)
-        .lane(path.hashCode())
+        .laneOf(path)
         .submit(new DirectoryLook(path, directory.owner(), writes))
         .thenCompose(
             room ->

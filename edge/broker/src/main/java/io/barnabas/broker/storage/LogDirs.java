@@ -130,10 +130,6 @@ public final class LogDirs {
                     .thenApply(_ -> it));
   }
 
-  static Lane lane(Shard shard, Path directory) {
-    return shard.disk().of(directory).lane(directory.hashCode());
-  }
-
   LogDirsOpening opening() {
     return opening;
   }
@@ -192,7 +188,7 @@ public final class LogDirs {
         || opening.unopened().contains(path)) {
       return CompletableFuture.completedStage(this);
     }
-    Lane lane = lane(shard, path);
+    Lane lane = shard.disk().laneOf(path);
     return lane.submit(volume -> MetaProperties.read(volume, path))
         .thenApply(
             owner -> {

@@ -61,7 +61,9 @@ final class LogDirsOpening {
 
   static CompletionStage<LogDirs> start(
       Shard shard, NodeFolders node, JournalTerms terms, Optional<String> cluster, int version) {
-    return LogDirs.lane(shard, node.logDirs().getFirst())
+    return shard
+        .disk()
+        .laneOf(node.logDirs().getFirst())
         .submit(
             volume -> {
               DirectorySurvey found = read(volume, node);
@@ -240,7 +242,9 @@ final class LogDirsOpening {
     List<OwnedDirectory> open = logDirs.owned();
     open.forEach(it -> all.put(it.id(), DirectorySurvey.nameOf(it.path())));
     DirectorySurvey earlier = survey;
-    return LogDirs.lane(shard, (unopened().isEmpty() ? node.logDirs() : unopened()).getFirst())
+    return shard
+        .disk()
+        .laneOf((unopened().isEmpty() ? node.logDirs() : unopened()).getFirst())
         .submit(
             volume -> {
               DirectorySurvey next = read(volume, node);

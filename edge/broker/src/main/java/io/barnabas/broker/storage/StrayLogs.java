@@ -130,7 +130,7 @@ public final class StrayLogs {
         ? CompletableFuture.completedStage(null)
         : forgotten
             .thenCompose(
-                _ -> LogDirs.lane(shard, directory.path()).submit(volume -> rename(volume, doomed)))
+                _ -> shard.disk().laneOf(directory.path()).submit(volume -> rename(volume, doomed)))
             .thenAccept(renamed -> renamed.forEach(it -> Stages.watch(directory.delete(it))));
   }
 
@@ -164,7 +164,7 @@ public final class StrayLogs {
   static CompletionStage<List<TopicPartition>> putAside(
       Shard shard, Path path, Map<TopicPartition, Optional<Uuid>> expected) {
     String suffix = "." + shard.randomness().nextUuid().toString().replace("-", "") + "-stray";
-    return LogDirs.lane(shard, path).submit(volume -> putAside(volume, path, expected, suffix));
+    return shard.disk().laneOf(path).submit(volume -> putAside(volume, path, expected, suffix));
   }
 
   private static List<TopicPartition> putAside(
