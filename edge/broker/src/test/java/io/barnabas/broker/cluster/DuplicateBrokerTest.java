@@ -202,7 +202,7 @@ class DuplicateBrokerTest {
     if (hearsOfIt) {
       topic.cluster.link(node, CONTROLLER).heal();
     }
-    topic.pass(5);
+    topic.pass(15); // an empty broker waits for its disk first
     assertThat(topic.partition().isr()).hasSize(3);
     return topic;
   }
