@@ -89,6 +89,7 @@ class OldFetchVersionsTest {
       topics.produce("large", i, Topics.batch(1_000_000));
       wanted[i] = from(i, 0).partitionMaxBytes(2_000_000);
     }
+    broker.runForMs(100); // the last partition's flush has a file open
     int open = broker.volume().openFiles();
 
     FetchResponse answer = client.ask(3, Fetching.of("large", wanted).maxBytes(Integer.MAX_VALUE));
