@@ -27,6 +27,9 @@ final class FollowerFeed {
   /** No fetch waits for a batch below it, so the end of that batch's sync wakes nobody. */
   private long announcedOffset;
 
+  /** Changes with each announcement of bounds. It is odd, and so never 0. */
+  private int boundsVersion = 1;
+
   FollowerFeed(Replica replica, DataWaiters waiters) {
     this.replica = replica;
     this.waiters = waiters;
@@ -58,7 +61,15 @@ final class FollowerFeed {
 
   /** Ends the waits, so that followers hear of the log's new start or high watermark. */
   void announceBounds() {
+    boundsVersion += 2;
     announce(1);
+  }
+
+  /** Whether bounds were announced since the subscription's last read. */
+  boolean takeNewBounds(Subscription subscription) {
+    boolean areNew = subscription.boundsVersion != boundsVersion && subscription.boundsVersion != 0;
+    subscription.boundsVersion = boundsVersion;
+    return areNew;
   }
 
   private void announce(int sizeBytes) {

@@ -65,6 +65,12 @@ final class FollowerProgress {
     lastFetchNs = nowNs;
   }
 
+  /** It had all at its last read, and its session went on until a time with nothing to fetch. */
+  void onIdleUntil(long timeNs) {
+    caughtUpNs = Math.max(caughtUpNs, timeNs);
+    lastFetchNs = Math.max(lastFetchNs, timeNs);
+  }
+
   /** Whether it has all, or had it not too long ago. */
   boolean isCaughtUp(long leaderEnd, long nowNs, long maxLagNs) {
     return endOffset >= leaderEnd || nowNs - caughtUpNs <= maxLagNs;

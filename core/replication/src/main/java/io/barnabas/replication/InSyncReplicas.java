@@ -122,6 +122,27 @@ final class InSyncReplicas {
         "broker " + reader.brokerId() + " is not known to have a replica");
   }
 
+  /** Whether a follower is in sync, and known to have all below an offset. */
+  boolean isInSyncAt(int brokerId, long offset) {
+    FollowerProgress follower = followers.get(brokerId);
+    return follower != null && follower.endOffset() >= offset && isInSync(brokerId);
+  }
+
+  void onIdleUntil(int brokerId, long timeNs) {
+    FollowerProgress follower = followers.get(brokerId);
+    if (follower != null) {
+      follower.onIdleUntil(timeNs);
+    }
+  }
+
+  /** Whether {@link #nearest} may find a follower for a rack, now or when that has caught up. */
+  boolean mayBeNearer(String rack) {
+    Brokers brokers = world.brokers();
+    return !rack.isEmpty()
+        && !rack.equals(brokers.rackOf(brokers.self()))
+        && followers.keySet().stream().anyMatch(it -> rack.equals(brokers.rackOf(it)));
+  }
+
   boolean hasReplica(int brokerId) {
     return followers.containsKey(brokerId);
   }

@@ -41,23 +41,24 @@ final class LeaderIsolation {
     this.inSync = inSync;
     this.followers = followers;
     this.commits = commits;
-    onFollowerFetch();
+    heardNs = world.shard().clock().monotonicNs();
   }
 
-  void onFollowerFetch() {
+  void onHeard(long timeNs) {
+    if (timeNs > heardNs) {
+      if (isAlarmed) {
+        isAlarmed = false;
+        allowedSilenceNs = 2 * (timeNs - heardNs);
+      }
+      heardNs = timeNs;
+    }
+  }
+
+  /** An idle follower is heard through its session, whose requests do not come here. */
+  private boolean areFollowersSilent() {
     long nowNs = world.shard().clock().monotonicNs();
-    if (isAlarmed) {
-      isAlarmed = false;
-      allowedSilenceNs = 2 * (nowNs - heardNs);
-    }
-    heardNs = nowNs;
-  }
-
-  /** A fetch may wait for longer than a follower may be silent. */
-  void noteWaitingFetches() {
-    if (followers.size() > 0) {
-      onFollowerFetch();
-    }
+    onHeard(followers.activeNs(nowNs));
+    return nowNs - heardNs > allowedSilenceNs;
   }
 
   /** From now on it counts as isolated, whoever it hears from. */
@@ -67,13 +68,12 @@ final class LeaderIsolation {
 
   /** The only replica in sync has no successor, and serves on. */
   boolean isIsolated() {
-    noteWaitingFetches();
+
     boolean isIsolated =
         isDeposed
-            || (inSync.size() > 1
-                && world.shard().clock().monotonicNs() - heardNs > allowedSilenceNs
-                && world.inSyncChanges().isOutOfTouch());
+            || (inSync.size() > 1 && world.inSyncChanges().isOutOfTouch() && areFollowersSilent());
     if (isIsolated) {
+      followers.signal(); // so that their next fetch ends the alarm
       isAlarmed = true;
       onIsolated.run();
     }

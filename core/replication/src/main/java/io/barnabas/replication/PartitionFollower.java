@@ -275,7 +275,9 @@ public final class PartitionFollower implements Role {
     if (ended) {
       return Stages.done();
     }
-    log.advanceHighWatermark(answer.highWatermark());
+    if (log.advanceHighWatermark(answer.highWatermark())) {
+      consumers.signal();
+    }
     if (log.writtenOffset() >= answer.highWatermark()) {
       replica.noteCaughtUp();
     }
@@ -389,6 +391,20 @@ public final class PartitionFollower implements Role {
     return bytes.committed() > mark
         ? CompletableFuture.completedStage(bytes.committed())
         : consumers.add(ticket);
+  }
+
+  @Internal
+  @Override
+  public Subscription.Advice subscribe(
+      Subscription subscription, FetchPartition wanted, Reader reader) {
+    consumers.arm(subscription);
+    return ended ? Subscription.Advice.RESPOND : Subscription.Advice.WAIT;
+  }
+
+  @Internal
+  @Override
+  public void signal() {
+    consumers.signal();
   }
 
   @Override

@@ -12,9 +12,9 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.TransactionMarker;
+import io.barnabas.replication.Subscription.Advice;
 import io.barnabas.replication.fetch.FetchPartition;
 import java.nio.ByteBuffer;
-import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -43,10 +43,11 @@ public final class PartitionLeader implements Role {
   private final OffsetWaiters deletions;
   private final ByteMarks bytes;
   private final DataWaiters consumers = new DataWaiters();
-  private final DataWaiters followers = new DataWaiters();
+  private final DataWaiters followers = new DataWaiters(this::onDisarmed);
   private final FollowerFeed feed;
   private final LeaderIsolation isolation;
   private final LeadershipProof proof;
+  private final LeaderReads reads;
 
   private @Nullable MirrorLog mirror;
   private boolean ended;
@@ -67,13 +68,17 @@ public final class PartitionLeader implements Role {
             log().identity().topicId(),
             log().topicPartition().partition(),
             terms.assignment(),
-            this::advance);
+            () -> {
+              signal();
+              advance();
+            });
     inSync.setMinimum(terms.minInsyncReplicas());
     this.isolation =
         new LeaderIsolation(world, inSync, followers, commits, replica::presumeDeposed);
     this.proof =
         new LeadershipProof(
             world.shard(), inSync, isolation, () -> followers.complete(feed.mark() + MARKER_BYTES));
+    this.reads = new LeaderReads(replica, this, leaderEpoch, bounds, inSync, feed, isolation);
     this.mirror = MirrorLog.update(null, replica, this);
     advance();
   }
@@ -114,12 +119,15 @@ public final class PartitionLeader implements Role {
       return;
     }
     PartitionLog log = log();
-    deletions.complete(commonStart());
+    if (!deletions.isEmpty()) {
+      deletions.complete(commonStart());
+    }
     proof.settle();
     if (inSync.isBelowMinimum()
         || !log.advanceHighWatermark(inSync.commonEnd(log.writtenOffset()))) {
       return;
     }
+    signal();
     if (bytes.onCommitted(log.highWatermark())) {
       consumers.complete(bytes.committed());
     }
@@ -256,7 +264,7 @@ public final class PartitionLeader implements Role {
             });
     if (inSync.size() > 1) {
       feed.announceEarly();
-      replica.timeAppend();
+      replica.appendTimer.onAppend(log());
     }
     return written;
   }
@@ -289,18 +297,7 @@ public final class PartitionLeader implements Role {
 
   @Override
   public CompletionStage<ReplicaRead> read(FetchPartition wanted, Reading reading, Reader reader) {
-    if (!leaderEpoch.admits(wanted.currentLeaderEpoch())) {
-      return leaderEpoch.refuse(wanted.currentLeaderEpoch());
-    }
-    if (reader.isFollower() && !inSync.hasReplica(reader.brokerId())) {
-      return CompletableFuture.failedStage(InSyncReplicas.unknown(wanted, reader));
-    }
-    if (!replica.mayHaveLostStart()) {
-      return serve(wanted, reading, reader);
-    }
-    // Followers may have what was lost here, and would delete all before this log's start.
-    return unlessAwaited(wanted.fetchOffset(), () -> serve(wanted, reading, reader))
-        .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
+    return reads.read(wanted, reading, reader);
   }
 
   /** Reads for a fetch request. That of a follower also shows that it still follows this leader. */
@@ -338,72 +335,10 @@ public final class PartitionLeader implements Role {
   /** Reads, or has the reader retry where the offset is in a lost segment that may come back. */
   @Internal
   public <T> CompletionStage<T> unlessAwaited(long offset, Supplier<CompletionStage<T>> read) {
-    return awaitsLostStart()
-            && offset >= whole().tieredEndOffset()
-            && offset < log().logStartOffset()
-        ? refused(ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing")
-        : read.get();
+    return reads.unlessAwaited(offset, read);
   }
 
-  private CompletionStage<ReplicaRead> serve(
-      FetchPartition wanted, Reading reading, Reader reader) {
-    if (reader.isFollower()) {
-      isolation.onFollowerFetch();
-    } else if (wanted.fetchOffset() >= log().highWatermark() && isolation.isIsolated()) {
-      return CompletableFuture.failedStage(LeaderIsolation.refusal());
-    }
-    OptionalInt nearer = nearerReplica(wanted, reader);
-    if (nearer.isPresent()) {
-      return CompletableFuture.completedStage(
-          LogReads.elsewhere(replica.whole(), nearer.getAsInt()));
-    }
-    if (wanted.lastFetchedEpoch() >= 0 && wanted.fetchOffset() >= whole().startOffset()) {
-      if (!whole().knowsEndOf(wanted.lastFetchedEpoch())) {
-        return epochsUnknown();
-      }
-      EpochEnd end = bounds.endOf(wanted.lastFetchedEpoch());
-      if (end.epoch() < 0 && !reader.isFollower()) {
-        return refused(ErrorCode.OFFSET_OUT_OF_RANGE, "the last fetched epoch is not known here");
-      }
-      if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
-        return CompletableFuture.completedStage(LogReads.diverging(replica.whole(), end));
-      }
-    }
-    long mark = mark(reader);
-    if (!reader.isFollower()) {
-      return LogReads.read(replica.whole(), wanted, reading, log().highWatermark(), mark);
-    }
-    noteFetch(wanted, reader);
-    if (inSync.isInSync(reader.brokerId())) {
-      return feed.readAhead(wanted, reading, mark);
-    }
-    return replica.terms().limitsSending()
-        ? feed.readLimited(wanted, reading, reader, mark)
-        : feed.readWritten(wanted, reading, mark);
-  }
-
-  private OptionalInt nearerReplica(FetchPartition wanted, Reader reader) {
-    String rack = reader.rack();
-    return sendsToNearest && rack != null && !whole().isRemote(wanted.fetchOffset())
-        ? inSync.nearest(rack, wanted.fetchOffset())
-        : OptionalInt.empty();
-  }
-
-  private void noteFetch(FetchPartition wanted, Reader reader) {
-    PartitionLog log = log();
-    long offset = wanted.fetchOffset();
-    long endOffset = log.unavailable().isEmpty() ? log.logEndOffset() : log.writtenOffset();
-    if (offset >= log.logStartOffset() && offset <= endOffset) {
-      if (offset > log.writtenOffset()) {
-        replica.noteSent(offset); // it may have got them in an earlier epoch
-      }
-      long needed = Math.max(log.highWatermark(), bounds.start());
-      inSync.onFetch(reader, wanted, log.writtenOffset(), needed);
-      advance();
-    }
-  }
-
-  private long mark(Reader reader) {
+  long mark(Reader reader) {
     return reader.isFollower() ? feed.mark() : bytes.committed();
   }
 
@@ -419,10 +354,54 @@ public final class PartitionLeader implements Role {
     return reader.isFollower() ? followers.add(ticket) : consumers.add(ticket);
   }
 
+  @Internal
+  @Override
+  public Advice subscribe(Subscription subscription, FetchPartition wanted, Reader reader) {
+    if (ended) {
+      return Advice.RESPOND;
+    }
+    if (!reader.isFollower()) {
+      consumers.arm(subscription);
+      String rack = reader.rack();
+      return replica.mayHaveLostStart()
+              || (sendsToNearest && rack != null && inSync.mayBeNearer(rack))
+          ? Advice.POLL
+          : Advice.WAIT;
+    }
+    int follower = reader.brokerId();
+    if (!leaderEpoch.admits(wanted.currentLeaderEpoch()) || !inSync.hasReplica(follower)) {
+      return Advice.RESPOND; // its session is no sign that this broker still leads
+    }
+    long endOffset = log().logEndOffset();
+    boolean hasAll = wanted.fetchOffset() == endOffset && inSync.isInSyncAt(follower, endOffset);
+    followers.arm(subscription);
+    subscription.idleFollower = hasAll ? follower : Subscription.NO_BROKER;
+    if (feed.takeNewBounds(subscription) || proof.awaits(follower)) {
+      return Advice.RESPOND;
+    }
+    // What waits for other followers may end by time, or when they are fenced. Fetches drive that.
+    boolean isAtRest = log().highWatermark() == endOffset && deletions.isEmpty();
+    return hasAll && isAtRest && !replica.mayHaveLostStart() ? Advice.WAIT : Advice.POLL;
+  }
+
+  /** Credits a follower with the requests of its session that did not come here. */
+  private void onDisarmed(Subscription subscription) {
+    long activeNs = subscription.activeNs(clock.monotonicNs());
+    isolation.onHeard(activeNs);
+    inSync.onIdleUntil(subscription.idleFollower, activeNs);
+  }
+
+  @Internal
+  @Override
+  public void signal() {
+    consumers.signal();
+    followers.signal();
+  }
+
   @Override
   public void forget(WaitTicket ticket) {
     consumers.remove(ticket);
-    isolation.noteWaitingFetches();
+    isolation.onHeard(followers.activeNs(clock.monotonicNs()));
     followers.remove(ticket);
   }
 
@@ -449,6 +428,7 @@ public final class PartitionLeader implements Role {
   @Internal
   public void onDeposed() {
     isolation.onDeposed();
+    signal();
   }
 
   /** Asks for another in-sync set if a follower has lacked something for too long. */
@@ -462,16 +442,7 @@ public final class PartitionLeader implements Role {
    * @param currentLeaderEpoch the leader epoch that the asker knows, -1 when it knows none
    */
   public CompletionStage<EpochEnd> endOfEpoch(int epoch, int currentLeaderEpoch) {
-    return inEpoch(currentLeaderEpoch)
-        .thenCompose(
-            _ ->
-                whole().knowsEndOf(epoch)
-                    ? CompletableFuture.completedStage(bounds.endOf(epoch))
-                    : epochsUnknown());
-  }
-
-  private static <T> CompletionStage<T> epochsUnknown() {
-    return refused(ErrorCode.KAFKA_STORAGE_ERROR, "remote storage has not been read yet");
+    return inEpoch(currentLeaderEpoch).thenCompose(_ -> reads.endOfEpoch(epoch));
   }
 
   /**
@@ -492,7 +463,7 @@ public final class PartitionLeader implements Role {
     return log().highWatermark() >= bounds.start();
   }
 
-  private static <T> CompletionStage<T> refused(ErrorCode error, String message) {
+  static <T> CompletionStage<T> refused(ErrorCode error, String message) {
     return CompletableFuture.failedStage(new RefusedException(error, message));
   }
 }

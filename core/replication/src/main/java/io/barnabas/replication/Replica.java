@@ -22,7 +22,6 @@ import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.TieredLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +38,7 @@ public final class Replica {
   private static final Backoff RETRY = Backoff.fixed(1_000);
 
   final DurableStart durableStart;
+  final AppendTimer appendTimer;
   private final ReplicaWorld world;
   private final Owner owner;
   private final Arrivals arrivals = new Arrivals();
@@ -58,11 +58,6 @@ public final class Replica {
   private long sentOffset;
 
   private int sentEpoch = LeaderEpoch.UNKNOWN;
-
-  /** The end of the one append that is being timed; -1 without one. */
-  private long timedOffset = -1;
-
-  private long timedSinceNs;
 
   /** Hears of the log, and remembers for it. */
   public interface Owner extends LogListener {
@@ -126,8 +121,10 @@ public final class Replica {
     this.whole = whole;
     this.log = whole.local();
     this.durableStart = new DurableStart(this, owner);
+    this.appendTimer = new AppendTimer(world);
     this.terms = terms;
     this.role = newRole();
+    whole.watchStart(this::signal);
     configureRemote();
   }
 
@@ -190,13 +187,16 @@ public final class Replica {
     public void onWritten(PartitionLog log, long writtenOffset) {
       if (replica != null) {
         Invariants.checkOffsets(log);
-        replica.endTiming(writtenOffset);
+        replica.appendTimer.onWritten(log, writtenOffset);
         replica.role.onWritten();
       }
     }
 
     @Override
     public void onLogStartOffset(PartitionLog log, long logStartOffset) {
+      if (replica != null) {
+        replica.signal();
+      }
       owner.onLogStartOffset(log, logStartOffset);
     }
 
@@ -274,26 +274,12 @@ public final class Replica {
   }
 
   void noteReplicated(int bytes) {
-    timeAppend();
+    appendTimer.onAppend(log);
     owner.onReplicated(bytes);
   }
 
-  /** Times the last append, unless an earlier one is being timed. */
-  void timeAppend() {
-    if (timedOffset < 0 && log.logEndOffset() > log.writtenOffset()) {
-      timedOffset = log.logEndOffset();
-      timedSinceNs = world.shard().clock().monotonicNs();
-    }
-  }
-
-  private void endTiming(long writtenOffset) {
-    if (timedOffset >= 0 && writtenOffset >= Math.min(timedOffset, log.logEndOffset())) {
-      timedOffset = -1;
-      long tookNs = world.shard().clock().monotonicNs() - timedSinceNs;
-      if (InSyncChanges.isSlow(TimeUnit.NANOSECONDS.toMillis(tookNs))) {
-        world.inSyncChanges().onSlowWrite(log.identity().directory());
-      }
-    }
+  private void signal() {
+    role.signal();
   }
 
   void presumeDeposed() {
@@ -323,6 +309,7 @@ public final class Replica {
 
   /** Takes changed terms over: settings from the next append on, another role at once. */
   public void apply(ReplicaTerms next) {
+    signal();
     if (cutting != null) {
       nextTerms = next;
       return;
@@ -381,9 +368,11 @@ public final class Replica {
               closeRemote();
               listening.replica = this;
               whole = opened;
+              whole.watchStart(this::signal);
               log = opened.local();
               log.advanceHighWatermark(highWatermark);
               configureRemote();
+              signal();
               role.onWritten();
             });
   }
@@ -413,6 +402,7 @@ public final class Replica {
   }
 
   private CompletionStage<Void> cutting(CompletionStage<Void> work) {
+    signal();
     CompletionStage<Void> done = work.whenComplete((_, _) -> onCut());
     if (!done.toCompletableFuture().isDone()) {
       cutting = done;

@@ -17,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 @Internal
 public class WholeLog {
   private final PartitionLog local;
+  private Runnable startWatcher = () -> {};
 
   public WholeLog(PartitionLog local) {
     this.local = local;
@@ -29,6 +30,15 @@ public class WholeLog {
   /** The log start offset; a lower bound of it unless {@link #knowsStart}. */
   public long startOffset() {
     return local.logStartOffset();
+  }
+
+  final void watchStart(Runnable watcher) {
+    startWatcher = watcher;
+  }
+
+  /** The start offset or the remote epochs have changed, and the local log does not tell. */
+  protected final void onStartChanged() {
+    startWatcher.run();
   }
 
   /** False until the bucket has told what lies below the local segments. */

@@ -1,7 +1,12 @@
 package io.barnabas.replication.fetch;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.Subscription;
+import java.util.Collection;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,26 +15,13 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FetchContext {
   private final ErrorCode error;
-  private final int sessionId;
-  private final List<FetchPartition> partitions;
-  private final @Nullable FetchSession session;
-  private final boolean incremental;
+  private final FetchSession session;
+  private final @Nullable List<SessionPartition> named;
 
-  FetchContext(
-      ErrorCode error,
-      int sessionId,
-      List<FetchPartition> partitions,
-      @Nullable FetchSession session,
-      boolean incremental) {
+  FetchContext(ErrorCode error, FetchSession session, @Nullable List<SessionPartition> named) {
     this.error = error;
-    this.sessionId = sessionId;
-    this.partitions = partitions;
     this.session = session;
-    this.incremental = incremental;
-  }
-
-  static FetchContext refused(ErrorCode error) {
-    return new FetchContext(error, 0, List.of(), null, false);
+    this.named = named;
   }
 
   /** The error that the whole request is answered with, or NONE. */
@@ -39,17 +31,135 @@ public final class FetchContext {
 
   /** The id to answer with; 0 when there is no session. */
   public int sessionId() {
-    return sessionId;
+    return partitionCount() == 0 ? 0 : session.id;
   }
 
-  /** All partitions to read, in the order in which they are to be served. */
+  /**
+   * All partitions, in the order in which they are to be served.
+   *
+   * @deprecated the broker reads only those that have news
+   */
+  @Deprecated
   public List<FetchPartition> partitions() {
-    return partitions;
+    return (named != null
+            ? named.stream()
+            : session.partitions().stream().sorted(SessionPartition.IN_TURN))
+        .map(SessionPartition::wanted)
+        .toList();
   }
 
-  /** Notes what is being answered for a partition; true when the answer must name it. */
+  @Internal
+  public int partitionCount() {
+    return session.partitions().size();
+  }
+
+  /** One key for each topic of the session. */
+  @Internal
+  public Collection<FetchKey> topics() {
+    return session.topics();
+  }
+
+  /** What a full response has to list, read or not, in its order; null for an incremental one. */
+  @Internal
+  public @Nullable List<SessionPartition> listed() {
+    return named;
+  }
+
+  /** False once a later request has taken the session over, or the session was pushed out. */
+  @Internal
+  public boolean isCurrent() {
+    return equals(session.current());
+  }
+
+  /**
+   * States what the results depend on besides the replicas. If that is not equal to what the last
+   * request stated, all partitions are read.
+   */
+  @Internal
+  public void assume(Object conditions) {
+    if (isCurrent()) {
+      session.assume(conditions);
+    }
+  }
+
+  /** How many partitions {@link #takeDue} would give. */
+  @Internal
+  public int dueCount() {
+    return (isCurrent() ? session.due() : takeDue()).size();
+  }
+
+  /** The partitions to read: new or changed ones, those with news, and those that were not idle. */
+  @Internal
+  public List<SessionPartition> takeDue() {
+    return isCurrent() ? session.takeDue() : Objects.requireNonNullElse(named, List.of());
+  }
+
+  /** What a read of the partition is to arm; null if nobody would listen. */
+  @Internal
+  public @Nullable Subscription subscribe(SessionPartition partition, Shard owner) {
+    if (!isCurrent()) {
+      return null;
+    }
+    if (partition.registration == null) {
+      partition.registration = session.inbox.new Registration(partition, owner);
+    }
+    return partition.registration;
+  }
+
+  /** The partition was refused without asking its replica, which must not count on this session. */
+  @Internal
+  public void unsubscribe(SessionPartition partition) {
+    if (isCurrent() && partition.registration != null) {
+      SessionInbox.cancel(List.of(partition));
+    }
+  }
+
+  /** Runs the action once, on any thread, when there is news or this is no longer current. */
+  @Internal
+  public void awaitNews(Runnable action) {
+    session.inbox.await(action);
+  }
+
+  /**
+   * Notes what is being answered for a partition; true when the answer must name it.
+   *
+   * @deprecated the broker also notes whether the partition is idle
+   */
+  @Deprecated
   public boolean tells(FetchKey key, PartitionNews news) {
-    boolean isNews = session == null || session.isNews(key, news);
-    return isNews || !incremental;
+    SessionPartition partition = session.find(key);
+    return partition == null || tells(partition, news, -1, false);
+  }
+
+  /**
+   * Notes what is being answered for a partition; true when the answer must name it. One that had
+   * records goes to the end, so that those behind it get their turn (KIP-74).
+   *
+   * @param isIdle whether it need not be read again before its subscription fires
+   */
+  @Internal
+  public boolean tells(
+      SessionPartition partition, PartitionNews news, long lastStableOffset, boolean isIdle) {
+    boolean isNews = news.isNewsAfter(partition.lastTold);
+    partition.lastTold = news.isError() ? null : news;
+    partition.lastStableOffset = lastStableOffset;
+    if (news.hasRecords()) {
+      session.moveToEnd(partition);
+    }
+    if (!isIdle || !isCurrent()) {
+      session.markDue(partition);
+    }
+    return isNews || named != null;
+  }
+
+  /** Ends the request; it is answered if each partition that it took has been told. */
+  @Internal
+  public void end(boolean isAnswered) {
+    if (isCurrent()) {
+      session.end(isAnswered);
+      if (!session.isCached) {
+        session.close();
+      }
+    }
   }
 }

@@ -1,38 +1,51 @@
 package io.barnabas.replication.fetch;
 
+import io.barnabas.environment.Clock;
+import io.barnabas.protocol.ErrorCode;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Remembers what one fetching client has said so far: the partitions it wants, in the order in
- * which they are served, and what it was last told of each (KIP-227). To be used on the shard that
- * owns the session.
+ * Remembers the partitions that one client wants, and what it was last told of each (KIP-227).
+ * Between requests, each partition is due, or has an armed subscription, or has news in the inbox.
+ * To be used on the shard that owns the session.
  */
 final class FetchSession {
   static final int FINAL_EPOCH = -1;
   static final int INITIAL_EPOCH = 0;
 
-  private final int id;
-  private final boolean usesTopicIds;
-  private final Map<FetchKey, Entry> entries = new LinkedHashMap<>();
+  /** The id of a session that its client knows nothing of. */
+  static final int IMPLICIT = 0;
+
+  final int id;
+  final boolean usesTopicIds;
+  final SessionInbox inbox = new SessionInbox();
+
+  /** Whether it may push out a consumer's session that is in use. */
+  boolean isPrivileged;
+
+  /** If not, it ends with its request. */
+  boolean isCached;
+
+  private final Clock clock;
+  private final Map<FetchKey, SessionPartition> partitions = new LinkedHashMap<>();
+  private List<SessionPartition> due = new ArrayList<>();
+  private @Nullable Collection<FetchKey> topics;
+  private @Nullable FetchContext current;
+  private @Nullable Object conditions;
+  private long lastTurn;
   private int nextEpoch = 1;
   private long lastUsedNs;
 
-  FetchSession(int id, boolean usesTopicIds, long nowNs) {
+  FetchSession(int id, boolean usesTopicIds, Clock clock) {
     this.id = id;
     this.usesTopicIds = usesTopicIds;
-    this.lastUsedNs = nowNs;
-  }
-
-  int id() {
-    return id;
-  }
-
-  boolean usesTopicIds() {
-    return usesTopicIds;
+    this.clock = clock;
   }
 
   int nextEpoch() {
@@ -43,64 +56,150 @@ final class FetchSession {
     return lastUsedNs;
   }
 
-  int partitionCount() {
-    return entries.size();
+  Collection<SessionPartition> partitions() {
+    return partitions.values();
   }
 
-  /** Takes a request's changes over; a changed partition keeps its place. */
-  void update(Collection<FetchPartition> changed, Collection<FetchKey> forgotten) {
-    for (FetchPartition partition : changed) {
-      Entry known = entries.get(partition.key());
-      if (known == null) {
-        entries.put(partition.key(), new Entry(partition));
-      } else {
-        // A follower drops a response that crosses a change of epoch or a reopening of its log, and
-        // repeats the partition until it gets another. Consumers send no log start offset.
-        if (partition.currentLeaderEpoch() != known.wanted.currentLeaderEpoch()
-            || (partition.logStartOffset() >= 0 && partition.equals(known.wanted))) {
-          known.lastTold = null;
-        }
-        known.wanted = partition;
+  @Nullable SessionPartition find(FetchKey key) {
+    return partitions.get(key);
+  }
+
+  /** One key for each topic. */
+  Collection<FetchKey> topics() {
+    if (topics == null) {
+      topics =
+          partitions.keySet().stream()
+              .map(it -> new FetchKey(it.topicId(), it.topic(), -1))
+              .distinct()
+              .toList();
+    }
+    return topics;
+  }
+
+  /** The request under way, which alone takes news. */
+  @Nullable FetchContext current() {
+    return current;
+  }
+
+  /** Begins a request that names all partitions. Those that it merely repeats are not read. */
+  FetchContext beginFull(List<FetchPartition> all) {
+    long before = lastTurn;
+    List<SessionPartition> named = new ArrayList<>(all.size());
+    for (FetchPartition wanted : all) {
+      SessionPartition partition = findOrAdd(wanted);
+      if (!wanted.equals(partition.wanted)) {
+        partition.wanted = wanted;
+        markDue(partition);
+      }
+      if (partition.turn <= before) {
+        moveToEnd(partition);
+        named.add(partition);
       }
     }
-    forgotten.forEach(entries::remove);
+    if (named.size() < partitions.size()) {
+      remove(partitions().stream().filter(it -> it.turn <= before).toList());
+    }
+    return begin(named);
   }
 
-  /** The session's next request is this far on; epochs go from the largest int to 1. */
-  void advance(long nowNs) {
+  /** Begins a request that names changes. A changed partition keeps its place. */
+  FetchContext beginIncremental(List<FetchPartition> changed, List<FetchKey> forgotten) {
+    for (FetchPartition wanted : changed) {
+      SessionPartition partition = findOrAdd(wanted);
+      if (partition.turn == 0) {
+        moveToEnd(partition);
+      }
+      // A follower drops a response that crosses a change of epoch or a reopening of its log, and
+      // repeats the partition until it gets another. Consumers send no log start offset.
+      if (wanted.currentLeaderEpoch() != partition.wanted.currentLeaderEpoch()
+          || (wanted.logStartOffset() >= 0 && wanted.equals(partition.wanted))) {
+        partition.lastTold = null;
+      }
+      partition.wanted = wanted;
+      markDue(partition);
+    }
+    if (!forgotten.isEmpty()) {
+      remove(forgotten.stream().map(partitions::get).filter(Objects::nonNull).toList());
+    }
     nextEpoch = nextEpoch == Integer.MAX_VALUE ? 1 : nextEpoch + 1;
-    lastUsedNs = nowNs;
+    return begin(null);
   }
 
-  List<FetchPartition> wanted() {
-    return entries.values().stream().map(entry -> entry.wanted).toList();
+  private FetchContext begin(@Nullable List<SessionPartition> named) {
+    end(false);
+    lastUsedNs = clock.monotonicNs();
+    inbox.onRequest();
+    current = new FetchContext(ErrorCode.NONE, this, named);
+    return current;
   }
 
-  /**
-   * Notes what is answered for a partition, and says whether it is news to the client. A partition
-   * that had records goes to the end, so that those behind it get their turn (KIP-74).
-   */
-  boolean isNews(FetchKey key, PartitionNews news) {
-    Entry entry = entries.get(key);
-    if (entry == null) {
-      return true;
+  /** Ends the request under way. Unless it was answered, the news that it took is lost. */
+  void end(boolean isAnswered) {
+    if (current != null) {
+      current = null;
+      inbox.onRequestEnded(clock.monotonicNs(), isAnswered);
+      if (!isAnswered) {
+        conditions = null;
+      }
     }
-    boolean isNews = news.isNewsAfter(entry.lastTold);
-    // An error must be told again and again, so it never counts as known.
-    entry.lastTold = news.isError() ? null : news;
-    if (news.hasRecords()) {
-      entries.remove(key);
-      entries.put(key, entry);
-    }
-    return isNews;
   }
 
-  private static final class Entry {
-    FetchPartition wanted;
-    @Nullable PartitionNews lastTold;
+  /** Leaves nothing behind at the replicas. */
+  void close() {
+    end(false);
+    SessionInbox.cancel(partitions());
+  }
 
-    Entry(FetchPartition wanted) {
-      this.wanted = wanted;
+  private SessionPartition findOrAdd(FetchPartition wanted) {
+    SessionPartition partition = partitions.get(wanted.key());
+    if (partition == null) {
+      partition = new SessionPartition(wanted);
+      partitions.put(wanted.key(), partition);
+      topics = null;
+      markDue(partition);
     }
+    return partition;
+  }
+
+  private void remove(List<SessionPartition> gone) {
+    for (SessionPartition partition : gone) {
+      partitions.remove(partition.wanted.key());
+      partition.isRemoved = true;
+    }
+    due.removeIf(it -> it.isRemoved);
+    topics = null;
+    SessionInbox.cancel(gone);
+  }
+
+  void moveToEnd(SessionPartition partition) {
+    partition.turn = ++lastTurn;
+  }
+
+  void markDue(SessionPartition partition) {
+    if (!partition.isDue && !partition.isRemoved) {
+      partition.isDue = true;
+      due.add(partition);
+    }
+  }
+
+  void assume(Object next) {
+    if (!next.equals(conditions)) {
+      partitions().forEach(this::markDue);
+    }
+    conditions = next;
+  }
+
+  List<SessionPartition> due() {
+    for (SessionPartition it = inbox.poll(); it != null; it = inbox.poll()) {
+      markDue(it);
+    }
+    return due;
+  }
+
+  List<SessionPartition> takeDue() {
+    List<SessionPartition> taken = due();
+    due = new ArrayList<>();
+    taken.forEach(it -> it.isDue = false);
+    return taken;
   }
 }

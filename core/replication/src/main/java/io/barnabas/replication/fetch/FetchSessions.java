@@ -4,9 +4,9 @@ import io.barnabas.environment.Clock;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.protocol.ErrorCode;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +29,11 @@ public final class FetchSessions {
   private final Randomness randomness;
   private final int maxSessions;
   private final Map<Integer, FetchSession> sessions = new LinkedHashMap<>();
+
+  /** By connection, for clients without a session. They take no slot, and only spare memory. */
+  private final Map<Object, FetchSession> implicit = new LinkedHashMap<>();
+
+  private long implicitPartitions;
   private final long maxPartitions;
   private long partitions;
   private long evictions;
@@ -65,49 +70,86 @@ public final class FetchSessions {
     return evictions;
   }
 
-  /** Finds out what a request means in the light of its session. */
+  /**
+   * Finds out what a request means in the light of its session.
+   *
+   * @deprecated the broker also names the connection
+   */
+  @Deprecated
   public FetchContext begin(FetchSessionRequest request) {
-    return switch (request.epoch()) {
-      case FetchSession.FINAL_EPOCH -> sessionless(request);
-      case FetchSession.INITIAL_EPOCH -> full(request);
-      default -> incremental(request);
-    };
+    return begin(request, null, false);
   }
 
-  private FetchContext sessionless(FetchSessionRequest request) {
-    remove(request.sessionId());
-    return new FetchContext(ErrorCode.NONE, 0, request.partitions(), null, false);
+  /**
+   * Finds out what a request means in the light of its session.
+   *
+   * @param connection null if nothing is to be remembered for it; else {@link #disconnect} is due
+   * @param isFollower its session may push out a consumer's, as in Kafka
+   */
+  @Internal
+  public FetchContext begin(
+      FetchSessionRequest request, @Nullable Object connection, boolean isFollower) {
+    if (request.epoch() != FetchSession.FINAL_EPOCH
+        && request.epoch() != FetchSession.INITIAL_EPOCH) {
+      return incremental(request);
+    }
+    close(remove(request.sessionId()));
+    if (request.epoch() == FetchSession.FINAL_EPOCH
+        || request.partitions().isEmpty()
+        || !makeRoom(request, request.partitions().size(), isFollower)) {
+      return sessionless(request, connection);
+    }
+    FetchSession session = new FetchSession(unusedId(), request.usesTopicIds(), clock);
+    session.isPrivileged = isFollower;
+    FetchContext context = session.beginFull(request.partitions());
+    keep(session);
+    return context;
   }
 
-  private FetchContext full(FetchSessionRequest request) {
-    remove(request.sessionId());
-    if (request.partitions().isEmpty() || !makeRoom(request, request.partitions().size())) {
-      return new FetchContext(ErrorCode.NONE, 0, request.partitions(), null, false);
+  /** Ends a connection's implicit session. */
+  @Internal
+  public void disconnect(Object connection) {
+    close(removeImplicit(connection));
+  }
+
+  private FetchContext sessionless(FetchSessionRequest request, @Nullable Object connection) {
+    FetchSession known = implicit.get(connection);
+    if (connection == null || (known != null && known.current() != null)) {
+      return newImplicit().beginFull(request.partitions());
     }
     FetchSession session =
-        new FetchSession(unusedId(), request.usesTopicIds(), clock.monotonicNs());
-    session.update(request.partitions(), request.forgotten());
-    keep(session);
-    return new FetchContext(ErrorCode.NONE, session.id(), request.partitions(), session, false);
+        Objects.requireNonNullElseGet(removeImplicit(connection), this::newImplicit);
+    FetchContext context = session.beginFull(request.partitions());
+    if (partitions + implicitPartitions + context.partitionCount() <= maxPartitions
+        && hasShortNames(request)) {
+      session.isCached = true;
+      implicit.put(connection, session);
+      implicitPartitions += context.partitionCount();
+    }
+    return context;
+  }
+
+  private FetchSession newImplicit() {
+    return new FetchSession(FetchSession.IMPLICIT, false, clock);
   }
 
   private FetchContext incremental(FetchSessionRequest request) {
     FetchSession session = sessions.get(request.sessionId());
     ErrorCode error = check(session, request);
     if (session == null || error != ErrorCode.NONE) {
-      return FetchContext.refused(error);
+      return new FetchContext(error, newImplicit(), null);
     }
-    remove(session.id());
-    session.update(request.partitions(), request.forgotten());
-    session.advance(clock.monotonicNs());
-    if (session.partitionCount() == 0) {
-      return new FetchContext(ErrorCode.NONE, 0, session.wanted(), null, false);
+    remove(session.id);
+    FetchContext context = session.beginIncremental(request.partitions(), request.forgotten());
+    if (context.partitionCount() == 0) {
+      return context;
     }
-    if (!makeRoom(request, session.partitionCount())) {
-      return FetchContext.refused(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+    if (!makeRoom(request, context.partitionCount(), session.isPrivileged)) {
+      session.close();
+      return new FetchContext(ErrorCode.FETCH_SESSION_ID_NOT_FOUND, newImplicit(), null);
     }
     keep(session);
-    return new FetchContext(ErrorCode.NONE, session.id(), session.wanted(), session, true);
+    return context;
   }
 
   private static ErrorCode check(@Nullable FetchSession session, FetchSessionRequest request) {
@@ -117,47 +159,81 @@ public final class FetchSessions {
     if (session.nextEpoch() != request.epoch()) {
       return ErrorCode.INVALID_FETCH_SESSION_EPOCH;
     }
-    return session.usesTopicIds() == request.usesTopicIds()
+    return session.usesTopicIds == request.usesTopicIds()
         ? ErrorCode.NONE
         : ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR;
   }
 
   private void keep(FetchSession session) {
-    sessions.put(session.id(), session);
-    partitions += session.partitionCount();
+    session.isCached = true;
+    sessions.put(session.id, session);
+    partitions += session.partitions().size();
+    while (partitions + implicitPartitions > maxPartitions) {
+      disconnect(implicit.keySet().iterator().next());
+    }
   }
 
-  private void remove(int id) {
+  private @Nullable FetchSession remove(int id) {
     FetchSession session = sessions.remove(id);
-    partitions -= session == null ? 0 : session.partitionCount();
+    partitions -= uncache(session);
+    return session;
   }
 
-  private boolean makeRoom(FetchSessionRequest request, int partitionCount) {
+  private @Nullable FetchSession removeImplicit(Object connection) {
+    FetchSession session = implicit.remove(connection);
+    implicitPartitions -= uncache(session);
+    return session;
+  }
+
+  /** Returns the number of partitions that the cache is rid of. */
+  private static int uncache(@Nullable FetchSession session) {
+    if (session == null) {
+      return 0;
+    }
+    session.isCached = false;
+    return session.partitions().size();
+  }
+
+  private static void close(@Nullable FetchSession session) {
+    if (session != null) {
+      session.close();
+    }
+  }
+
+  private static boolean hasShortNames(FetchSessionRequest request) {
     for (FetchPartition partition : request.partitions()) {
       if (partition.key().topic().length() > MAX_TOPIC_LENGTH) {
         return false;
       }
     }
+    return true;
+  }
+
+  private boolean makeRoom(FetchSessionRequest request, int partitionCount, boolean isPrivileged) {
+    if (partitionCount > maxPartitions || !hasShortNames(request)) {
+      return false;
+    }
     while (sessions.size() >= maxSessions || partitions + partitionCount > maxPartitions) {
-      if (!evictIdle()) {
+      if (!evictOne(isPrivileged)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean evictIdle() {
-    Collection<FetchSession> byUse = sessions.values();
-    if (byUse.isEmpty()) {
-      return false;
+  private boolean evictOne(boolean isForFollower) {
+    for (FetchSession oldest : sessions.values()) {
+      if (clock.monotonicNs() - oldest.lastUsedNs() >= MIN_EVICTION_NS
+          || (isForFollower && !oldest.isPrivileged)) {
+        close(remove(oldest.id));
+        evictions++;
+        return true;
+      }
+      if (!isForFollower) {
+        break;
+      }
     }
-    FetchSession oldest = byUse.iterator().next();
-    if (clock.monotonicNs() - oldest.lastUsedNs() < MIN_EVICTION_NS) {
-      return false;
-    }
-    remove(oldest.id());
-    evictions++;
-    return true;
+    return false;
   }
 
   private int unusedId() {

@@ -346,6 +346,7 @@ public final class TieredLog extends WholeLog {
     tieredEndOffset = summary.segments() > 0 ? end : Math.min(end, tieredEndOffset);
     startOffset = saved.startOffset();
     sweptNumber = saved.sweptNumber();
+    onStartChanged();
   }
 
   /**
@@ -362,6 +363,7 @@ public final class TieredLog extends WholeLog {
             () -> {
               hasCheckpoint = false;
               isTiered = terms.isTiered();
+              onStartChanged();
             });
   }
 

@@ -2,16 +2,16 @@ package io.barnabas.broker.fetch;
 
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.Connection;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
@@ -24,13 +24,12 @@ import io.barnabas.replication.Reader;
 import io.barnabas.replication.Reading;
 import io.barnabas.replication.fetch.FetchContext;
 import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.FetchSessions;
+import io.barnabas.replication.fetch.SessionPartition;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -38,12 +37,34 @@ import org.jspecify.annotations.Nullable;
 public final class Fetch {
   private static final byte READ_COMMITTED = 1;
 
+  /** A leader finds out that it is isolated when it is read. */
+  private static final long ISOLATION_CHECK_NS = 250_000_000;
+
   private final Call<FetchRequest> call;
-  private final FetchSessions sessions;
   private final ClusterImage image;
   private final Partitions partitions;
-  private final LateReads lateReads;
-  private final int maxBytes;
+  private final ShardState state;
+  private final FetchFormat format;
+  private final Reader reader;
+  private final FetchLimits limits;
+  private final Map<FetchKey, Long> highWatermarks;
+
+  /** A follower may follow all topics or none. */
+  private final boolean mayFollow;
+
+  private record ShardState(
+      FetchSessions sessions, FetchQueue queue, ConversionQueue conversions, LateReads lateReads) {}
+
+  /**
+   * What results depend on, but no replica signals. When it changes, a session reads everything.
+   */
+  private record Conditions(
+      Reader reader,
+      Reading reading,
+      Requester requester,
+      Object permissions,
+      boolean isReplaced,
+      long isolationCheck) {}
 
   /**
    * Answers fetch requests.
@@ -56,52 +77,85 @@ public final class Fetch {
       Partitions partitions,
       List<FetchSessions> sessionsByShard,
       int maxBytes) {
-    List<ConversionQueue> conversions =
-        partitions.shards().stream().map(ConversionQueue::new).toList();
-    List<FetchQueue> queues = partitions.shards().stream().map(FetchQueue::new).toList();
-    List<LateReads> late = partitions.shards().stream().map(LateReads::new).toList();
-    return call -> {
-      FetchSessions sessions = sessionsByShard.get(call.shard().index());
-      call.metrics().watch(sessions);
-      new Fetch(call, sessions, image.get(), partitions, late.get(call.shard().index()), maxBytes)
-          .start(queues.get(call.shard().index()), conversions.get(call.shard().index()));
-    };
+    List<ShardState> states =
+        partitions.shards().stream()
+            .map(
+                it ->
+                    new ShardState(
+                        sessionsByShard.get(it.index()),
+                        new FetchQueue(it),
+                        new ConversionQueue(it),
+                        new LateReads(it)))
+            .toList();
+    return call ->
+        new Fetch(call, image.get(), partitions, states.get(call.shard().index()), maxBytes)
+            .start();
   }
 
   private Fetch(
       Call<FetchRequest> call,
-      FetchSessions sessions,
       ClusterImage image,
       Partitions partitions,
-      LateReads lateReads,
+      ShardState state,
       int maxBytes) {
-    this.lateReads = lateReads;
     this.call = call;
-    this.sessions = sessions;
     this.image = image;
     this.partitions = partitions;
-    this.maxBytes = maxBytes;
+    this.state = state;
+    format = new FetchFormat(call.version(), call.shard().budget());
+    reader = reader(call.request(), format);
+    limits = limits(call.request(), maxBytes);
+    highWatermarks =
+        reader.isFollower() ? SessionRequests.highWatermarks(call.request()) : Map.of();
+    mayFollow = isOfBroker() && call.rights().allowOnCluster(CLUSTER_ACTION);
+  }
+
+  private boolean isOfBroker() {
+    return reader.isFollower() || reader.isRepair();
   }
 
   /** Answers the call, now or when there is enough. */
-  private void start(FetchQueue queue, ConversionQueue conversions) {
-    FetchContext context = sessions.begin(SessionRequests.of(call.request(), call.version()));
+  private void start() {
+    FetchSessions sessions = state.sessions();
+    Connection connection = call.connection();
+    call.metrics().watch(sessions);
+    FetchContext context =
+        sessions.begin(SessionRequests.of(call.request(), call.version()), connection, mayFollow);
     if (context.error() != ErrorCode.NONE) {
       call.answer(new FetchResponse().errorCode(context.error().code()));
       return;
     }
-    FetchFormat format = new FetchFormat(call.version(), call.shard().budget());
-    Reader reader = reader(call.request(), format);
-    if (call.rights().verdicts() == null || reader.isFollower() || reader.isRepair()) {
-      read(context, format, queue, conversions);
-    } else {
-      // The session has topics that this request does not name.
-      Stages.onFailure(
-          call.rights()
-              .prepareTopics(READ, () -> context.partitions().stream().map(it -> nameOf(it.key())))
-              .thenRun(() -> read(context, format, queue, conversions)),
-          call::fail);
+    if (context.sessionId() == 0) {
+      call.onDisconnect(sessions, () -> sessions.disconnect(connection));
     }
+    if (isOfBroker()) {
+      read(context, mayFollow);
+    } else if (call.rights().verdicts() == null) {
+      read(context, image.acls());
+    } else {
+      askPlugin(context);
+    }
+  }
+
+  /**
+   * A plugin may change its mind at any time, also about topics that this request does not name.
+   */
+  private void askPlugin(FetchContext context) {
+    Rights rights = call.rights();
+    List<String> topics =
+        context.topics().stream().map(this::nameOf).filter(Objects::nonNull).toList();
+    Stages.onFailure(
+        rights
+            .prepareTopics(READ, topics::stream)
+            .thenRun(
+                () ->
+                    read(
+                        context,
+                        topics.stream().filter(it -> !rights.cover(READ, TOPIC, it)).toList())),
+        failure -> {
+          context.end(false);
+          call.fail(failure);
+        });
   }
 
   private @Nullable String nameOf(FetchKey key) {
@@ -112,54 +166,46 @@ public final class Fetch {
     return topic == null ? null : topic.name();
   }
 
-  private void read(
-      FetchContext context, FetchFormat format, FetchQueue queue, ConversionQueue conversions) {
-    int count = context.partitions().size();
-    if (count <= FetchQueue.FEW_PARTITIONS || reader(call.request(), format).isFollower()) {
-      execution(context, format, conversions, () -> {}).start();
+  /**
+   * @param permissions equal in two requests of a requester only if they may read the same
+   */
+  private void read(FetchContext context, Object permissions) {
+    long isolationCheck =
+        !isOfBroker() && partitions.isOutOfTouch(call.shard())
+            ? call.receivedNs() / ISOLATION_CHECK_NS
+            : Long.MIN_VALUE;
+    context.assume(
+        new Conditions(
+            reader,
+            limits.reading(),
+            call.info().requester(),
+            permissions,
+            isReplaced(),
+            isolationCheck));
+    int count = context.dueCount();
+    if (count <= FetchQueue.FEW_PARTITIONS || reader.isFollower()) {
+      execution(context, () -> {}).start();
     } else {
-      queue.submit(count, onReady -> execution(context, format, conversions, onReady));
+      state.queue().submit(count, onReady -> execution(context, onReady));
     }
   }
 
-  private FetchExecution execution(
-      FetchContext context, FetchFormat format, ConversionQueue conversions, Runnable onReady) {
-    boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
-    Reading reading = readCommitted ? Reading.COMMITTED : Reading.AS_STORED;
-    Reader reader = reader(call.request(), format);
-    FetchLimits limits = limits(call.request(), format, reading, reader);
-    Predicate<String> isAllowed = isAllowed(reader);
-    Map<FetchKey, Long> highWatermarks =
-        reader.isFollower() ? SessionRequests.highWatermarks(call.request()) : Map.of();
-    boolean isReplaced = isReplaced(reader) && isAllowed.test("");
-    List<FetchTarget> targets =
-        context.partitions().stream()
-            .map(
-                it ->
-                    isReplaced
-                        ? FetchTarget.unknown(it, ErrorCode.NOT_LEADER_OR_FOLLOWER)
-                        : target(it.upTo(limits.maxBytes()), highWatermarks, isAllowed))
-            .toList();
-    if (targets.size() > 1 && partitions.hasSeveralDirectories(call.shard())) {
-      targets.forEach(it -> it.limitBy(lateReads));
-    }
-    FetchAnswer answer =
-        new FetchAnswer(context, format, readCommitted, call.metrics(), reader, image);
-    Supplier<CompletionStage<FetchResponse>> response =
-        () ->
-            CompletableFuture.completedStage(null)
-                .thenCompose(
-                    _ -> FetchData.prepare(targets, limits.maxBytes(), format, call.shard()))
-                .thenApply(_ -> answer.of(targets))
-                .whenComplete((_, _) -> onReady.run());
+  private FetchExecution execution(FetchContext context, Runnable onReady) {
+    boolean limitsReads =
+        context.partitionCount() > 1 && partitions.hasSeveralDirectories(call.shard());
     FetchExecution execution =
         new FetchExecution(
             partitions,
             call.shard(),
             limits,
-            targets,
+            context,
             call.receivedNs(),
-            () -> call.answer(format.isAsStored() ? response.get() : conversions.submit(response)));
+            entry -> limitsReads ? target(entry).limitBy(state.lateReads()) : target(entry),
+            targets ->
+                call.answer(
+                    format.isAsStored()
+                        ? response(context, targets, onReady)
+                        : state.conversions().submit(() -> response(context, targets, onReady))));
     call.onConnectionClosed(execution::stop);
     if (reader.isFollower()) {
       // It has more partitions to fetch by now, which must not wait.
@@ -168,15 +214,28 @@ public final class Fetch {
     return execution;
   }
 
+  private CompletionStage<FetchResponse> response(
+      FetchContext context, List<FetchTarget> targets, Runnable onReady) {
+    boolean readCommitted = limits.reading() == Reading.COMMITTED;
+    FetchAnswer answer =
+        new FetchAnswer(context, format, readCommitted, call.metrics(), reader, image);
+    return Stages.attempt(() -> FetchData.prepare(targets, limits.maxBytes(), format, call.shard()))
+        .thenApply(_ -> answer.of(targets))
+        .whenComplete(
+            (_, failure) -> {
+              context.end(failure == null);
+              onReady.run();
+            });
+  }
+
   /** A follower whose id another process holds by now must not commit anything (KIP-903). */
-  private boolean isReplaced(Reader reader) {
+  private boolean isReplaced() {
     var holder = reader.brokerEpoch() < 0 ? null : image.brokers().get(reader.brokerId());
     return holder != null && reader.brokerEpoch() < holder.epoch();
   }
 
   /** More than all that may be answered is not worth waiting for. */
-  private FetchLimits limits(
-      FetchRequest request, FetchFormat format, Reading reading, Reader reader) {
+  private FetchLimits limits(FetchRequest request, int maxBytes) {
     int quotaBytes =
         reader.isFollower()
             ? Integer.MAX_VALUE
@@ -186,20 +245,10 @@ public final class Fetch {
         request.maxWaitMs(),
         Math.min(request.minBytes(), allBytes),
         allBytes,
-        reading,
+        request.isolationLevel() == READ_COMMITTED ? Reading.COMMITTED : Reading.AS_STORED,
         reader,
         new FetchOrigin(call.connection()),
         !format.isAsStored());
-  }
-
-  /** Whether the topic of a name may be read; a follower may follow all or none. */
-  private Predicate<String> isAllowed(Reader reader) {
-    Rights rights = call.rights();
-    if (reader.isFollower() || reader.isRepair()) {
-      boolean mayFollow = rights.allow(CLUSTER_ACTION, CLUSTER, CLUSTER_NAME);
-      return _ -> mayFollow;
-    }
-    return topic -> rights.allow(READ, TOPIC, topic);
   }
 
   /** Followers say who they are in a place of its own from version 15 on (KIP-903). */
@@ -217,22 +266,26 @@ public final class Fetch {
     return format.namesRack() ? Reader.consumerIn(request.rackId()) : Reader.CONSUMER;
   }
 
-  private FetchTarget target(
-      FetchPartition wanted, Map<FetchKey, Long> highWatermarks, Predicate<String> isAllowed) {
-    FetchKey key = wanted.key();
+  private FetchTarget target(SessionPartition entry) {
+    if (mayFollow && isReplaced()) {
+      return FetchTarget.unknown(entry, ErrorCode.NOT_LEADER_OR_FOLLOWER);
+    }
+    FetchKey key = entry.wanted().key();
     boolean byId = !key.topicId().equals(Uuid.ZERO);
     TopicImage topic = byId ? image.topics().find(key.topicId()) : image.topics().find(key.topic());
     if (topic == null && byId) {
-      return FetchTarget.unknown(wanted, ErrorCode.UNKNOWN_TOPIC_ID);
+      return FetchTarget.unknown(entry, ErrorCode.UNKNOWN_TOPIC_ID);
     }
-    if (!isAllowed.test(topic == null ? key.topic() : topic.name())) {
-      return FetchTarget.unknown(wanted, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
+    String name = topic == null ? key.topic() : topic.name();
+    if (!(isOfBroker() ? mayFollow : call.rights().allow(READ, TOPIC, name))) {
+      return FetchTarget.unknown(entry, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     }
     if (topic == null || topic.partition(key.partition()) == null) {
-      return FetchTarget.unknown(wanted, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
+      return FetchTarget.unknown(entry, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);
     }
     return FetchTarget.of(
-        wanted,
+        entry,
+        limits.maxBytes(),
         highWatermarks.getOrDefault(key, -1L),
         new TopicPartition(topic.name(), key.partition()));
   }

@@ -21,6 +21,7 @@ import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.fetch.FetchContext;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.PartitionNews;
+import io.barnabas.replication.fetch.SessionPartition;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -57,16 +58,42 @@ final class FetchAnswer {
   /** Answers with what {@link FetchData} has left of the data. */
   FetchResponse of(List<FetchTarget> targets) {
     List<FetchableTopicResponse> topics = new ArrayList<>();
-    for (FetchTarget target : targets) {
-      Outbound records = encode(target);
-      long sizeBytes = records.sizeBytes();
-      count(target, sizeBytes);
-      FetchKey key = target.wanted().key();
-      if (context.tells(key, news(target, sizeBytes > 0))) {
-        partitionsOf(topics, key).add(answer(target, records));
+    List<SessionPartition> listed = context.listed();
+    if (listed == null) {
+      targets.forEach(it -> add(topics, it));
+    } else {
+      int next = 0;
+      for (SessionPartition entry : listed) {
+        if (next < targets.size() && targets.get(next).entry().equals(entry)) {
+          add(topics, targets.get(next++));
+        } else {
+          partitionsOf(topics, entry.wanted().key()).add(idle(entry));
+        }
       }
     }
     return new FetchResponse().sessionId(context.sessionId()).responses(topics);
+  }
+
+  private void add(List<FetchableTopicResponse> topics, FetchTarget target) {
+    Outbound records = encode(target);
+    long sizeBytes = records.sizeBytes();
+    count(target, sizeBytes);
+    ReplicaRead read = target.read();
+    long stableOffset = read == null ? UNKNOWN_OFFSET : read.lastStableOffset();
+    if (context.tells(
+        target.entry(), news(target, sizeBytes > 0), stableOffset, target.isIdle(readCommitted))) {
+      partitionsOf(topics, target.wanted().key()).add(answer(target, records));
+    }
+  }
+
+  private PartitionData idle(SessionPartition entry) {
+    return new PartitionData()
+        .partitionIndex(entry.wanted().key().partition())
+        .records(FetchFormat.nothing())
+        .highWatermark(entry.lastTold().highWatermark())
+        .lastStableOffset(entry.lastStableOffset())
+        .logStartOffset(entry.lastTold().logStartOffset())
+        .abortedTransactions(readCommitted ? List.of() : null);
   }
 
   private void count(FetchTarget target, long sizeBytes) {

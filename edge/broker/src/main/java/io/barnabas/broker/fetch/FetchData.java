@@ -40,8 +40,9 @@ final class FetchData {
   private static CompletionStage<Void> verify(List<FetchTarget> targets, Shard shard) {
     CompletionStage<Void> all = CompletableFuture.completedStage(null);
     for (FetchTarget target : targets) {
-      if (target.data() != null) {
-        all = all.thenCombine(target.verify(shard), (_, _) -> null);
+      CompletionStage<Void> verified = target.verify(shard);
+      if (verified != null) {
+        all = all.thenCombine(verified, (_, _) -> null);
       }
     }
     return all;

@@ -1,105 +1,154 @@
 package io.barnabas.broker.fetch;
 
+import io.barnabas.broker.partition.PartitionBatch;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.replication.ReplicaRead;
+import io.barnabas.replication.Subscription;
+import io.barnabas.replication.fetch.FetchContext;
 import io.barnabas.replication.fetch.FetchPartition;
-import java.util.Collection;
+import io.barnabas.replication.fetch.SessionPartition;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the partitions of one fetch, wherever they are, and goes on until there is enough to
- * answer, something that can't wait, or no more time. Every read is a reference to a file, so
- * reading more than will be sent costs nothing. To be used on the connection's shard.
+ * Reads the partitions that are due in a fetch's session, and then those that have news, until
+ * there is enough to answer, something that can't wait, or no more time. Every read is a reference
+ * to a file, so reading more than will be sent costs nothing. To be used on the connection's shard.
  */
 final class FetchExecution {
   /** Only the next fetch tries a late partition again. */
   private static final long LATE_WAIT_NS = 500_000_000;
 
+  /** No subscription tells when remote storage has delivered. */
+  private static final long POLL_MS = 10;
+
+  private static final int POLLED_PER_MS = 8;
+  private static final Comparator<FetchTarget> IN_TURN =
+      Comparator.comparing(FetchTarget::entry, SessionPartition.IN_TURN);
+
   private final Partitions partitions;
   private final Shard shard;
   private final FetchLimits limits;
-  private final List<FetchTarget> targets;
-  private final Runnable onDone;
+  private final FetchContext context;
+  private final Function<SessionPartition, FetchTarget> resolver;
+  private final Consumer<List<FetchTarget>> onDone;
+  private final Map<SessionPartition, FetchTarget> targets = new LinkedHashMap<>();
   private long deadlineNs;
   private int readsUnderWay;
-  private @Nullable DataWait wait;
+
+  /** Set while it waits, and only then. */
+  private @Nullable Timer timer;
+
   private boolean stopped;
 
   /**
    * @param receivedNs when the request came, from which the time to wait counts
-   * @param onDone called once, when all targets hold what is to be answered
+   * @param onDone called once, with the partitions that were read, in the order to serve them
    */
   FetchExecution(
       Partitions partitions,
       Shard shard,
       FetchLimits limits,
-      List<FetchTarget> targets,
+      FetchContext context,
       long receivedNs,
-      Runnable onDone) {
+      Function<SessionPartition, FetchTarget> resolver,
+      Consumer<List<FetchTarget>> onDone) {
     this.partitions = partitions;
     this.shard = shard;
     this.limits = limits;
-    this.targets = targets;
+    this.context = context;
     this.deadlineNs = receivedNs + TimeUnit.MILLISECONDS.toNanos(limits.maxWaitMs());
+    this.resolver = resolver;
     this.onDone = onDone;
   }
 
   void start() {
-    read(targets);
+    read(context.takeDue());
   }
 
   /** Waits no longer: nobody wants the answer, or another request waits for it. */
   void stop() {
     stopped = true;
-    if (wait != null) {
-      wait.end();
-    }
+    wake();
   }
 
-  private void read(Collection<FetchTarget> some) {
-    // One more than there are, so that answers that come at once do not end the round early.
-    readsUnderWay = some.size() + 1;
-    for (FetchTarget target : some) {
-      read(target, target.wanted());
+  private void wake() {
+    if (timer == null) {
+      return;
     }
+    timer.cancel();
+    timer = null;
+    List<SessionPartition> due = new ArrayList<>(context.takeDue());
+    for (FetchTarget target : targets.values()) {
+      if (isPolled(target)) {
+        due.add(target.entry());
+      }
+    }
+    read(due);
+  }
+
+  private boolean isPolled(FetchTarget target) {
+    return !limits.reader().isFollower() && target.isPending();
+  }
+
+  private void read(List<SessionPartition> due) {
+    // One more than there are, so that answers that come at once do not end the round early.
+    readsUnderWay++;
+    PartitionBatch batch = new PartitionBatch(partitions, shard);
+    for (SessionPartition entry : due) {
+      FetchTarget target = targets.computeIfAbsent(entry, resolver);
+      if (target.partition() == null) {
+        context.unsubscribe(entry);
+      } else if (target.beginRead()) {
+        readsUnderWay++;
+        read(batch, target, target.wanted());
+      }
+    }
+    batch.send();
     endOneRead();
   }
 
-  private void read(FetchTarget target, FetchPartition wanted) {
-    TopicPartition partition = target.partition();
-    if (partition == null || target.isLate()) {
-      readsUnderWay--;
-    } else {
-      Stages.whenDone(
-          target.inTime(
-              partitions.<ReplicaRead>ask(
-                  shard,
-                  partition,
-                  new ReadQuestion(wanted, target.followersHighWatermark(), limits)),
-              it -> it.data().data()),
-          (result, failure) -> onRead(target, result, failure));
-    }
+  private void read(PartitionBatch batch, FetchTarget target, FetchPartition wanted) {
+    TopicPartition partition = Objects.requireNonNull(target.partition());
+    Subscription subscription = context.subscribe(target.entry(), partitions.shardOf(partition));
+    var question = new ReadQuestion(wanted, target.followersHighWatermark(), limits, subscription);
+    Stages.whenDone(
+        target.inTime(batch.ask(partition, question), it -> it.data().data()),
+        (result, failure) -> {
+          if (failure == null) {
+            target.succeed(result, question.advice());
+          } else {
+            target.fail(failure);
+          }
+          onRead(target);
+        });
   }
 
-  private void onRead(FetchTarget target, ReplicaRead result, @Nullable Throwable failure) {
-    if (failure == null) {
-      target.succeed(result);
-    } else {
-      target.fail(failure);
-    }
+  private void onRead(FetchTarget target) {
     // Old formats have no markers, so their consumer would ask for the same offset forever.
     FetchPartition behind = limits.isConverted() ? target.behindMarkers() : null;
     if (behind == null) {
       endOneRead();
-    } else {
-      target.release();
-      shard.execute(() -> read(target, behind));
+      return;
     }
+    target.release();
+    shard.execute(
+        () -> {
+          PartitionBatch batch = new PartitionBatch(partitions, shard);
+          read(batch, target, behind);
+          batch.send();
+        });
   }
 
   private void endOneRead() {
@@ -110,24 +159,29 @@ final class FetchExecution {
   }
 
   private void answerOrWait() {
+    long nowNs = shard.clock().monotonicNs();
     long bytes = 0;
-    // A follower's wait also ends when there are no records but other news.
-    boolean hasNews = wait != null && limits.reader().isFollower();
-    boolean urgent = stopped || hasNews || targets.isEmpty();
-    for (FetchTarget target : targets) {
+    int polled = 0;
+    boolean urgent = stopped || !context.isCurrent() || context.partitionCount() == 0;
+    for (FetchTarget target : targets.values()) {
+      target.endRead();
       bytes += target.readBytes();
       urgent |= target.isUrgent();
+      polled += isPolled(target) ? 1 : 0;
       if (target.isLate()) {
-        deadlineNs = Math.min(deadlineNs, shard.clock().monotonicNs() + LATE_WAIT_NS);
+        deadlineNs = Math.min(deadlineNs, nowNs + LATE_WAIT_NS);
       }
     }
-    long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - shard.clock().monotonicNs());
+    long remainingMs = TimeUnit.NANOSECONDS.toMillis(deadlineNs - nowNs);
     if (urgent || bytes >= limits.minBytes() || remainingMs <= 0) {
-      onDone.run();
+      List<FetchTarget> all = new ArrayList<>(targets.values());
+      all.sort(IN_TURN);
+      onDone.accept(all);
     } else {
-      wait =
-          new DataWait(partitions, shard, limits.reader(), limits.minBytes() - bytes, this::read);
-      wait.start(targets, remainingMs);
+      long pollMs = polled == 0 ? remainingMs : POLL_MS + polled / POLLED_PER_MS;
+      timer = shard.timers().schedule(Math.min(remainingMs, pollMs), this::wake);
+      // In a later turn, so that all partitions of one commit go into one response.
+      context.awaitNews(() -> shard.execute(this::wake));
     }
   }
 }

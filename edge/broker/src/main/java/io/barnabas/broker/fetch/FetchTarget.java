@@ -15,7 +15,9 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.ReplicaRead;
+import io.barnabas.replication.Subscription.Advice;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.fetch.SessionPartition;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -36,21 +38,26 @@ final class FetchTarget {
   private static final Failure LATE =
       new Failure(ErrorCode.NOT_LEADER_OR_FOLLOWER, "the read is late");
 
+  private final SessionPartition entry;
   private final FetchPartition wanted;
   private final long followersHighWatermark;
   private final @Nullable TopicPartition partition;
   private @Nullable Failure failure;
   private @Nullable ReplicaRead read;
   private @Nullable LateReads lateReads;
+  private Advice advice = Advice.POLL;
+  private boolean isBeingRead;
 
   /** What of the data read is to be sent; a file in it is to be closed. */
   private Outbound.@Nullable Piece data;
 
   private FetchTarget(
+      SessionPartition entry,
       FetchPartition wanted,
       long followersHighWatermark,
       @Nullable TopicPartition partition,
       @Nullable Failure failure) {
+    this.entry = entry;
     this.wanted = wanted;
     this.followersHighWatermark = followersHighWatermark;
     this.partition = partition;
@@ -58,12 +65,17 @@ final class FetchTarget {
   }
 
   static FetchTarget of(
-      FetchPartition wanted, long followersHighWatermark, TopicPartition partition) {
-    return new FetchTarget(wanted, followersHighWatermark, partition, null);
+      SessionPartition entry, int maxBytes, long followersHighWatermark, TopicPartition partition) {
+    return new FetchTarget(
+        entry, entry.wanted().upTo(maxBytes), followersHighWatermark, partition, null);
   }
 
-  static FetchTarget unknown(FetchPartition wanted, ErrorCode error) {
-    return new FetchTarget(wanted, -1, null, new Failure(error, null));
+  static FetchTarget unknown(SessionPartition entry, ErrorCode error) {
+    return new FetchTarget(entry, entry.wanted(), -1, null, new Failure(error, null));
+  }
+
+  SessionPartition entry() {
+    return entry;
   }
 
   FetchPartition wanted() {
@@ -101,7 +113,28 @@ final class FetchTarget {
   boolean isUrgent() {
     return (failure != null && !isLate())
         || (read != null && read.isUrgent())
+        || advice == Advice.RESPOND
         || remoteBlock() != null;
+  }
+
+  /** Whether another read would find nothing, until the subscription fires. */
+  boolean isIdle(boolean readCommitted) {
+    return advice == Advice.WAIT
+        && read != null
+        && read.data().isEmpty()
+        && !read.isUrgent()
+        && wanted.fetchOffset() >= (readCommitted ? read.lastStableOffset() : read.highWatermark());
+  }
+
+  /** False if a read is under way, or could bring no more. */
+  boolean beginRead() {
+    boolean begins = !isBeingRead && !isLate() && readBytes() < Math.max(1, wanted.maxBytes());
+    isBeingRead = true;
+    return begins;
+  }
+
+  void endRead() {
+    isBeingRead = false;
   }
 
   /** Whether there are records that remote storage has yet to deliver. No append tells of them. */
@@ -146,11 +179,12 @@ final class FetchTarget {
   }
 
   /** From now on the fetch goes on without this partition if its disk is late. */
-  void limitBy(LateReads limit) {
+  FetchTarget limitBy(LateReads limit) {
     lateReads = limit;
     if (failure == null && limit.contains(wanted)) {
       failure = LATE;
     }
+    return this;
   }
 
   boolean isLate() {
@@ -162,7 +196,8 @@ final class FetchTarget {
     return lateReads == null ? work : lateReads.limit(wanted, work, it -> close(dataOf.apply(it)));
   }
 
-  void succeed(ReplicaRead newRead) {
+  void succeed(ReplicaRead newRead, Advice newAdvice) {
+    advice = newAdvice;
     release();
     read = newRead;
     data = newRead.data().isEmpty() ? null : newRead.data().data();
@@ -192,8 +227,11 @@ final class FetchTarget {
     };
   }
 
-  /** Verifies what comes from a file; only the batches before a corrupt one are sent. */
-  CompletionStage<Void> verify(Shard shard) {
+  /**
+   * Verifies what comes from a file; only the batches before a corrupt one are sent. Null if there
+   * is nothing to wait for.
+   */
+  @Nullable CompletionStage<Void> verify(Shard shard) {
     MemoryFile block = remoteBlock();
     if (block != null && data instanceof Outbound.FileBytes(FileSlice lent)) {
       // From here on it counts as a response: a stalled consumer must not hold the remote cache,
@@ -203,7 +241,7 @@ final class FetchTarget {
     }
     ReadCheck check = read == null ? null : read.data().check();
     if (check == null || !(data instanceof Outbound.FileBytes(FileSlice slice))) {
-      return CompletableFuture.completedStage(null);
+      return null;
     }
     data = null;
     int key = wanted.key().partition();

@@ -1,16 +1,45 @@
 package io.barnabas.broker.fetch;
 
 import io.barnabas.broker.partition.PartitionQuestion;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.ReplicaRead;
+import io.barnabas.replication.Role;
+import io.barnabas.replication.Subscription;
+import io.barnabas.replication.Subscription.Advice;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.repair.ReplicaLifecycle;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
-/** Reads one partition of a fetch, whatever the role of the replica is. */
-record ReadQuestion(FetchPartition wanted, long followersHighWatermark, FetchLimits limits)
-    implements PartitionQuestion<ReplicaRead> {
+/** Reads one partition of a fetch, whatever the role of the replica is, and subscribes to it. */
+final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
+  private final FetchPartition wanted;
+  private final long followersHighWatermark;
+  private final FetchLimits limits;
+  private final @Nullable Subscription subscription;
+  private Advice advice = Advice.POLL;
+
+  ReadQuestion(
+      FetchPartition wanted,
+      long followersHighWatermark,
+      FetchLimits limits,
+      @Nullable Subscription subscription) {
+    this.wanted = wanted;
+    this.followersHighWatermark = followersHighWatermark;
+    this.limits = limits;
+    this.subscription = subscription;
+  }
+
+  /** Known once the answer has come. */
+  Advice advice() {
+    return advice;
+  }
+
   @Override
   public CompletionStage<ReplicaRead> ask(PartitionLeader leader) {
     return leader.read(wanted, limits.reading(), limits.reader(), limits.origin());
@@ -23,9 +52,25 @@ record ReadQuestion(FetchPartition wanted, long followersHighWatermark, FetchLim
 
   @Override
   public CompletionStage<ReplicaRead> putTo(ReplicaLifecycle replica) {
+    Uuid topicId = wanted.key().topicId();
+    if (!topicId.equals(Uuid.ZERO) && !topicId.equals(replica.identity().topicId())) {
+      return CompletableFuture.failedStage(
+          new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "another topic has this name"));
+    }
     if (limits.reader().isFollower()) {
       replica.onFetch(limits.reader(), wanted, followersHighWatermark);
     }
-    return limits.reader().isRepair() ? replica.readForRepair(wanted) : replica.ask(this::attempt);
+    return limits.reader().isRepair() ? replica.readForRepair(wanted) : replica.ask(this::read);
+  }
+
+  /** Subscribes in the turn in which the read takes its bounds, so that no change falls between. */
+  private CompletionStage<ReplicaRead> read(Role role) {
+    if (subscription == null) {
+      return attempt(role);
+    }
+    subscription.disarm();
+    CompletionStage<ReplicaRead> read = attempt(role);
+    advice = role.subscribe(subscription, wanted, limits.reader());
+    return read;
   }
 }

@@ -99,6 +99,12 @@ public final class Partitions {
     return shards.get(asker.index()).directoryCount() > 1;
   }
 
+  /** Whether the controller is silent, so that a leader here may find itself isolated. */
+  @Internal
+  public boolean isOutOfTouch(Shard asker) {
+    return shards.get(asker.index()).world.inSyncChanges().isOutOfTouch();
+  }
+
   /** All shards, in the order of their indexes. */
   public List<Shard> shards() {
     return shards.stream().map(ShardPartitions::shard).toList();
@@ -125,7 +131,7 @@ public final class Partitions {
         .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
   }
 
-  private ShardPartitions ownerOf(TopicPartition partition) {
+  ShardPartitions ownerOf(TopicPartition partition) {
     int spread = partition.topic().hashCode() + partition.partition();
     return shards.get(Math.floorMod(spread, shards.size()));
   }

@@ -1,0 +1,133 @@
+package io.barnabas.replication;
+
+import static io.barnabas.replication.PartitionLeader.refused;
+
+import io.barnabas.log.LeaderEpochs.EpochEnd;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.replication.fetch.FetchPartition;
+import java.util.OptionalInt;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/** Decides what a leader answers to a read, and notes followers' progress by theirs. One shard. */
+final class LeaderReads {
+  private final Replica replica;
+  private final PartitionLeader leader;
+  private final LeaderEpoch leaderEpoch;
+  private final EpochBounds bounds;
+  private final InSyncReplicas inSync;
+  private final FollowerFeed feed;
+  private final LeaderIsolation isolation;
+
+  LeaderReads(
+      Replica replica,
+      PartitionLeader leader,
+      LeaderEpoch leaderEpoch,
+      EpochBounds bounds,
+      InSyncReplicas inSync,
+      FollowerFeed feed,
+      LeaderIsolation isolation) {
+    this.replica = replica;
+    this.leader = leader;
+    this.leaderEpoch = leaderEpoch;
+    this.bounds = bounds;
+    this.inSync = inSync;
+    this.feed = feed;
+    this.isolation = isolation;
+  }
+
+  CompletionStage<ReplicaRead> read(FetchPartition wanted, Reading reading, Reader reader) {
+    if (!leaderEpoch.admits(wanted.currentLeaderEpoch())) {
+      return leaderEpoch.refuse(wanted.currentLeaderEpoch());
+    }
+    if (reader.isFollower() && !inSync.hasReplica(reader.brokerId())) {
+      return CompletableFuture.failedStage(InSyncReplicas.unknown(wanted, reader));
+    }
+    if (!replica.mayHaveLostStart()) {
+      return serve(wanted, reading, reader);
+    }
+    // Followers may have what was lost here, and would delete all before this log's start.
+    return unlessAwaited(wanted.fetchOffset(), () -> serve(wanted, reading, reader))
+        .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
+  }
+
+  <T> CompletionStage<T> unlessAwaited(long offset, Supplier<CompletionStage<T>> read) {
+    return replica.awaitsLostStart()
+            && offset >= replica.whole().tieredEndOffset()
+            && offset < replica.log().logStartOffset()
+        ? refused(ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing")
+        : read.get();
+  }
+
+  private CompletionStage<ReplicaRead> serve(
+      FetchPartition wanted, Reading reading, Reader reader) {
+    if (reader.isFollower()) {
+      isolation.onHeard(replica.world().shard().clock().monotonicNs());
+    } else if (wanted.fetchOffset() >= replica.log().highWatermark() && isolation.isIsolated()) {
+      return CompletableFuture.failedStage(LeaderIsolation.refusal());
+    }
+    OptionalInt nearer = nearerReplica(wanted, reader);
+    if (nearer.isPresent()) {
+      return CompletableFuture.completedStage(
+          LogReads.elsewhere(replica.whole(), nearer.getAsInt()));
+    }
+    if (wanted.lastFetchedEpoch() >= 0 && wanted.fetchOffset() >= replica.whole().startOffset()) {
+      if (!replica.whole().knowsEndOf(wanted.lastFetchedEpoch())) {
+        return epochsUnknown();
+      }
+      EpochEnd end = bounds.endOf(wanted.lastFetchedEpoch());
+      if (end.epoch() < 0 && !reader.isFollower()) {
+        return refused(ErrorCode.OFFSET_OUT_OF_RANGE, "the last fetched epoch is not known here");
+      }
+      if (end.epoch() < wanted.lastFetchedEpoch() || end.endOffset() < wanted.fetchOffset()) {
+        return CompletableFuture.completedStage(LogReads.diverging(replica.whole(), end));
+      }
+    }
+    long mark = leader.mark(reader);
+    if (!reader.isFollower()) {
+      return LogReads.read(replica.whole(), wanted, reading, replica.log().highWatermark(), mark);
+    }
+    noteFetch(wanted, reader);
+    if (inSync.isInSync(reader.brokerId())) {
+      return feed.readAhead(wanted, reading, mark);
+    }
+    return replica.terms().limitsSending()
+        ? feed.readLimited(wanted, reading, reader, mark)
+        : feed.readWritten(wanted, reading, mark);
+  }
+
+  private OptionalInt nearerReplica(FetchPartition wanted, Reader reader) {
+    String rack = reader.rack();
+    return replica.world().sendsToNearest()
+            && rack != null
+            && !replica.whole().isRemote(wanted.fetchOffset())
+        ? inSync.nearest(rack, wanted.fetchOffset())
+        : OptionalInt.empty();
+  }
+
+  private void noteFetch(FetchPartition wanted, Reader reader) {
+    PartitionLog log = replica.log();
+    long offset = wanted.fetchOffset();
+    long endOffset = log.unavailable().isEmpty() ? log.logEndOffset() : log.writtenOffset();
+    if (offset >= log.logStartOffset() && offset <= endOffset) {
+      if (offset > log.writtenOffset()) {
+        replica.noteSent(offset); // it may have got them in an earlier epoch
+      }
+      long needed = Math.max(log.highWatermark(), bounds.start());
+      inSync.onFetch(reader, wanted, log.writtenOffset(), needed);
+      leader.advance();
+    }
+  }
+
+  CompletionStage<EpochEnd> endOfEpoch(int epoch) {
+    return replica.whole().knowsEndOf(epoch)
+        ? CompletableFuture.completedStage(bounds.endOf(epoch))
+        : epochsUnknown();
+  }
+
+  private static <T> CompletionStage<T> epochsUnknown() {
+    return refused(ErrorCode.KAFKA_STORAGE_ERROR, "remote storage has not been read yet");
+  }
+}
