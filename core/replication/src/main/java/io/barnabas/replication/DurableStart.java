@@ -42,6 +42,9 @@ final class DurableStart {
         replica.log().deleteRecordsBefore(offset).thenCompose(_ -> owner.checkpointStart()),
         (_, failure) -> {
           isCheckpointing = false;
+          if (replica.role() instanceof PartitionFollower follower) {
+            follower.onChange();
+          }
           if (failure == null) {
             checkpointed = Math.min(offset, replica.log().logStartOffset());
             if (replica.role() instanceof PartitionLeader leader) {

@@ -15,6 +15,10 @@ public interface LeaderFetches {
 
   void end(PartitionFollower follower);
 
+  /** {@link PartitionFollower#next} may have changed, and not through a response. */
+  @Internal
+  default void onChange(PartitionFollower follower) {}
+
   /**
    * One fetch from any broker, outside the sessions. Its bytes are valid until their use is done.
    */

@@ -3,6 +3,7 @@ package io.barnabas.replication;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
@@ -38,17 +39,21 @@ public final class PartitionFollower implements Role {
   private static final long NO_ROOM_MS = 1_000;
   private static final long MOVE_NO_ROOM_MS = 10_000;
   private static final Backoff BACKOFF = new Backoff(10, 100);
+  private static final Backoff RECHECK = new Backoff(10, 1_000);
   private static final long SEED_RETRY_MS = 1_000;
 
   private final Replica replica;
   private final ReplicaWorld world;
   private final Assignment assignment;
+  private final FetchKey key;
   private final LeaderEpoch leaderEpoch;
   private final ByteMarks bytes;
   private final DataWaiters consumers = new DataWaiters();
   private final CatchUp catchUp = new CatchUp();
   private int setbacks;
   private long notBeforeNs;
+  private int rechecks;
+  private @Nullable Timer recheck;
   private long leadersHighWatermark;
   private boolean isConfirmed;
   private boolean isAskingAgain;
@@ -60,6 +65,7 @@ public final class PartitionFollower implements Role {
     this.replica = replica;
     this.world = world;
     this.assignment = assignment;
+    this.key = new FetchKey(log().identity().topicId(), "", log().topicPartition().partition());
     this.bytes = ByteMarks.of(replica.log());
     this.leaderEpoch = new LeaderEpoch(assignment.leaderEpoch());
     this.notBeforeNs = world.shard().clock().monotonicNs();
@@ -93,7 +99,7 @@ public final class PartitionFollower implements Role {
   }
 
   public FetchKey key() {
-    return new FetchKey(log().identity().topicId(), "", log().topicPartition().partition());
+    return key;
   }
 
   public String topic() {
@@ -117,6 +123,14 @@ public final class PartitionFollower implements Role {
             || !limit().admits(nowNs)
             || nowNs < notBeforeNs;
     asked = !mustWait;
+    if (asked) {
+      rechecks = 0;
+    } else if (recheck == null && !ended) {
+      // Neither the end of a pause nor a log that works again gives a signal.
+      long pauseMs = Math.ceilDiv(notBeforeNs - nowNs, NS_PER_MS);
+      long delayMs = pauseMs > 0 ? pauseMs : RECHECK.nominalMs(++rechecks);
+      recheck = world.shard().timers().schedule(delayMs, this::onChange);
+    }
     return mustWait
         ? null
         : new FetchPartition(
@@ -128,6 +142,17 @@ public final class PartitionFollower implements Role {
             maxBytes);
   }
 
+  /** Has the fetcher call {@link #next} again, which it otherwise does only after a response. */
+  void onChange() {
+    if (recheck != null) {
+      recheck.cancel();
+      recheck = null;
+    }
+    if (!ended) {
+      world.fetches().onChange(this);
+    }
+  }
+
   /** The high watermark to tell the leader, until that has confirmed this log; -1 afterwards. */
   @Internal
   public long unconfirmedHighWatermark() {
@@ -135,7 +160,8 @@ public final class PartitionFollower implements Role {
   }
 
   /** Replicas in sync are never held back: producers wait for them. */
-  private CopyLimit limit() {
+  @Internal
+  public CopyLimit limit() {
     if (isThrottled()) {
       return world.copyLimits().getting();
     }
@@ -336,7 +362,10 @@ public final class PartitionFollower implements Role {
     isSeeding = true;
     Stages.whenDone(
         Stages.attempt(() -> tiered.findSeed(leadersLocalStart)).thenCompose(this::beginAt),
-        (_, _) -> isSeeding = false);
+        (_, _) -> {
+          isSeeding = false;
+          onChange();
+        });
   }
 
   private CompletionStage<Void> beginAt(Optional<RemoteSeed> seed) {
@@ -364,7 +393,11 @@ public final class PartitionFollower implements Role {
   }
 
   @Override
-  public void onWritten() {}
+  public void onWritten() {
+    if (!asked) {
+      onChange();
+    }
+  }
 
   /** Serves consumers that can read from others than leaders (KIP-392). */
   @Override

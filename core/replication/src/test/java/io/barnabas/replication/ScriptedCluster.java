@@ -53,6 +53,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   final List<CompletableFuture<Decision>> decisions = new ArrayList<>();
   final List<PartitionFollower> followers = new ArrayList<>();
   int cuts;
+  @Nullable InetSocketAddress address;
   Mirrors mirrors = Mirrors.NONE;
   Runnable onFollow = () -> {};
   Runnable onProposal = () -> {};
@@ -101,7 +102,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
 
   @Override
   public @Nullable InetSocketAddress addressOf(int brokerId) {
-    return null;
+    return address;
   }
 
   /** A broker's epoch is a hundred times its id. */

@@ -30,7 +30,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** A source of one broker with the partition t-0, without fetch sessions. */
 final class ScriptedSource implements Transport {
@@ -51,6 +53,9 @@ final class ScriptedSource implements Transport {
 
   /** If not negative, it lacks any epoch that a fetch names, and the one before ends here. */
   long earlierEpochEnd = -1;
+
+  /** Answers in place of the log. */
+  @Nullable Function<FetchRequest, FetchResponse> onFetch;
 
   void append(RecordBatchBuilder builder, String... values) {
     for (String value : values) {
@@ -120,6 +125,9 @@ final class ScriptedSource implements Transport {
   }
 
   private Message answer(Message request) {
+    if (onFetch != null && request instanceof FetchRequest fetch) {
+      return onFetch.apply(fetch);
+    }
     return switch (request) {
       case FetchRequest fetch ->
           new FetchResponse()

@@ -1,5 +1,8 @@
 package io.barnabas.replication.fetch;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.message.FetchRequest;
+
 /**
  * Describes what a fetch asks of one partition.
  *
@@ -14,6 +17,17 @@ public record FetchPartition(
     int lastFetchedEpoch,
     long logStartOffset,
     int maxBytes) {
+  @Internal
+  public FetchRequest.FetchPartition toWire() {
+    return new FetchRequest.FetchPartition()
+        .partition(key.partition())
+        .currentLeaderEpoch(currentLeaderEpoch)
+        .fetchOffset(fetchOffset)
+        .lastFetchedEpoch(lastFetchedEpoch)
+        .logStartOffset(logStartOffset)
+        .partitionMaxBytes(maxBytes);
+  }
+
   /** The same, with no more bytes than this. */
   public FetchPartition upTo(int limitBytes) {
     return maxBytes <= limitBytes

@@ -1,127 +1,95 @@
 package io.barnabas.replication.follow;
 
-import io.barnabas.environment.Internal;
-import io.barnabas.protocol.message.FetchRequest;
-import io.barnabas.protocol.message.FetchRequest.FetchTopic;
-import io.barnabas.protocol.message.FetchRequest.ForgottenTopic;
+import io.barnabas.protocol.channel.ClientFetchSession;
+import io.barnabas.replication.CopyLimit;
+import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
-import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.function.ToLongFunction;
+import java.util.SequencedSet;
+import org.jspecify.annotations.Nullable;
 
-/** Tells a leader only what has changed since the fetch before (KIP-227). One shard. */
-@Internal
-public final class FollowerSession {
-  private final Map<FetchKey, FetchPartition> told = new LinkedHashMap<>();
-  private int id;
-  private int epoch;
+/** Keeps the followers of one leader in a session. It looks only at changed ones. One shard. */
+final class FollowerSession {
+  private final Map<FetchKey, PartitionFollower> followers = new LinkedHashMap<>();
+  private final SequencedSet<FetchKey> changed = new LinkedHashSet<>();
+  private final Map<CopyLimit, Throttled> throttled = new LinkedHashMap<>();
+  private final ClientFetchSession session;
+  private final int maxBytes;
 
-  /**
-   * Puts the session, and what the leader does not know of the wishes, into a request.
-   *
-   * @param highWatermarks -1 for none; a session keeps none, so each request repeats them
-   */
-  public void ask(
-      FetchRequest request,
-      Collection<FetchPartition> wanted,
-      ToLongFunction<FetchKey> highWatermarks) {
-    Set<FetchKey> forgotten = new LinkedHashSet<>(told.keySet());
-    wanted.forEach(it -> forgotten.remove(it.key()));
-    change(request, wanted, forgotten, highWatermarks);
+  /** The followers under one limit, which leave and join the session together. */
+  private record Throttled(SequencedSet<FetchKey> fetching, SequencedSet<FetchKey> waiting) {}
+
+  FollowerSession(ClientFetchSession session, int maxBytes) {
+    this.session = session;
+    this.maxBytes = maxBytes;
   }
 
-  /** Whether the leader remembers what it was told. */
-  public boolean isOpen() {
-    return epoch > 0;
+  void add(PartitionFollower follower) {
+    followers.put(follower.key(), follower);
   }
 
-  /** As {@link #ask}, but partitions that are neither wanted nor forgotten stay as they are. */
-  public void change(
-      FetchRequest request,
-      Collection<FetchPartition> wanted,
-      Collection<FetchKey> forgotten,
-      ToLongFunction<FetchKey> highWatermarks) {
-    Map<FetchKey, FetchTopic> changed = new LinkedHashMap<>();
-    for (FetchPartition partition : wanted) {
-      long highWatermark = highWatermarks.applyAsLong(partition.key());
-      if (!partition.equals(told.put(partition.key(), partition)) || highWatermark >= 0) {
-        changed
-            .computeIfAbsent(
-                topicOf(partition.key()),
-                topic ->
-                    new FetchTopic()
-                        .topicId(topic.topicId())
-                        .topic(topic.topic())
-                        .partitions(new ArrayList<>()))
-            .partitions()
-            .add(wire(partition).highWatermark(highWatermark < 0 ? Long.MAX_VALUE : highWatermark));
-      }
-    }
-    request
-        .sessionId(id)
-        .sessionEpoch(epoch)
-        .topics(List.copyOf(changed.values()))
-        .forgottenTopicsData(forget(forgotten));
+  void remove(PartitionFollower follower) {
+    followers.remove(follower.key(), follower);
+    onChange(follower);
   }
 
-  static FetchRequest.FetchPartition wire(FetchPartition partition) {
-    return new FetchRequest.FetchPartition()
-        .partition(partition.key().partition())
-        .currentLeaderEpoch(partition.currentLeaderEpoch())
-        .fetchOffset(partition.fetchOffset())
-        .lastFetchedEpoch(partition.lastFetchedEpoch())
-        .logStartOffset(partition.logStartOffset())
-        .partitionMaxBytes(partition.maxBytes());
+  @Nullable PartitionFollower find(FetchKey key) {
+    return followers.get(key);
   }
 
-  private List<ForgottenTopic> forget(Collection<FetchKey> forgotten) {
-    Map<FetchKey, ForgottenTopic> topics = new LinkedHashMap<>();
-    for (FetchKey key : forgotten) {
-      if (told.remove(key) != null) {
-        topics
-            .computeIfAbsent(
-                topicOf(key),
-                topic ->
-                    new ForgottenTopic()
-                        .topicId(topic.topicId())
-                        .topic(topic.topic())
-                        .partitions(new ArrayList<>()))
-            .partitions()
-            .add(key.partition());
-      }
-    }
-    return List.copyOf(topics.values());
+  int size() {
+    return followers.size();
   }
 
-  /** Goes on in the session that an answer named, 0 where there is none. */
-  public void answered(int sessionId) {
-    if (sessionId == 0) {
-      reset();
-    } else {
-      id = sessionId;
-      epoch = epoch == Integer.MAX_VALUE ? 1 : epoch + 1;
+  void onChange(PartitionFollower follower) {
+    changed.add(follower.key());
+  }
+
+  void onChangeOfAll() {
+    changed.addAll(followers.keySet());
+  }
+
+  /** Brings the session up to date. What changes meanwhile is left to the next call. */
+  void update(FollowerWrites writes, long nowNs) {
+    throttled.forEach(
+        (limit, it) -> changed.addAll(limit.admits(nowNs) ? it.waiting : it.fetching));
+    for (int left = changed.size(); left > 0; left--) {
+      update(changed.removeFirst(), writes, nowNs);
     }
   }
 
-  /** Begins anew: the next request names everything. */
-  void reset() {
-    id = 0;
-    replace();
+  private void update(FetchKey key, FollowerWrites writes, long nowNs) {
+    for (Throttled group : throttled.values()) {
+      group.fetching.remove(key);
+      group.waiting.remove(key);
+    }
+    PartitionFollower follower = followers.get(key);
+    FetchPartition next =
+        follower == null || !writes.mayFetch(follower) ? null : next(follower, nowNs);
+    if (follower == null || next == null) {
+      session.forget(key.topicId(), "", key.partition());
+      return;
+    }
+    long highWatermark = follower.unconfirmedHighWatermark();
+    var wanted = next.toWire().highWatermark(highWatermark < 0 ? Long.MAX_VALUE : highWatermark);
+    if (session.want(key.topicId(), "", wanted) && highWatermark >= 0) {
+      // Repeated unchanged, it has the leader repeat a dropped response. Kafka's never does.
+      changed.add(key);
+    }
   }
 
-  /** Begins anew, and has the leader close the session that it may still have. */
-  public void replace() {
-    epoch = 0;
-    told.clear();
-  }
-
-  private static FetchKey topicOf(FetchKey key) {
-    return new FetchKey(key.topicId(), key.topic(), -1);
+  private @Nullable FetchPartition next(PartitionFollower follower, long nowNs) {
+    CopyLimit limit = follower.limit();
+    boolean isAdmitted = limit.admits(nowNs);
+    if (!limit.equals(CopyLimit.NONE)) {
+      Throttled group =
+          throttled.computeIfAbsent(
+              limit, _ -> new Throttled(new LinkedHashSet<>(), new LinkedHashSet<>()));
+      (isAdmitted ? group.fetching : group.waiting).add(follower.key());
+    }
+    return isAdmitted ? follower.next(maxBytes) : null;
   }
 }

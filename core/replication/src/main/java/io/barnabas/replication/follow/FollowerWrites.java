@@ -7,14 +7,14 @@ import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.fetch.FetchKey;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Decides how long the next fetch waits for the writes of the last. It waits briefly, so that
@@ -28,7 +28,8 @@ final class FollowerWrites {
 
   private final Shard shard;
   private final long maxHeldBytes;
-  private final Runnable onLateEnd;
+  private final Consumer<PartitionFollower> onLateEnd;
+  private final Runnable onLimitCrossed;
   private final DeadlineTimer timer;
   private final Set<PartitionFollower> writing = new HashSet<>();
   private final Set<Path> directories = new HashSet<>();
@@ -39,16 +40,26 @@ final class FollowerWrites {
   /** The responses that late writes keep in memory, by log directory. */
   private final Map<Path, Long> heldBytes = new HashMap<>();
 
-  private CompletableFuture<Void> round = CompletableFuture.completedFuture(null);
-  private long deadlineNs;
+  /** What the next fetch waits for. */
+  private @Nullable Round current;
 
-  record Write(PartitionFollower follower, CompletableFuture<Void> done) {}
-
-  FollowerWrites(Shard shard, long maxHeldBytes, Runnable onLateEnd) {
+  /**
+   * @param onLimitCrossed {@link #mayFetch} has changed for a whole directory
+   */
+  FollowerWrites(
+      Shard shard,
+      long maxHeldBytes,
+      Consumer<PartitionFollower> onLateEnd,
+      Runnable onLimitCrossed) {
     this.shard = shard;
     this.maxHeldBytes = maxHeldBytes;
     this.onLateEnd = onLateEnd;
+    this.onLimitCrossed = onLimitCrossed;
     timer = new DeadlineTimer(shard, this::expire);
+  }
+
+  void noteDirectory(PartitionFollower follower) {
+    directories.add(directoryOf(follower));
   }
 
   boolean mayFetch(PartitionFollower follower) {
@@ -61,41 +72,75 @@ final class FollowerWrites {
     slow.remove(follower.key());
   }
 
-  /** Completes when the next fetch is to go out. */
-  CompletionStage<Void> await(List<Write> writes, long responseBytes) {
-    for (Write write : writes) {
-      directories.add(directoryOf(write.follower()));
+  /** The writes of one response. */
+  final class Round {
+    private final List<Write> writes = new ArrayList<>();
+    private final Runnable release;
+    private final Runnable fetchNext;
+    private long bytes;
+    private long dueNs;
+
+    // Both count one more until await().
+    private int unfinished = 1;
+    private int awaited = 1;
+
+    Round(Runnable release, Runnable fetchNext) {
+      this.release = release;
+      this.fetchNext = fetchNext;
     }
-    long dueNs = timer.after(directories.size() > 1 ? PATIENCE_MS : ONE_DISK_PATIENCE_MS);
-    deadlineNs = dueNs;
-    round = new CompletableFuture<>();
-    timer.watch(dueNs);
-    List<Write> awaited =
-        slow.isEmpty()
-            ? writes
-            : writes.stream().filter(it -> !slow.contains(it.follower().key())).toList();
-    Stages.forward(all(awaited), round);
-    return round.whenComplete((_, _) -> leaveBehind(writes, responseBytes, dueNs));
+
+    void add(PartitionFollower follower, long sizeBytes, CompletionStage<Void> done) {
+      boolean isAwaited = !slow.contains(follower.key());
+      writes.add(new Write(follower, done));
+      bytes += sizeBytes;
+      unfinished++;
+      awaited += isAwaited ? 1 : 0;
+      Stages.whenDone(done, (_, _) -> countDown(isAwaited));
+    }
+
+    /** Has the next fetch go out when the writes are done, or late. */
+    void await() {
+      current = this;
+      dueNs = timer.after(directories.size() > 1 ? PATIENCE_MS : ONE_DISK_PATIENCE_MS);
+      if (awaited > 1) {
+        timer.watch(dueNs);
+      }
+      countDown(true);
+    }
+
+    private void countDown(boolean isAwaited) {
+      if (--unfinished == 0) {
+        release.run();
+      }
+      if (isAwaited && --awaited == 0 && current == this) {
+        end();
+      }
+    }
+
+    private void end() {
+      current = null;
+      if (unfinished > 0) {
+        leaveBehind(writes, bytes, dueNs);
+      }
+      fetchNext.run();
+    }
   }
 
-  static CompletionStage<Void> all(List<Write> writes) {
-    CompletableFuture<?>[] stages = new CompletableFuture<?>[writes.size()];
-    Arrays.setAll(stages, i -> writes.get(i).done());
-    return CompletableFuture.allOf(stages);
-  }
+  private record Write(PartitionFollower follower, CompletionStage<Void> done) {}
 
   private long expire(long nowNs) {
-    if (nowNs >= deadlineNs) {
-      round.complete(null);
+    if (current != null && nowNs >= current.dueNs) {
+      current.end();
     }
-    return round.isDone() ? DeadlineTimer.NONE : deadlineNs;
+    return current == null ? DeadlineTimer.NONE : current.dueNs;
   }
 
   private void leaveBehind(List<Write> writes, long responseBytes, long dueNs) {
-    Map<Path, List<Write>> late = new HashMap<>();
+    Map<Path, List<CompletionStage<Void>>> late = new HashMap<>();
     for (Write write : writes) {
-      if (!write.done().isDone()) {
-        late.computeIfAbsent(directoryOf(write.follower()), _ -> new ArrayList<>()).add(write);
+      if (!write.done().toCompletableFuture().isDone()) {
+        late.computeIfAbsent(directoryOf(write.follower()), _ -> new ArrayList<>())
+            .add(write.done());
         writing.add(write.follower());
         slow.add(write.follower().key());
         Stages.whenDone(write.done(), (_, _) -> onEnd(write.follower(), dueNs));
@@ -103,10 +148,16 @@ final class FollowerWrites {
     }
     late.forEach(
         (directory, held) -> {
-          heldBytes.merge(directory, responseBytes, Long::sum);
-          Stages.whenDone(
-              all(held), (_, _) -> heldBytes.merge(directory, -responseBytes, Long::sum));
+          hold(directory, responseBytes);
+          Stages.whenDone(Stages.all(held), (_, _) -> hold(directory, -responseBytes));
         });
+  }
+
+  private void hold(Path directory, long bytes) {
+    long held = heldBytes.merge(directory, bytes, Long::sum);
+    if ((held > maxHeldBytes) != (held - bytes > maxHeldBytes)) {
+      onLimitCrossed.run();
+    }
   }
 
   private void onEnd(PartitionFollower follower, long dueNs) {
@@ -114,7 +165,7 @@ final class FollowerWrites {
     if (shard.clock().monotonicNs() < dueNs) {
       slow.remove(follower.key());
     }
-    onLateEnd.run();
+    onLateEnd.accept(follower);
   }
 
   private static Path directoryOf(PartitionFollower follower) {

@@ -8,6 +8,7 @@ import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.ClientFetchSession;
 import io.barnabas.protocol.channel.LentAnswer;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.ApiVersionsRequest;
@@ -19,14 +20,7 @@ import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.replication.Brokers;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.fetch.FetchKey;
-import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.follow.FollowerWrites.Write;
 import java.net.InetSocketAddress;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -46,11 +40,16 @@ final class LeaderFetcher {
   private final Brokers brokers;
   private final FetchSettings settings;
   private final int leader;
-  private final Map<FetchKey, PartitionFollower> followers = new LinkedHashMap<>();
-  private final FollowerSession session = new FollowerSession();
+  private final ClientFetchSession session = new ClientFetchSession();
+  private final FollowerSession followers;
   private final Task fetches;
   private final FollowerWrites writes;
   private @Nullable RequestChannel channel;
+
+  /** Completes with the pause after the task's current run. */
+  private CompletableFuture<Long> run = new CompletableFuture<>();
+
+  private long runBeganNs;
 
   /** Whether a fetch waits at the leader, and nothing behind it. */
   private boolean awaitsAnswer;
@@ -62,16 +61,24 @@ final class LeaderFetcher {
     this.brokers = brokers;
     this.settings = settings;
     this.leader = leader;
-    writes = new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon);
-    fetches = new Tasks(shard).loop("replica fetch", Backoff.fixed(RETRY_MS), () -> fetch(nowNs()));
+    followers = new FollowerSession(session, settings.partitionMaxBytes());
+    writes =
+        new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon, followers::onChangeOfAll);
+    fetches = new Tasks(shard).loop("replica fetch", Backoff.fixed(RETRY_MS), this::beginRun);
   }
 
   void add(PartitionFollower follower) {
-    followers.put(follower.key(), follower);
-    fetchSoon();
+    followers.add(follower);
+    fetchSoon(follower);
   }
 
-  private void fetchSoon() {
+  void onChange(PartitionFollower follower) {
+    followers.onChange(follower);
+    writes.noteDirectory(follower);
+  }
+
+  private void fetchSoon(PartitionFollower follower) {
+    onChange(follower);
     if (awaitsAnswer && channel != null) {
       // The leader answers what waits there when another request comes.
       awaitsAnswer = false;
@@ -84,9 +91,9 @@ final class LeaderFetcher {
   }
 
   void remove(PartitionFollower follower) {
-    followers.remove(follower.key(), follower);
+    followers.remove(follower);
     writes.forget(follower);
-    if (followers.isEmpty() && channel != null) {
+    if (followers.size() == 0 && channel != null) {
       channel.close();
       channel = null;
     }
@@ -96,29 +103,40 @@ final class LeaderFetcher {
     return shard.clock().monotonicNs();
   }
 
-  private CompletionStage<Long> fetch(long runBeganNs) {
-    if (followers.isEmpty() || nowNs() - runBeganNs > RUN_NS) {
-      return CompletableFuture.completedStage(followers.isEmpty() ? Task.IDLE : 0);
-    }
-    List<FetchPartition> wanted = new ArrayList<>();
-    for (PartitionFollower follower : followers.values()) {
-      FetchPartition next =
-          writes.mayFetch(follower) ? follower.next(settings.partitionMaxBytes()) : null;
-      if (next != null) {
-        wanted.add(next);
+  private CompletionStage<Long> beginRun() {
+    run = new CompletableFuture<>();
+    runBeganNs = nowNs();
+    fetch();
+    return run;
+  }
+
+  private void fetch() {
+    try {
+      long nowNs = nowNs();
+      if (nowNs - runBeganNs > RUN_NS) {
+        run.complete(0L);
+        return;
       }
+      // Until this broker is registered, the leader would credit its log to whoever holds the id.
+      boolean isRegistered = brokers.epochOf(brokers.self()) != Brokers.NO_EPOCH;
+      followers.update(writes, nowNs);
+      RequestChannel open = session.size() == 0 || !isRegistered ? null : channel();
+      if (open == null) {
+        run.complete(followers.size() == 0 ? Task.IDLE : RETRY_MS);
+        return;
+      }
+      awaitsAnswer = true;
+      Stages.whenDone(
+          open.borrow(request(), FetchResponse.class, settings.timeoutMs()), this::onAnswer);
+    } catch (RuntimeException | Error e) {
+      followers.onChangeOfAll();
+      fail(e);
     }
-    // Until this run is registered, the leader would credit its log to whoever holds the id.
-    boolean isRegistered = brokers.epochOf(brokers.self()) != Brokers.NO_EPOCH;
-    RequestChannel open = wanted.isEmpty() || !isRegistered ? null : channel();
-    if (open == null) {
-      return CompletableFuture.completedStage((long) RETRY_MS);
-    }
-    awaitsAnswer = true;
-    return open.borrow(request(wanted), FetchResponse.class, settings.timeoutMs())
-        .whenComplete(this::onAnswer)
-        .thenCompose(this::workIn)
-        .thenCompose(_ -> fetch(runBeganNs));
+  }
+
+  private void fail(Throwable failure) {
+    session.replace();
+    run.completeExceptionally(failure);
   }
 
   /** The address may be another one since the last connection. */
@@ -129,7 +147,7 @@ final class LeaderFetcher {
       channel = null;
     }
     if (channel == null && address != null) {
-      session.reset();
+      session.replace();
       channel =
           new RequestChannel(
               shard, transport, address, ChannelSettings.of("broker-" + brokers.self()));
@@ -137,57 +155,48 @@ final class LeaderFetcher {
     return channel;
   }
 
-  private FetchRequest request(List<FetchPartition> wanted) {
-    FetchRequest request =
+  private FetchRequest request() {
+    // A partition that is left out can only join the next request, and its producers wait for that.
+    int limitMs = session.size() < followers.size() ? RETRY_MS : Integer.MAX_VALUE;
+    return session.fill(
         new FetchRequest()
             .replicaState(
                 new ReplicaState()
                     .replicaId(brokers.self())
                     .replicaEpoch(brokers.epochOf(brokers.self())))
-            .maxWaitMs(maxWaitMs(wanted))
+            .maxWaitMs(Math.min(limitMs, settings.maxWaitMs()))
             .minBytes(settings.minBytes())
-            .maxBytes(settings.maxBytes());
-    session.ask(
-        request,
-        wanted,
-        key -> Objects.requireNonNull(followers.get(key)).unconfirmedHighWatermark());
-    return request;
+            .maxBytes(settings.maxBytes()));
   }
 
-  /**
-   * A partition that is left out can only join the next request, and its producers wait for that.
-   */
-  private int maxWaitMs(List<FetchPartition> wanted) {
-    return wanted.size() < followers.size()
-        ? Math.min(RETRY_MS, settings.maxWaitMs())
-        : settings.maxWaitMs();
-  }
-
-  private void onAnswer(@Nullable LentAnswer<FetchResponse> answer, @Nullable Throwable failure) {
+  private void onAnswer(LentAnswer<FetchResponse> answer, @Nullable Throwable failure) {
     awaitsAnswer = false;
-    if (answer != null && answer.message().errorCode() == ErrorCode.NONE.code()) {
-      session.answered(answer.message().sessionId());
-    } else {
-      // The session was pushed out, or its connection is lost or served by another shard now.
-      session.reset();
+    if (failure != null) {
+      fail(failure);
+      return;
+    }
+    try {
+      workIn(answer.message(), writes.new Round(answer.release(), this::fetch));
+    } catch (RuntimeException | Error e) {
+      fail(e);
     }
   }
 
-  private CompletionStage<Void> workIn(LentAnswer<FetchResponse> answer) {
-    List<Write> works = new ArrayList<>();
-    long bytes = 0;
-    for (FetchResponse.FetchableTopicResponse topic : answer.message().responses()) {
+  private void workIn(FetchResponse response, FollowerWrites.Round round) {
+    // With an error, the session was pushed out, or another shard serves its connection now.
+    session.answered(response.errorCode() == ErrorCode.NONE.code() ? response.sessionId() : 0);
+    for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
       for (PartitionData partition : topic.partitions()) {
         PartitionFollower follower =
-            followers.get(new FetchKey(topic.topicId(), "", partition.partitionIndex()));
+            followers.find(new FetchKey(topic.topicId(), "", partition.partitionIndex()));
         if (follower != null) {
-          bytes += partition.records() == null ? 0 : partition.records().sizeBytes();
-          works.add(new Write(follower, workIn(follower, partition).toCompletableFuture()));
+          followers.onChange(follower);
+          long bytes = partition.records() == null ? 0 : partition.records().sizeBytes();
+          round.add(follower, bytes, workIn(follower, partition));
         }
       }
     }
-    Stages.whenDone(FollowerWrites.all(works), (_, _) -> answer.release().run());
-    return writes.await(works, bytes);
+    round.await();
   }
 
   private CompletionStage<Void> workIn(PartitionFollower follower, PartitionData partition) {

@@ -80,7 +80,7 @@ final class PeerReader {
     FetchTopic topic =
         new FetchTopic()
             .topicId(wanted.key().topicId())
-            .partitions(List.of(FollowerSession.wire(wanted.upTo(settings.partitionMaxBytes()))));
+            .partitions(List.of(wanted.upTo(settings.partitionMaxBytes()).toWire()));
     FetchRequest request =
         new FetchRequest()
             .replicaState(

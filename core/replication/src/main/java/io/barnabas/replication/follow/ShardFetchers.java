@@ -76,6 +76,15 @@ public final class ShardFetchers implements LeaderFetches {
 
   @Internal
   @Override
+  public void onChange(PartitionFollower follower) {
+    LeaderFetcher fetcher = byLeader.get(follower.leader());
+    if (fetcher != null) {
+      fetcher.onChange(follower);
+    }
+  }
+
+  @Internal
+  @Override
   public Mirrors mirrors() {
     return mirrors;
   }

@@ -10,6 +10,7 @@ import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.channel.ClientFetchSession;
 import io.barnabas.protocol.channel.LentAnswer;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
@@ -20,7 +21,6 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.fetch.LogBound;
-import io.barnabas.replication.follow.FollowerSession;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -30,6 +30,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -55,21 +56,19 @@ final class SourceFetcher {
   private final RequestChannel channel;
   private final IntSupplier maxBytes;
   private final BiConsumer<PartitionMirror, ErrorCode> onLost;
-  private final FollowerSession session = new FollowerSession();
-
-  /** Who got records goes to the end: without a session, the first would take every response. */
-  private final LinkedHashMap<TopicPartition, Route> routes = new LinkedHashMap<>();
-
+  private final ClientFetchSession session = new ClientFetchSession();
+  private final Map<TopicPartition, Route> routes = new LinkedHashMap<>();
   private final Map<Uuid, String> names = new HashMap<>();
 
-  /**
-   * Those that got a response, or wait. The others are looked at only now and then, so idle ones
-   * cost little.
-   */
-  private final Set<Route> active = new LinkedHashSet<>();
+  /** New, or named by the last response. The others are looked at only now and then. */
+  private final SequencedSet<Route> active = new LinkedHashSet<>();
+
+  /** Outside the session. The more they are, the less often they are looked at. */
+  private final Set<Route> waiting = new LinkedHashSet<>();
 
   private final Task fetches;
   private long lookAtAllNs = Long.MIN_VALUE;
+  private long lookAtWaitingNs = Long.MIN_VALUE;
   private int writing;
   private long silentAfterNs = Long.MAX_VALUE;
   private long notBeforeNs = Long.MIN_VALUE;
@@ -108,24 +107,31 @@ final class SourceFetcher {
 
   void add(PartitionMirror partition, Uuid topicId, int leaderEpoch) {
     TopicPartition name = partition.name();
-    routes.put(
-        name,
-        new Route(partition, new FetchKey(topicId, name.topic(), name.partition()), leaderEpoch));
+    Route route =
+        new Route(partition, new FetchKey(topicId, name.topic(), name.partition()), leaderEpoch);
+    drop(routes.put(name, route));
     names.put(topicId, name.topic());
-    lookAtAllNs = Long.MIN_VALUE;
+    active.add(route);
     fetches.runWithin(0);
   }
 
   void remove(PartitionMirror partition) {
     Route route = routes.get(partition.name());
     if (route != null && route.partition == partition) {
-      routes.remove(partition.name());
-      route.asked = null;
+      drop(routes.remove(partition.name()));
     }
-    lookAtAllNs = Long.MIN_VALUE;
     if (names.size() > 2 * routes.size()) {
       names.clear();
       routes.values().forEach(it -> names.put(it.key.topicId(), it.key.topic()));
+    }
+  }
+
+  private void drop(@Nullable Route route) {
+    if (route != null) {
+      route.asked = null;
+      active.remove(route);
+      waiting.remove(route);
+      session.forget(route.key.topicId(), route.key.topic(), route.key.partition());
     }
   }
 
@@ -160,25 +166,15 @@ final class SourceFetcher {
     if (nowNs < notBeforeNs || !link.limit().admits(nowNs)) {
       return CompletableFuture.completedStage((long) RETRY_MS);
     }
-    boolean isAll = nowNs >= lookAtAllNs || !session.isOpen();
-    List<Route> seen = List.copyOf(isAll ? routes.values() : active);
     int bytes = maxBytes.getAsInt();
-    List<FetchPartition> wanted = wanted(seen, bytes);
-    int retryMs = Math.clamp(active.size() / 20, RETRY_MS, MAX_WAIT_MS);
-    if (active.size() == routes.size()) {
+    List<Route> seen = updateSession(nowNs, bytes);
+    int retryMs = Math.max(RETRY_MS, waitingPauseMs());
+    if (session.size() == 0) {
       return CompletableFuture.completedStage((long) retryMs);
     }
+    int waitMs = waiting.isEmpty() ? MAX_WAIT_MS : retryMs;
     FetchRequest request =
-        new FetchRequest()
-            .minBytes(1)
-            .maxBytes(bytes)
-            .maxWaitMs(active.isEmpty() ? MAX_WAIT_MS : retryMs);
-    if (isAll) {
-      session.ask(request, wanted, _ -> -1);
-      lookAtAllNs = nowNs + idlePauseMs(routes.size()) * 1_000_000L;
-    } else {
-      session.change(request, wanted, active.stream().map(it -> it.key).toList(), _ -> -1);
-    }
+        session.fill(new FetchRequest().minBytes(1).maxBytes(bytes).maxWaitMs(waitMs));
     silentAfterNs = nowNs + SILENCE_NS;
     short version =
         names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
@@ -203,23 +199,33 @@ final class SourceFetcher {
     return Math.clamp(partitions / 4, 400, 2_400);
   }
 
-  /** Only those that wait stay active. */
-  private List<FetchPartition> wanted(List<Route> seen, int bytes) {
-    List<FetchPartition> wanted = new ArrayList<>(seen.size());
-    active.clear();
-    for (Route route : seen) {
-      route.asked = route.partition.next(route.key, route.leaderEpoch, bytes);
-      if (route.asked != null) {
-        wanted.add(route.asked);
-      } else {
-        active.add(route);
-      }
-    }
-    return wanted;
+  private int waitingPauseMs() {
+    return Math.min(waiting.size() / 20, MAX_WAIT_MS);
   }
 
-  private static boolean hasRecords(PartitionData data) {
-    return data.records() != null && data.records().bytes().hasRemaining();
+  /** Returns the routes that it looked at. */
+  private List<Route> updateSession(long nowNs, int bytes) {
+    if (nowNs >= lookAtAllNs || !session.isOpen()) {
+      active.addAll(routes.values());
+      lookAtAllNs = nowNs + idlePauseMs(routes.size()) * 1_000_000L;
+    } else if (nowNs >= lookAtWaitingNs) {
+      active.addAll(waiting);
+      lookAtWaitingNs = nowNs + waitingPauseMs() * 1_000_000L;
+    }
+    List<Route> seen = new ArrayList<>(active.size());
+    while (!active.isEmpty()) {
+      Route route = active.removeFirst();
+      seen.add(route);
+      route.asked = route.partition.next(route.key, route.leaderEpoch, bytes);
+      if (route.asked == null) {
+        drop(route);
+        waiting.add(route);
+      } else {
+        session.want(route.key.topicId(), route.key.topic(), route.asked.toWire());
+        waiting.remove(route);
+      }
+    }
+    return seen;
   }
 
   private CompletionStage<?> onResponse(LentAnswer<FetchResponse> answer, List<Route> seen) {
@@ -271,8 +277,6 @@ final class SourceFetcher {
             asked, data, bytes -> link.limit().count(bytes, shard.clock().monotonicNs()));
     if (route.partition.hasFailed() && !route.partition.isDue()) {
       onLost.accept(route.partition, ErrorCode.NONE);
-    } else if (hasRecords(data) && routes.get(route.partition.name()) == route) {
-      routes.putLast(route.partition.name(), route);
     }
     return written;
   }
