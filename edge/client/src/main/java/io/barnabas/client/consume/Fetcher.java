@@ -17,13 +17,14 @@ import io.barnabas.record.InvalidBatchException;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.SequencedSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,7 +48,8 @@ final class Fetcher {
   private final Map<TopicPartition, Place> places = new TreeMap<>();
   private final Set<Integer> busy = new HashSet<>();
   private final Queue<Fetched> ready = new ArrayDeque<>();
-  private final Map<Integer, Integer> questions = new HashMap<>();
+  private final SequencedSet<Place> changed = new LinkedHashSet<>();
+  private final Map<Integer, BrokerFetches> byBroker = new HashMap<>();
   private final Map<TopicPartition, Long> endOffsets = new ConcurrentHashMap<>();
   private boolean isClosed;
 
@@ -95,12 +97,12 @@ final class Fetcher {
 
   /** Reads these too, as soon as their places are known. */
   void add(Collection<TopicPartition> partitions) {
-    partitions.forEach(partition -> places.putIfAbsent(partition, new Place(partition)));
+    partitions.forEach(partition -> places.putIfAbsent(partition, new Place(partition, changed)));
   }
 
   /** Reads these no more; what was fetched of them is dropped. */
   void remove(Collection<TopicPartition> partitions) {
-    partitions.forEach(places::remove);
+    partitions.stream().map(places::remove).filter(Objects::nonNull).forEach(changed::add);
     partitions.forEach(endOffsets::remove);
   }
 
@@ -127,47 +129,66 @@ final class Fetcher {
     return places.get(place.partition()) == place && place.jumps() == arrival.jumps();
   }
 
+  /** Any leader or leader epoch may have changed. */
+  void onMetadata() {
+    changed.addAll(places.values());
+    fetch();
+  }
+
   /** Asks all leaders that are not busy. */
   void fetch() {
     if (isClosed) {
       return;
     }
-    Map<Integer, List<Place>> byLeader = new HashMap<>();
     long nowNs = shard.clock().monotonicNs();
-    for (Place place : places.values()) {
-      int leader = place.source(topics.leaderOf(place.partition()), nowNs);
-      if (place.isFetchable() && leader < 0) {
-        topics.renew();
-      } else if (place.isFetchable() && !busy.contains(leader)) {
-        byLeader.computeIfAbsent(leader, ignored -> new ArrayList<>()).add(place);
+    while (!changed.isEmpty()) {
+      route(changed.removeFirst(), nowNs);
+    }
+    for (Map.Entry<Integer, BrokerFetches> broker : List.copyOf(byBroker.entrySet())) {
+      if (!broker.getValue().places().isEmpty() && busy.add(broker.getKey())) {
+        ask(broker.getKey(), broker.getValue());
       }
     }
-    byLeader.forEach(this::ask);
   }
 
-  private void ask(int leader, List<Place> wanted) {
-    busy.add(leader);
-    // A full answer leaves out the last partitions, so each is the first at times.
-    Collections.rotate(wanted, -(questions.merge(leader, 1, Integer::sum) - 1));
-    FetchQuestion question = FetchQuestion.of(wanted, topics, config);
+  private void route(Place place, long nowNs) {
+    byBroker.values().forEach(fetches -> fetches.remove(place));
+    if (place.isFetchable() && places.get(place.partition()) == place) {
+      int source = place.source(topics.leaderOf(place.partition()), nowNs);
+      if (source < 0) {
+        topics.renew();
+      } else {
+        byBroker.computeIfAbsent(source, ignored -> new BrokerFetches()).put(place);
+      }
+    }
+  }
+
+  private void ask(int leader, BrokerFetches fetches) {
     long askedNs = shard.clock().monotonicNs();
     long timeoutMs = (long) config.fetching().maxWaitMs() + brokers.config().requestTimeoutMs();
     try {
       Stages.whenDone(
           connections.ask(
-              brokers.address(leader), question.request(), FetchResponse.class, timeoutMs),
+              brokers.address(leader),
+              fetches.request(topics, config),
+              FetchResponse.class,
+              timeoutMs),
           (response, failure) -> {
             if (failure == null) {
-              onAnswer(leader, question, response, askedNs);
+              onAnswer(leader, fetches, response, askedNs);
             } else {
-              wanted.forEach(Place::preferLeader);
-              onFailure(leader, ClientException.of(failure));
+              onLost(leader, fetches, ClientException.of(failure));
             }
           });
     } catch (ServerErrorException e) {
-      wanted.forEach(Place::preferLeader);
-      onFailure(leader, e);
+      onLost(leader, fetches, e);
     }
+  }
+
+  private void onLost(int leader, BrokerFetches fetches, ClientException failure) {
+    fetches.onFailure();
+    fetches.places().forEach(Place::preferLeader);
+    onFailure(leader, failure);
   }
 
   /** A partition that has moved is looked for, also while others of its old leader keep coming. */
@@ -194,17 +215,26 @@ final class Fetcher {
             });
   }
 
-  private void onAnswer(int leader, FetchQuestion question, FetchResponse response, long askedNs) {
+  private void onAnswer(int leader, BrokerFetches fetches, FetchResponse response, long askedNs) {
     ErrorCode error = ServerErrorException.codeOf(response.errorCode());
     if (error != ErrorCode.NONE) {
+      fetches.onFailure();
       onFailure(leader, ServerErrorException.of(error.code(), null));
       return;
     }
     List<Arrival> arrivals = new ArrayList<>();
     ClientException failure = null;
-    for (FetchQuestion.Part part : question.answered(response)) {
-      if (places.get(part.place().partition()) == part.place()
-          && part.jumps() == part.place().jumps()) {
+    for (BrokerFetches.Part part : fetches.answered(response)) {
+      if (places.get(part.place().partition()) != part.place()) {
+        continue;
+      }
+      // Also after a seek: a session does not tell it again.
+      long endOffset =
+          config.readCommitted() ? part.data().lastStableOffset() : part.data().highWatermark();
+      if (part.data().errorCode() == ErrorCode.NONE.code() && endOffset >= 0) {
+        endOffsets.put(part.place().partition(), endOffset);
+      }
+      if (part.jumps() == part.place().jumps()) {
         try {
           read(part.place(), part.data(), arrivals);
         } catch (ClientException e) {
@@ -259,9 +289,6 @@ final class Fetcher {
             data.preferredReadReplica(),
             shard.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(config.metadataMaxAgeMs()));
       }
-      endOffsets.put(
-          place.partition(),
-          config.readCommitted() ? data.lastStableOffset() : data.highWatermark());
       add(place, data, arrivals);
     }
   }

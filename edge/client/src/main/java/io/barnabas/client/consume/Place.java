@@ -1,6 +1,7 @@
 package io.barnabas.client.consume;
 
 import io.barnabas.client.TopicPartition;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ final class Place {
   private static final long UNKNOWN = -1;
 
   private final TopicPartition partition;
+  private final Set<Place> changed;
   private long offset = UNKNOWN;
   private long start = UNKNOWN;
   private int lastEpoch = -1;
@@ -31,8 +33,12 @@ final class Place {
     record OutOfRange(long offset) implements Origin {}
   }
 
-  Place(TopicPartition partition) {
+  /**
+   * @param changed where it enters itself when it is to be fetched otherwise
+   */
+  Place(TopicPartition partition, Set<Place> changed) {
     this.partition = partition;
+    this.changed = changed;
   }
 
   TopicPartition partition() {
@@ -74,6 +80,7 @@ final class Place {
     start = toOffset;
     lastEpoch = epochBefore;
     jumps++;
+    changed.add(this);
     lookup = null;
   }
 
@@ -100,12 +107,14 @@ final class Place {
   void prefer(int replica, long untilNs) {
     preferredReplica = replica;
     preferredUntilNs = untilNs;
+    changed.add(this);
   }
 
   /** Goes back to the leader, and says whether another replica was in use. */
   boolean preferLeader() {
     boolean hadOther = preferredReplica >= 0;
     preferredReplica = -1;
+    changed.add(this);
     return hadOther;
   }
 
@@ -118,9 +127,11 @@ final class Place {
   void advance(long nextOffset, int epoch) {
     offset = nextOffset;
     lastEpoch = epoch;
+    changed.add(this);
   }
 
   void pause(boolean paused) {
     isPaused = paused;
+    changed.add(this);
   }
 }

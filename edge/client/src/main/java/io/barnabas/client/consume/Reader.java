@@ -126,7 +126,7 @@ public final class Reader implements GroupReader, Fetcher.Listener {
 
   /** A topic that is refused has no partitions and no leaders, so nothing else would report it. */
   private void onMetadata() {
-    fetcher.fetch();
+    fetcher.onMetadata();
     Stream.concat(
             subscribed.stream(),
             fetcher.places().values().stream()

@@ -27,7 +27,6 @@ final class LibraryRun {
   private static final Path ROOT = Path.of("/data");
   private static final int PORT = 9092;
   private static final String TOPIC = "numbers";
-  private static final int PARTITIONS = 3;
   private static final long MS = 1_000_000;
   private static final long LIMIT = 300_000 * MS;
 
@@ -38,9 +37,11 @@ final class LibraryRun {
   private final Patience patience;
   private final NumberWriter writer;
   private final List<NumberReader> readers = new ArrayList<>();
+  private final int partitions;
   private int lives;
 
   LibraryRun(long seed) {
+    partitions = seed % 2 == 0 ? 3 : 20; // with many, the consumers use fetch sessions
     world = new SimulatedWorld(seed);
     chance = world.randomness().fork();
     patience = new Patience(world, watch, LIMIT);
@@ -49,7 +50,7 @@ final class LibraryRun {
     Shard shard = client.shards().getFirst();
     Retries retries = new Retries(shard, 10, 200);
     writer =
-        new NumberWriter(shard, brokers(client), retries, chance.fork(), TOPIC, PARTITIONS, 20);
+        new NumberWriter(shard, brokers(client), retries, chance.fork(), TOPIC, partitions, 20);
     for (String protocol : List.of("classic", "consumer")) {
       readers.add(
           new NumberReader(
@@ -91,7 +92,7 @@ final class LibraryRun {
     return broker;
   }
 
-  private static BrokerConfig config() {
+  private BrokerConfig config() {
     return BrokerConfig.parse(
         Map.of(
             "node.id",
@@ -101,7 +102,7 @@ final class LibraryRun {
             "log.dirs",
             ROOT.toString(),
             "num.partitions",
-            Integer.toString(PARTITIONS),
+            Integer.toString(partitions),
             "offsets.topic.num.partitions",
             "3",
             "group.initial.rebalance.delay.ms",
