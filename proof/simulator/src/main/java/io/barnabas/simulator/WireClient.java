@@ -21,6 +21,7 @@ public final class WireClient {
   private final Watch watch;
   private final IntSupplier route;
   private @Nullable Link link;
+  private String clientId = "simulator";
   private int lastCorrelationId;
 
   public WireClient(SimulatedWorld world, Watch watch, int port) {
@@ -32,6 +33,11 @@ public final class WireClient {
     this.world = world;
     this.watch = watch;
     this.route = route;
+  }
+
+  public WireClient named(String id) {
+    clientId = id;
+    return this;
   }
 
   /**
@@ -47,16 +53,14 @@ public final class WireClient {
     int correlationId = ++lastCorrelationId;
     Link open = open();
     open.waiting.add(new Waiting(correlationId, apiKey, (short) version, typed, onLost));
-    open.send(RequestFrame.encode(apiKey, (short) version, correlationId, "simulator", request));
+    open.send(RequestFrame.encode(apiKey, (short) version, correlationId, clientId, request));
   }
 
   /** Sends a request that is not answered. */
   public void tell(int version, Message request) {
     ApiKey apiKey = apiKeyOf(request);
     open()
-        .send(
-            RequestFrame.encode(
-                apiKey, (short) version, ++lastCorrelationId, "simulator", request));
+        .send(RequestFrame.encode(apiKey, (short) version, ++lastCorrelationId, clientId, request));
   }
 
   private static ApiKey apiKeyOf(Message request) {

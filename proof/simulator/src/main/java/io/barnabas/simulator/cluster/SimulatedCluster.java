@@ -77,6 +77,10 @@ final class SimulatedCluster implements Routes {
     }
   }
 
+  static String rackOf(int broker) {
+    return "rack" + broker;
+  }
+
   String name() {
     return Character.toString('A' + shape.site());
   }
@@ -88,10 +92,13 @@ final class SimulatedCluster implements Routes {
         (name, value) -> {
           if (value.isEmpty()) {
             properties.remove(name);
-          } else if (shape.isBroker(id) || name.startsWith("balancer.")) {
+          } else if (shape.isBroker(id) || name.matches("(balancer|authorizer|allow)\\..*")) {
             properties.put(name, value);
           }
         });
+    if (properties.containsKey("replica.selector.class")) {
+      properties.put("broker.rack", rackOf(id));
+    }
     properties.put("unclean.leader.election.enable", Boolean.toString(flaws.electsAnyone()));
     return properties;
   }

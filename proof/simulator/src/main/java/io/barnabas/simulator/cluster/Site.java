@@ -58,6 +58,7 @@ public final class Site {
   private final Mix mix;
   private final SimulatedCluster cluster;
   private final ClusterClients clients;
+  private final ClusterClients sessions;
   private final QuorumWitness quorum;
   private final Set<String> watchedTopics = new LinkedHashSet<>();
   private final Set<String> firstTopics = new HashSet<>();
@@ -83,6 +84,7 @@ public final class Site {
     this.histories = histories;
     cluster = new SimulatedCluster(world, watch, mix.shape(), Flaws.NONE, mix.settings());
     clients = newClients();
+    sessions = newClients();
     quorum = new QuorumWitness(clients, cluster);
     hardships = new Hardships(world, patience, this);
     bucket =
@@ -113,6 +115,7 @@ public final class Site {
     firstTopics.addAll(watchedTopics);
     bucket.ifPresent(it -> it.awaitMetadata(patience));
     bucket.ifPresent(Bucket::start);
+    cluster.brokers().forEach(it -> new SessionWitness(sessions, cluster, it.id(), 600).start());
     if (mix.has(Feature.LOG_DIRECTORIES)) {
       SeededRandomness chance = clients.newChance();
       ClusterClients.Connections connections = clients.newConnections();
@@ -298,6 +301,7 @@ public final class Site {
   /** Ends the faults of the store, and the moves of logs. */
   public void calm() {
     isCalm = true;
+    sessions.stop();
     hardships.settle(true);
     bucket.ifPresent(Bucket::calm);
   }

@@ -1,0 +1,168 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.Outbound;
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.AlterClientQuotasRequest;
+import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
+import io.barnabas.protocol.message.CreateAclsRequest;
+import io.barnabas.protocol.message.CreatePartitionsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.DeleteAclsRequest;
+import io.barnabas.protocol.message.DeleteRecordsRequest;
+import io.barnabas.protocol.message.DeleteTopicsRequest;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Requests that change what a fetch gives. Any of them may fail: the scans tell what is true. */
+final class SessionEvents {
+  private static final Logger LOG = LoggerFactory.getLogger(SessionEvents.class);
+  private static final int TIMEOUT_MS = 500;
+
+  // The codes of ACLs on the wire.
+  private static final byte ANY = 1;
+  private static final byte TOPIC = 2;
+  private static final byte LITERAL = 3;
+  private static final byte WRITE = 4;
+  private static final byte ALLOW = 3;
+
+  private final ClusterClients clients;
+  private final SimulatedCluster cluster;
+  private final Mix mix;
+  private final SeededRandomness chance;
+  private final ClusterClients.Connections connections;
+
+  SessionEvents(ClusterClients clients, SimulatedCluster cluster, Mix mix) {
+    this.clients = clients;
+    this.cluster = cluster;
+    this.mix = mix;
+    chance = clients.newChance();
+    connections = clients.newConnections();
+  }
+
+  void causeAny() {
+    String name = chance.oneOf(List.of("a", "b", "c"));
+    TopicImage topic = cluster.image().topics().find(name);
+    if (topic == null) {
+      var created = mix.topic(name, 2, "retention.ms", chance.oneOf(List.of("-1", "2000")));
+      send(anyBroker(), 7, new CreateTopicsRequest().topics(List.of(created)));
+      return;
+    }
+    int index = chance.nextInt(topic.partitions().size());
+    PartitionImage partition = topic.partitions().get(index);
+    int leader = partition.leader() < 0 ? anyBroker() : partition.leader();
+    switch (chance.nextInt(60)) {
+      case 0 ->
+          send(
+              anyBroker(),
+              5,
+              new DeleteTopicsRequest().topicNames(List.of(name)).timeoutMs(TIMEOUT_MS));
+      case 1 -> send(anyBroker(), 3, addPartition(topic));
+      case 2, 3 -> revokeRead(name);
+      case 4, 5 -> send(anyBroker(), 1, changeQuota());
+      case 6, 7, 8 -> send(anyBroker(), 0, reassign(name, index));
+      case 9, 10, 11 -> send(leader, 2, deleteRecords(name, index));
+      case 12, 13, 14 ->
+          send(anyBroker(), 2, Site.moveLog(name, index, chance.oneOf(mix.dataDirectories())));
+      default -> send(leader, 9, produce(name, index));
+    }
+  }
+
+  private int anyBroker() {
+    return chance.oneOf(cluster.brokers()).id();
+  }
+
+  private void send(int broker, int version, Message request) {
+    connections
+        .to(broker)
+        .ask(version, request, Message.class, it -> LOG.info("{} gives {}", request, it), () -> {});
+  }
+
+  private Message produce(String name, int index) {
+    ByteBuffer batch =
+        new RecordBatchBuilder()
+            .add(clients.nowMs(), null, ByteBuffer.allocate(chance.nextInt(400)))
+            .build();
+    var partition =
+        new ProduceRequest.PartitionProduceData().index(index).records(Outbound.of(batch));
+    var topic = new ProduceRequest.TopicProduceData().name(name).partitionData(List.of(partition));
+    return new ProduceRequest().acks((short) 1).timeoutMs(TIMEOUT_MS).topicData(List.of(topic));
+  }
+
+  private static Message deleteRecords(String name, int index) {
+    var partition =
+        new DeleteRecordsRequest.DeleteRecordsPartition().partitionIndex(index).offset(-1);
+    var topic =
+        new DeleteRecordsRequest.DeleteRecordsTopic().name(name).partitions(List.of(partition));
+    return new DeleteRecordsRequest().topics(List.of(topic));
+  }
+
+  private static Message addPartition(TopicImage topic) {
+    var grown =
+        new CreatePartitionsRequest.CreatePartitionsTopic()
+            .name(topic.name())
+            .count(topic.partitions().size() + 1)
+            .assignments(null);
+    return new CreatePartitionsRequest().timeoutMs(TIMEOUT_MS).topics(List.of(grown));
+  }
+
+  private Message reassign(String name, int index) {
+    List<Integer> replicas = Stream.generate(this::anyBroker).limit(4).distinct().toList();
+    var partition =
+        new AlterPartitionReassignmentsRequest.ReassignablePartition()
+            .partitionIndex(index)
+            .replicas(replicas);
+    var topic =
+        new AlterPartitionReassignmentsRequest.ReassignableTopic()
+            .name(name)
+            .partitions(List.of(partition));
+    return new AlterPartitionReassignmentsRequest().topics(List.of(topic));
+  }
+
+  private Message changeQuota() {
+    var client =
+        new AlterClientQuotasRequest.EntityData()
+            .entityType("client-id")
+            .entityName(SessionWitness.CLIENT_ID);
+    var rate =
+        new AlterClientQuotasRequest.OpData()
+            .key("consumer_byte_rate")
+            .value(chance.oneOf(List.of(1_000, 3_000)))
+            .remove(chance.chance(600));
+    var entry = new AlterClientQuotasRequest.EntryData().entity(List.of(client)).ops(List.of(rate));
+    return new AlterClientQuotasRequest().entries(List.of(entry));
+  }
+
+  /** For a while. A topic with an ACL allows only what that names. */
+  private void revokeRead(String name) {
+    var acl =
+        new CreateAclsRequest.AclCreation()
+            .resourceType(TOPIC)
+            .resourceName(name)
+            .resourcePatternType(LITERAL)
+            .principal("User:*")
+            .host("*")
+            .operation(WRITE)
+            .permissionType(ALLOW);
+    send(anyBroker(), 3, new CreateAclsRequest().creations(List.of(acl)));
+    var all =
+        new DeleteAclsRequest.DeleteAclsFilter()
+            .resourceTypeFilter(TOPIC)
+            .resourceNameFilter(null)
+            .patternTypeFilter(ANY)
+            .principalFilter(null)
+            .hostFilter(null)
+            .operation(ANY)
+            .permissionType(ANY);
+    clients.later(
+        chance.nextLong(800_000_000),
+        () -> send(anyBroker(), 3, new DeleteAclsRequest().filters(List.of(all))));
+  }
+}

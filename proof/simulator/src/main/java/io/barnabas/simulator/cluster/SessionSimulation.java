@@ -1,0 +1,65 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.simulator.Patience;
+import io.barnabas.simulator.Simulation;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.Watch;
+import java.util.Map;
+
+/**
+ * Has many {@link SessionWitness}es in a cluster with ACLs, quotas and racks. Its partitions are
+ * mostly idle: in a busy one, the next record would make up for a missed signal.
+ */
+public final class SessionSimulation implements Simulation {
+  private static final long PHASE_NS = 5_000_000_000L;
+
+  @Override
+  public Outcome run(long seed) {
+    SimulatedWorld world = new SimulatedWorld(seed);
+    Watch watch = new Watch();
+    Patience patience = new Patience(world, watch, 6 * PHASE_NS);
+    Mix mix = Mix.of(seed, seed % 2 == 0);
+    Map<String, String> settings = mix.settings();
+    settings.put(
+        "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    settings.put("allow.everyone.if.no.acl.found", "true");
+    settings.put("quota.window.num", "2");
+    if (seed % 3 > 0) {
+      settings.put(
+          "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
+    }
+    // Several controllers would have to be super users, and here all share one principal.
+    var shape = new ClusterShape(1, mix.shape().brokers(), false, true, 2);
+    var cluster = new SimulatedCluster(world, watch, shape, Flaws.NONE, settings);
+    ClusterClients clients = new ClusterClients(world, watch, shape);
+    cluster.nodes().forEach(ClusterNode::start);
+    patience.poll(
+        () -> cluster.nodes().stream().allMatch(ClusterNode::isReady),
+        () -> "A node does not start");
+    SessionEvents events = new SessionEvents(clients, cluster, mix);
+    clients.repeat(150, () -> false, events::causeAny);
+    for (ClusterNode broker : cluster.brokers()) {
+      for (int maxPauseMs : new int[] {60, 150, 400}) {
+        new SessionWitness(clients, cluster, broker.id(), maxPauseMs).withQuota().start();
+      }
+    }
+    try {
+      patience.waitFor(() -> false, 2 * PHASE_NS);
+      var troubles =
+          new Troubles(world, cluster, new QuorumWitness(clients, cluster), mix.troubles());
+      var disk =
+          new BadDisk(world, cluster, mix.diskFaults().getFirst(), mix.dataDirectories(), () -> {});
+      troubles.start();
+      disk.start();
+      patience.waitFor(() -> false, PHASE_NS);
+      disk.end();
+      troubles.end();
+      patience.waitFor(() -> false, PHASE_NS);
+    } catch (Violation e) {
+      throw new Violation("At %d ms: %s".formatted(world.nowNs() / 1_000_000, e.getMessage()));
+    }
+    patience.require(() -> clients.read() > 100, "Too few responses were compared");
+    return new Outcome(world.trace().hash(), clients.read() + " responses");
+  }
+}

@@ -1,0 +1,109 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.WireClient;
+import java.util.Objects;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** What a fetch session has told of one partition. It must know what two full scans agree on. */
+final class SessionView {
+  private final String name;
+  private @Nullable Told known;
+  private boolean isSuspect;
+  private int turnsMissed;
+
+  /** One partition of a response. The offsets of its records are -1 if it has none. */
+  record Told(
+      short error,
+      long highWatermark,
+      long logStart,
+      int preferredReplica,
+      long firstOffset,
+      long nextOffset,
+      long bytes) {
+    static Told of(PartitionData data) {
+      long first = -1;
+      long next = -1;
+      long bytes = 0;
+      if (data.records() != null) {
+        for (RecordBatch batch : RecordBatches.withPartialTail(WireClient.bytes(data.records()))) {
+          first = first < 0 ? batch.baseOffset() : first;
+          next = batch.nextOffset();
+          bytes += batch.sizeBytes();
+        }
+      }
+      return new Told(
+          data.errorCode(),
+          data.highWatermark(),
+          data.logStartOffset(),
+          data.preferredReadReplica(),
+          first,
+          next,
+          bytes);
+    }
+
+    /** What it means when a later response leaves the partition out. */
+    Told unchanged() {
+      return new Told((short) 0, highWatermark, logStart, -1, -1, -1, 0);
+    }
+  }
+
+  SessionView(String name) {
+    this.name = name;
+  }
+
+  /** Whether the same fetch is to be repeated at once, to tell a fault from a race. */
+  boolean isSuspect() {
+    return isSuspect;
+  }
+
+  /**
+   * @param told null if the response left the partition out
+   * @param rivals how many partitions may get their records first, if the response was full
+   */
+  void check(Told before, @Nullable Told told, Told after, int rivals) {
+    if (told == null && (known == null || known.error != 0)) {
+      throw missed("a new or refused partition", before, after);
+    }
+    Told now = told == null ? Objects.requireNonNull(known).unchanged() : told;
+    known = now;
+    if (now.error == 0 && now.highWatermark < Math.min(before.highWatermark, after.highWatermark)) {
+      throw missed("a high watermark", before, after);
+    }
+    if (now.error == 0 && now.logStart < Math.min(before.logStart, after.logStart)) {
+      throw missed("a log start offset", before, after);
+    }
+    boolean waitsItsTurn =
+        rivals > 0 && now.error == 0 && now.bytes == 0 && Math.min(before.bytes, after.bytes) > 0;
+    turnsMissed = waitsItsTurn ? turnsMissed + 1 : 0;
+    if (turnsMissed > 2 * rivals) {
+      throw missed("a partition's turn", before, after);
+    }
+    // These can change and change back between the scans, but hardly twice in a row.
+    boolean differs =
+        differs(before, now, after, Told::error)
+            || differs(before, now, after, Told::preferredReplica)
+            || differs(before, now, after, Told::highWatermark)
+            || differs(before, now, after, Told::logStart)
+            || (!waitsItsTurn && differs(before, now, after, Told::firstOffset));
+    if (differs && isSuspect) {
+      throw missed("news", before, after);
+    }
+    isSuspect = differs;
+  }
+
+  private static boolean differs(Told before, Told now, Told after, ToLongFunction<Told> field) {
+    long scanned = field.applyAsLong(before);
+    return scanned == field.applyAsLong(after) && scanned != field.applyAsLong(now);
+  }
+
+  private Violation missed(String what, Told before, Told after) {
+    return new Violation(
+        "A fetch session misses %s: %s has %s between scans of %s and %s"
+            .formatted(what, name, known, before, after));
+  }
+}

@@ -1,0 +1,311 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.environment.simulated.SeededRandomness;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.channel.ClientFetchSession;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FetchRequest.FetchPartition;
+import io.barnabas.protocol.message.FetchRequest.FetchTopic;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.fetch.FetchKey;
+import io.barnabas.replication.fetch.LogBound;
+import io.barnabas.simulator.Violation;
+import io.barnabas.simulator.WireClient;
+import io.barnabas.simulator.cluster.SessionView.Told;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A wayward consumer with a fetch session at one broker. Before, during and after each fetch it
+ * scans the same positions without a session, which makes the broker read every partition.
+ */
+final class SessionWitness {
+  /** Only the session has it, so a quota for it spares the scans. */
+  static final String CLIENT_ID = "session";
+
+  private static final Logger LOG = LoggerFactory.getLogger(SessionWitness.class);
+  private static final long MS = 1_000_000;
+  private static final int NO_LIMIT = 1 << 20;
+  private static final long SCAN_PAUSE_NS = 250 * MS;
+
+  /** Scans are counted, and not time: a broker that stands still answers none. */
+  private static final int MAX_SCANS_WITH_RECORDS = 4;
+
+  private final ClusterClients clients;
+  private final SimulatedCluster cluster;
+  private final int broker;
+  private final int maxPauseMs;
+  private final SeededRandomness chance;
+  private final WireClient connection;
+  private final WireClient scanner;
+  private final ClusterClients.Connections leaders;
+  private final int version;
+  private final ClientFetchSession session = new ClientFetchSession();
+  private final Map<FetchKey, FetchPartition> positions = new LinkedHashMap<>();
+  private final Map<FetchKey, FetchPartition> seeks = new LinkedHashMap<>();
+  private final Map<FetchKey, SessionView> views = new LinkedHashMap<>();
+  private final Map<Uuid, String> names = new LinkedHashMap<>();
+  private byte isolation;
+  private String rack = "";
+  private boolean mayHaveQuota;
+
+  SessionWitness(ClusterClients clients, SimulatedCluster cluster, int broker, int maxPauseMs) {
+    this.clients = clients;
+    this.cluster = cluster;
+    this.broker = broker;
+    this.maxPauseMs = maxPauseMs;
+    chance = clients.newChance();
+    connection = clients.newConnections().to(broker).named(CLIENT_ID);
+    scanner = clients.newConnections().to(broker);
+    leaders = clients.newConnections();
+    version = chance.oneOf(List.of(10, 12, 12, 13, 17));
+    chooseReader();
+  }
+
+  /** A quota limits the size of any response. */
+  SessionWitness withQuota() {
+    mayHaveQuota = true;
+    return this;
+  }
+
+  void start() {
+    clients.later(chance.nextLong(maxPauseMs * MS), this::wander);
+  }
+
+  private void chooseReader() {
+    isolation = (byte) chance.nextInt(2);
+    rack = version < 11 || chance.chance(500) ? "" : SimulatedCluster.rackOf(1 + chance.nextInt(3));
+  }
+
+  private void wander() {
+    if (!clients.isRunning()) {
+      connection.drop();
+      return;
+    }
+    switch (chance.nextInt(60)) {
+      case 0 -> chooseReader();
+      case 1 -> connection.drop();
+      case 2 -> session.replace();
+      case 3 -> List.copyOf(positions.keySet()).forEach(this::forget);
+      case 4, 5, 6 -> positions.keySet().stream().findFirst().ifPresent(this::forget);
+      default -> {}
+    }
+    seeks.forEach(this::want);
+    seeks.clear();
+    if (positions.size() < 2 || chance.chance(250)) {
+      seekAnywhere();
+    }
+    if (positions.isEmpty()) {
+      start();
+    } else {
+      new Round(chance.oneOf(List.of(0, 0, 0, 0, 0, 0, 50, 50, 300, 2_000))).begin();
+    }
+  }
+
+  /** Takes effect between two rounds. Now and then it is a partition that does not exist yet. */
+  private void seekAnywhere() {
+    List<TopicImage> topics = new ArrayList<>();
+    cluster.image().topics().all().forEach(topics::add);
+    if (topics.isEmpty()) {
+      return;
+    }
+    topics.sort(Comparator.comparing(TopicImage::name));
+    TopicImage topic = chance.oneOf(topics);
+    names.put(topic.id(), topic.name());
+    int index = chance.nextInt(topic.partitions().size() + (chance.chance(100) ? 1 : 0));
+    FetchKey key =
+        version < 13
+            ? new FetchKey(Uuid.ZERO, topic.name(), index)
+            : new FetchKey(topic.id(), "", index);
+    FetchPartition position =
+        new FetchPartition()
+            .partition(index)
+            .partitionMaxBytes(chance.oneOf(List.of(1, 500, 10_000, 10_000)));
+    PartitionImage partition = topic.partition(index);
+    if (partition == null || partition.leader() < 0) {
+      seeks.put(key, position);
+      return;
+    }
+    position.currentLeaderEpoch(chance.chance(300) ? partition.leaderEpoch() : -1);
+    LogBound bound = chance.chance(300) ? LogBound.EARLIEST : LogBound.LATEST;
+    leaders
+        .to(partition.leader())
+        .ask(
+            7,
+            bound.request(List.of(new TopicPartition(topic.name(), index)), _ -> -1),
+            ListOffsetsResponse.class,
+            found -> {
+              long offset = found.topics().getFirst().partitions().getFirst().offset();
+              seeks.put(key, position.fetchOffset(Math.max(0, offset)));
+            },
+            () -> {});
+  }
+
+  private void want(FetchKey key, FetchPartition position) {
+    positions.put(key, position);
+    session.want(key.topicId(), key.topic(), position);
+  }
+
+  private void forget(FetchKey key) {
+    positions.remove(key);
+    session.forget(key.topicId(), key.topic(), key.partition());
+  }
+
+  /** Records that it drops must come again, though no request names their partition. */
+  private void consume(FetchKey key, Told told) {
+    FetchPartition position = Objects.requireNonNull(positions.get(key), "a forgotten partition");
+    if ((told.error() != 0 || told.preferredReplica() >= 0) && chance.chance(400)) {
+      forget(key);
+    } else if (told.bytes() > 0 && chance.chance(850)) {
+      want(
+          key,
+          new FetchPartition()
+              .partition(key.partition())
+              .currentLeaderEpoch(position.currentLeaderEpoch())
+              .partitionMaxBytes(position.partitionMaxBytes())
+              .fetchOffset(chance.chance(400) ? told.highWatermark() : told.nextOffset()));
+    }
+  }
+
+  private FetchRequest newRequest() {
+    return new FetchRequest().isolationLevel(isolation).rackId(rack).maxBytes(NO_LIMIT);
+  }
+
+  private void scan(Consumer<Map<FetchKey, Told>> then, Runnable onLost) {
+    List<FetchTopic> topics = new ArrayList<>();
+    positions.forEach(
+        (key, position) ->
+            topics.add(
+                new FetchTopic()
+                    .topic(key.topic())
+                    .topicId(key.topicId())
+                    .partitions(List.of(position))));
+    scanner.ask(
+        version,
+        newRequest().sessionEpoch(-1).topics(topics),
+        FetchResponse.class,
+        it -> then.accept(read(it)),
+        onLost);
+  }
+
+  private static Map<FetchKey, Told> read(FetchResponse response) {
+    Map<FetchKey, Told> told = new LinkedHashMap<>();
+    for (var topic : response.responses()) {
+      for (var data : topic.partitions()) {
+        told.put(
+            new FetchKey(topic.topicId(), topic.topic(), data.partitionIndex()), Told.of(data));
+      }
+    }
+    return told;
+  }
+
+  private static long bytesOf(Map<FetchKey, Told> response) {
+    return response.values().stream().mapToLong(Told::bytes).sum();
+  }
+
+  private SessionView newView(FetchKey key) {
+    return new SessionView(
+        "%s-%d of %s"
+            .formatted(names.getOrDefault(key.topicId(), key.topic()), key.partition(), this));
+  }
+
+  @Override
+  public String toString() {
+    return "version %d at broker %s%d".formatted(version, cluster.name(), broker);
+  }
+
+  /** One fetch in the session, with its scans. The positions stay as they are meanwhile. */
+  private final class Round {
+    private final FetchRequest request = newRequest();
+    private Map<FetchKey, Told> before = Map.of();
+    private int scansWithRecords;
+    private boolean isWaiting;
+
+    Round(int maxWaitMs) {
+      request.maxWaitMs(maxWaitMs).minBytes(chance.oneOf(List.of(1, 1, 1, 300)));
+      request.maxBytes(chance.oneOf(List.of(1, 400, NO_LIMIT, NO_LIMIT)));
+    }
+
+    void begin() {
+      scan(this::fetch, SessionWitness.this::start);
+    }
+
+    private void fetch(Map<FetchKey, Told> scanned) {
+      before = scanned;
+      views.keySet().removeIf(key -> !session.isOpen() || !positions.containsKey(key));
+      isWaiting = true;
+      connection.ask(
+          version, session.fill(request), FetchResponse.class, this::onResponse, this::giveUp);
+      watchWait(scanned);
+    }
+
+    private void watchWait(Map<FetchKey, Told> scanned) {
+      scansWithRecords = bytesOf(scanned) >= request.minBytes() ? scansWithRecords + 1 : 0;
+      if (isWaiting && scansWithRecords > MAX_SCANS_WITH_RECORDS) {
+        throw new Violation(
+            "A fetch session misses a wake-up: %s waits in %s, and a scan has %s"
+                .formatted(SessionWitness.this, request, scanned));
+      }
+      if (isWaiting && request.maxWaitMs() * MS > MAX_SCANS_WITH_RECORDS * SCAN_PAUSE_NS) {
+        clients.later(SCAN_PAUSE_NS, this::goOnWaiting);
+      }
+    }
+
+    private void goOnWaiting() {
+      if (isWaiting && (!clients.isRunning() || chance.chance(20))) {
+        connection.drop();
+      } else if (isWaiting) {
+        scan(this::watchWait, () -> {});
+      }
+    }
+
+    private void giveUp() {
+      isWaiting = false;
+      session.replace();
+      start();
+    }
+
+    private void onResponse(FetchResponse response) {
+      isWaiting = false;
+      if (response.errorCode() != 0) {
+        giveUp();
+        return;
+      }
+      session.answered(response.sessionId());
+      Map<FetchKey, Told> told = read(response);
+      LOG.debug("{} asks {} and is told {}", SessionWitness.this, request, told);
+      scan(after -> compare(told, after, response.throttleTimeMs()), this::giveUp);
+    }
+
+    private void compare(Map<FetchKey, Told> told, Map<FetchKey, Told> after, int throttleMs) {
+      boolean mayBeFull = bytesOf(told) > 0 && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
+      for (FetchKey key : positions.keySet()) {
+        views
+            .computeIfAbsent(key, SessionWitness.this::newView)
+            .check(
+                Objects.requireNonNull(before.get(key)),
+                told.get(key),
+                Objects.requireNonNull(after.get(key)),
+                mayBeFull ? positions.size() : 0);
+      }
+      if (views.values().stream().anyMatch(SessionView::isSuspect)) {
+        clients.later(throttleMs * MS, new Round(0)::begin);
+      } else {
+        clients.countRead();
+        told.forEach(SessionWitness.this::consume);
+        clients.later(throttleMs * MS, SessionWitness.this::start);
+      }
+    }
+  }
+}
