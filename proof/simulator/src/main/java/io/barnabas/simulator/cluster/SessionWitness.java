@@ -28,7 +28,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A wayward consumer with a fetch session at one broker. Before, during and after each fetch it
- * scans the same positions without a session, which makes the broker read every partition.
+ * scans the same positions without a session, in a way that makes the broker read every partition.
  */
 final class SessionWitness {
   /** Only the session has it, so a quota for it spares the scans. */
@@ -51,6 +51,10 @@ final class SessionWitness {
   private final WireClient scanner;
   private final ClusterClients.Connections leaders;
   private final int version;
+
+  /** The broker then keeps a session for the connection, of which the client knows nothing. */
+  private final boolean isSessionless;
+
   private final ClientFetchSession session = new ClientFetchSession();
   private final Map<FetchKey, FetchPartition> positions = new LinkedHashMap<>();
   private final Map<FetchKey, FetchPartition> seeks = new LinkedHashMap<>();
@@ -59,6 +63,7 @@ final class SessionWitness {
   private byte isolation;
   private String rack = "";
   private boolean mayHaveQuota;
+  private int scans;
 
   SessionWitness(ClusterClients clients, SimulatedCluster cluster, int broker, int maxPauseMs) {
     this.clients = clients;
@@ -70,6 +75,7 @@ final class SessionWitness {
     scanner = clients.newConnections().to(broker);
     leaders = clients.newConnections();
     version = chance.oneOf(List.of(10, 12, 12, 13, 17));
+    isSessionless = chance.chance(250);
     chooseReader();
   }
 
@@ -170,19 +176,26 @@ final class SessionWitness {
     } else if (told.bytes() > 0 && chance.chance(850)) {
       want(
           key,
-          new FetchPartition()
-              .partition(key.partition())
-              .currentLeaderEpoch(position.currentLeaderEpoch())
-              .partitionMaxBytes(position.partitionMaxBytes())
+          copy(position)
               .fetchOffset(chance.chance(400) ? told.highWatermark() : told.nextOffset()));
     }
+  }
+
+  private static FetchPartition copy(FetchPartition position) {
+    return new FetchPartition()
+        .partition(position.partition())
+        .currentLeaderEpoch(position.currentLeaderEpoch())
+        .partitionMaxBytes(position.partitionMaxBytes())
+        .fetchOffset(position.fetchOffset());
   }
 
   private FetchRequest newRequest() {
     return new FetchRequest().isolationLevel(isolation).rackId(rack).maxBytes(NO_LIMIT);
   }
 
+  /** A repeated position may be answered from memory, so a field that only followers use varies. */
   private void scan(Consumer<Map<FetchKey, Told>> then, Runnable onLost) {
+    scans++;
     List<FetchTopic> topics = new ArrayList<>();
     positions.forEach(
         (key, position) ->
@@ -190,7 +203,7 @@ final class SessionWitness {
                 new FetchTopic()
                     .topic(key.topic())
                     .topicId(key.topicId())
-                    .partitions(List.of(position))));
+                    .partitions(List.of(copy(position).logStartOffset(-scans)))));
     scanner.ask(
         version,
         newRequest().sessionEpoch(-1).topics(topics),
@@ -243,10 +256,17 @@ final class SessionWitness {
 
     private void fetch(Map<FetchKey, Told> scanned) {
       before = scanned;
-      views.keySet().removeIf(key -> !session.isOpen() || !positions.containsKey(key));
+      views
+          .keySet()
+          .removeIf(key -> (!isSessionless && !session.isOpen()) || !positions.containsKey(key));
       isWaiting = true;
+      session.fill(request);
       connection.ask(
-          version, session.fill(request), FetchResponse.class, this::onResponse, this::giveUp);
+          version,
+          isSessionless ? request.sessionEpoch(-1) : request,
+          FetchResponse.class,
+          this::onResponse,
+          this::giveUp);
       watchWait(scanned);
     }
 
@@ -290,6 +310,8 @@ final class SessionWitness {
 
     private void compare(Map<FetchKey, Told> told, Map<FetchKey, Told> after, int throttleMs) {
       boolean mayBeFull = bytesOf(told) > 0 && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
+      // In a full fetch, the order is the client's.
+      int rivals = request.sessionEpoch() > 0 ? positions.size() : NO_LIMIT;
       for (FetchKey key : positions.keySet()) {
         views
             .computeIfAbsent(key, SessionWitness.this::newView)
@@ -297,7 +319,7 @@ final class SessionWitness {
                 Objects.requireNonNull(before.get(key)),
                 told.get(key),
                 Objects.requireNonNull(after.get(key)),
-                mayBeFull ? positions.size() : 0);
+                mayBeFull ? rivals : 0);
       }
       if (views.values().stream().anyMatch(SessionView::isSuspect)) {
         clients.later(throttleMs * MS, new Round(0)::begin);
