@@ -3,21 +3,14 @@ package io.barnabas.network;
 import io.barnabas.network.tls.TlsContext;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandler;
-import io.netty.channel.WriteBufferWaterMark;
 import io.netty.handler.ssl.SslHandler;
 import java.net.InetSocketAddress;
 
 /** Encrypts what is between a socket and the frames of its connection. */
 record TlsLayer(TlsContext context) implements SocketLayer {
-  /**
-   * What is encrypted takes memory, so no more is encrypted while a record waits for the socket.
-   */
-  private static final WriteBufferWaterMark ONE_RECORD =
-      new WriteBufferWaterMark(8 << 10, 16 << 10);
-
   @Override
   public void accept(Channel channel, NettyConnection connection) {
-    channel.config().setWriteBufferWaterMark(ONE_RECORD);
+
     TlsOutput output = new TlsOutput(connection::isResponseMemoryShort);
     install(channel, context.accept(channel.alloc()), output, connection.reader(), connection);
   }

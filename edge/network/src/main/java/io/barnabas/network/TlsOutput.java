@@ -7,6 +7,7 @@ import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
+import io.netty.channel.WriteBufferWaterMark;
 import io.netty.util.ReferenceCountUtil;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
@@ -22,6 +23,13 @@ final class TlsOutput extends ChannelDuplexHandler {
   private static final int PIECE_BYTES = 128 * 1024;
 
   private static final int RECORD_BYTES = 16 * 1024;
+
+  /** Netty encrypts up to the high mark for each system call, and that takes memory until sent. */
+  private static final WriteBufferWaterMark ONE_PIECE =
+      new WriteBufferWaterMark(RECORD_BYTES / 2, PIECE_BYTES);
+
+  private static final WriteBufferWaterMark ONE_RECORD =
+      new WriteBufferWaterMark(RECORD_BYTES / 2, RECORD_BYTES);
 
   private final ArrayDeque<Waiting> waiting = new ArrayDeque<>();
   private final BooleanSupplier isMemoryShort;
@@ -71,6 +79,10 @@ final class TlsOutput extends ChannelDuplexHandler {
       return;
     }
     isSending = true;
+    context
+        .channel()
+        .config()
+        .setWriteBufferWaterMark(isMemoryShort.getAsBoolean() ? ONE_RECORD : ONE_PIECE);
     do {
       int unflushedBytes = 0;
       int maxBytes = context.channel().isWritable() ? pieceBytes() : 0;
