@@ -109,11 +109,18 @@ public final class MemoryFile implements VolumeFile {
 
   @Override
   public int read(ByteBuffer target, long position) {
-    int wanted = Math.clamp(size() - position, 0, target.remaining());
-    for (ByteBuffer part : range(position, wanted)) {
-      target.put(part);
+    int copied = 0;
+    long at = start;
+    for (int i = 0; i < bytes.size() && target.hasRemaining(); i++) {
+      ByteBuffer part = bytes.get(i);
+      int from = Math.clamp(position - at, 0, part.remaining());
+      int sizeBytes = Math.min(part.remaining() - from, target.remaining());
+      target.put(target.position(), part, part.position() + from, sizeBytes);
+      target.position(target.position() + sizeBytes);
+      copied += sizeBytes;
+      at += part.remaining();
     }
-    return wanted;
+    return copied;
   }
 
   /** Empty outside of what is here. */

@@ -14,8 +14,8 @@ public record Outbound(List<Piece> pieces) {
 
   public long sizeBytes() {
     long size = 0;
-    for (Piece piece : pieces) {
-      size += piece.sizeBytes();
+    for (int i = 0; i < pieces.size(); i++) {
+      size += pieces.get(i).sizeBytes();
     }
     return size;
   }

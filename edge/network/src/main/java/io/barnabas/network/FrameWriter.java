@@ -10,6 +10,7 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFuture;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +23,7 @@ final class FrameWriter {
   private static final int MAX_GATHERED_BYTES = 64 * 1024;
 
   /** From here on a direct buffer is cheaper sent as it is than copied. */
-  private static final int SENT_AS_IS_BYTES = 4 * 1024;
+  private static final int SENT_AS_IS_BYTES = 12 * 1024;
 
   private final Channel channel;
   private @Nullable ByteBuf gathered;
@@ -54,45 +55,69 @@ final class FrameWriter {
   void write(Outbound answer) {
     int size = Math.toIntExact(answer.sizeBytes());
     unflushedBytes += LENGTH_BYTES + size;
-    room(LENGTH_BYTES).writeInt(size);
-    for (Outbound.Piece piece : answer.pieces()) {
-      switch (piece) {
-        case Outbound.Bytes bytes -> write(bytes.buffer());
-        case Outbound.FileBytes file -> write(file.slice());
+    List<Outbound.Piece> pieces = answer.pieces();
+    ByteBuf target = room(LENGTH_BYTES + gatheredBytes(pieces, 0)).writeInt(size);
+    for (int i = 0; i < pieces.size(); i++) {
+      Outbound.Piece piece = pieces.get(i);
+      if (!isCopied(piece)) {
+        sendGathered();
+        sendAsIs(piece);
+        continue;
+      }
+      if (gathered == null || target.writableBytes() < piece.sizeBytes()) {
+        target = room(gatheredBytes(pieces, i));
+      }
+      copy(piece, target);
+    }
+  }
+
+  /** The size of the next pieces that go into one buffer, which would be copied again to grow. */
+  private static int gatheredBytes(List<Outbound.Piece> pieces, int from) {
+    int bytes = 0;
+    for (int i = from; i < pieces.size() && isCopied(pieces.get(i)); i++) {
+      int next = pieces.get(i).sizeBytes();
+      if (i > from && next > MAX_GATHERED_BYTES - LENGTH_BYTES - bytes) {
+        break;
+      }
+      bytes += next;
+    }
+    return bytes;
+  }
+
+  private static boolean isCopied(Outbound.Piece piece) {
+    return switch (piece) {
+      case Outbound.Bytes(ByteBuffer bytes) ->
+          !bytes.isDirect() || bytes.remaining() < SENT_AS_IS_BYTES;
+      case Outbound.FileBytes(FileSlice slice) ->
+          slice.file() instanceof MemoryFile && slice.sizeBytes() < SENT_AS_IS_BYTES;
+    };
+  }
+
+  /** Other answers may share a buffer, so its position stays. Lent memory is given back. */
+  private static void copy(Outbound.Piece piece, ByteBuf target) {
+    int sizeBytes = piece.sizeBytes();
+    ByteBuffer room = target.internalNioBuffer(target.writerIndex(), sizeBytes);
+    switch (piece) {
+      case Outbound.Bytes(ByteBuffer bytes) ->
+          room.put(room.position(), bytes, bytes.position(), sizeBytes);
+      case Outbound.FileBytes(FileSlice slice) -> {
+        try (MemoryFile memory = (MemoryFile) slice.file()) {
+          sizeBytes = memory.read(room, slice.position());
+        }
       }
     }
+    target.writerIndex(target.writerIndex() + sizeBytes);
   }
 
-  private void write(ByteBuffer bytes) {
-    if (bytes.isDirect() && bytes.remaining() >= SENT_AS_IS_BYTES) {
-      sendGathered();
-      send(Unpooled.wrappedBuffer(bytes));
-    } else {
-      // A duplicate, for other answers may share the buffer and its position.
-      room(bytes.remaining()).writeBytes(bytes.duplicate());
-    }
-  }
-
-  private void write(FileSlice slice) {
-    if (slice.file() instanceof MemoryFile memory) {
-      write(memory, memory.range(slice.position(), slice.sizeBytes()), slice.sizeBytes());
-    } else {
-      sendGathered();
-      send(FileSliceRegion.of(slice));
-    }
-  }
-
-  /** Lent memory is given back when it is copied or the socket has it. */
-  private void write(MemoryFile memory, ByteBuffer[] range, int sizeBytes) {
-    if (sizeBytes < SENT_AS_IS_BYTES) {
-      ByteBuf target = room(sizeBytes);
-      for (ByteBuffer part : range) {
-        target.writeBytes(part);
+  /** Lent memory is given back when the socket has it. */
+  private void sendAsIs(Outbound.Piece piece) {
+    switch (piece) {
+      case Outbound.Bytes(ByteBuffer bytes) -> send(Unpooled.wrappedBuffer(bytes));
+      case Outbound.FileBytes(FileSlice slice) when slice.file() instanceof MemoryFile memory -> {
+        ByteBuffer[] range = memory.range(slice.position(), slice.sizeBytes());
+        whenDone(channel.write(Unpooled.wrappedBuffer(range.length, range)), _ -> memory.close());
       }
-      memory.close();
-    } else {
-      sendGathered();
-      whenDone(channel.write(Unpooled.wrappedBuffer(range.length, range)), _ -> memory.close());
+      case Outbound.FileBytes(FileSlice slice) -> send(FileSliceRegion.of(slice));
     }
   }
 
@@ -105,7 +130,7 @@ final class FrameWriter {
       target = channel.alloc().directBuffer(Math.max(FIRST_GATHERED_BYTES, bytes));
       gathered = target;
     }
-    return target;
+    return target.ensureWritable(bytes);
   }
 
   private void sendGathered() {

@@ -13,6 +13,7 @@ final class NettyExchange implements Exchange {
   private final FrameMemory memory;
   private final long receivedNs;
   private int chargedBytes;
+  private long answerBytes;
   private boolean released;
   private boolean ended;
   private boolean sendable;
@@ -37,7 +38,7 @@ final class NettyExchange implements Exchange {
   }
 
   long answerBytes() {
-    return answer == null ? 0 : answer.sizeBytes();
+    return answerBytes;
   }
 
   /** The part of the answer that is not in files. */
@@ -131,6 +132,7 @@ final class NettyExchange implements Exchange {
 
   private void onSendable(@Nullable Outbound answer) {
     this.answer = answer;
+    answerBytes = answer == null ? 0 : answer.sizeBytes();
     sendable = true;
     connection.onSendable(this);
   }

@@ -45,7 +45,9 @@ public final class RecentBatches {
     if (count == 0 || offset < firstOffset) {
       return UNKNOWN;
     }
-    int low = 0;
+    // Most readers are near the end, and each step from afar would miss the CPU's cache.
+    int near = count - INITIAL_SIZE;
+    int low = near > 0 && nextOffsets[slot(near)] <= offset ? near : 0;
     int high = count;
     while (low < high) {
       int middle = (low + high) >>> 1;

@@ -4,6 +4,7 @@ import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.Shard;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
@@ -26,6 +27,7 @@ public final class SegmentTail {
   private long start;
   private long end;
   private boolean freed;
+  private @Nullable Path path;
 
   /**
    * A tail that begins where the segment ends.
@@ -86,15 +88,15 @@ public final class SegmentTail {
       throw new IllegalArgumentException(
           "%d to %d is not in memory, which has %d to %d".formatted(from, to, start, end));
     }
-    List<ByteBuffer> slices = new ArrayList<>();
+    ByteBuffer[] slices = new ByteBuffer[from >= to ? 0 : blockOf(to - 1) - blockOf(from) + 1];
     long at = from;
-    while (at < to) {
+    for (int i = 0; i < slices.length; i++) {
       int inBlock = (int) ((at - start) % BLOCK_BYTES);
       int sizeBytes = (int) Math.min(BLOCK_BYTES - inBlock, to - at);
-      slices.add(blocks.get(blockOf(at)).bytes().slice(inBlock, sizeBytes));
+      slices[i] = blocks.get(blockOf(at)).bytes().slice(inBlock, sizeBytes);
       at += sizeBytes;
     }
-    return slices;
+    return List.of(slices);
   }
 
   private int blockOf(long position) {
@@ -108,22 +110,29 @@ public final class SegmentTail {
    * @param shard on which the memory is given back
    */
   public @Nullable FileSlice lend(Shard shard, long position, int sizeBytes) {
+    int first = blockOf(position);
+    int last = blockOf(position + sizeBytes - 1);
     List<TailBlock> lent =
-        List.copyOf(blocks.subList(blockOf(position), blockOf(position + sizeBytes - 1) + 1));
+        first == last ? List.of(blocks.get(first)) : List.copyOf(blocks.subList(first, last + 1));
     if (!memory.mayLend(lent.size())) {
       return null;
     }
     memory.lend(lent);
+    if (path == null) {
+      path = segment.paths().log();
+    }
     MemoryFile file =
         new MemoryFile(
-            segment.paths().log(),
-            position,
-            slices(position, position + sizeBytes),
-            () -> giveBack(shard, lent));
+            path, position, slices(position, position + sizeBytes), () -> giveBack(shard, lent));
     return new FileSlice(file, position, sizeBytes);
   }
 
   private void giveBack(Shard shard, List<TailBlock> lent) {
+    // Appends that wait for the memory must not go on inside the reader's call.
+    if (shard.isCurrent() && !memory.isShort()) {
+      memory.giveBack(lent);
+      return;
+    }
     try {
       shard.execute(() -> memory.giveBack(lent));
     } catch (RejectedExecutionException e) {
