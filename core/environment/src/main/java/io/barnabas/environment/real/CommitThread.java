@@ -7,12 +7,13 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.function.IntConsumer;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -31,6 +32,9 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
 
   /** Set before the last look at the inbox, so whoever finds it unset need wake nobody. */
   private volatile boolean isIdle;
+
+  /** A shard that will wake the thread after its turn, once for all its entries. */
+  private volatile @Nullable Shard waker;
 
   private CommitThread(String name, Volume volume, CommitWork<E, R> work, List<CallClock> clocks) {
     this.volume = volume;
@@ -61,7 +65,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
     if (!inbox.putQuietly(waiting)) {
       caller.execute(
           () -> waiting.stage().completeExceptionally(new IOException("The lane has ended")));
-    } else if (isIdle) {
+    } else if (isIdle && waker != caller) {
       wakeAfterTurn(caller);
     }
     return waiting.stage();
@@ -70,10 +74,16 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   /** Woken at once, it would commit a request's first partition alone, and cost it two syncs. */
   private void wakeAfterTurn(Shard caller) {
     try {
-      caller.execute(inbox::wake);
+      waker = caller;
+      caller.execute(this::wake);
     } catch (RejectedExecutionException e) {
-      inbox.wake();
+      wake();
     }
+  }
+
+  private void wake() {
+    waker = null;
+    inbox.wake();
   }
 
   @Override
@@ -126,39 +136,42 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
 
   /** Nothing that the work throws may end the thread. */
   private void commit(List<Waiting<E, R>> group) {
-    Map<Shard, List<Runnable>> completions = new LinkedHashMap<>();
-    Runnable onEnded = priority.begin();
-    try {
-      List<R> results = work.commit(volume, group.stream().map(Waiting::entry).toList());
-      for (int i = 0; i < group.size(); i++) {
-        Waiting<E, R> waiting = group.get(i);
-        R result = results.get(i);
-        add(completions, waiting.caller(), () -> waiting.stage().complete(result));
-      }
-    } catch (Throwable e) {
-      Defects.check(e);
-      completions.clear();
-      for (Waiting<E, R> waiting : group) {
-        add(completions, waiting.caller(), () -> waiting.stage().completeExceptionally(e));
+    List<E> entries = new ArrayList<>(group.size());
+    List<Shard> callers = new ArrayList<>(2);
+    for (Waiting<E, R> waiting : group) {
+      entries.add(waiting.entry());
+      if (!callers.contains(waiting.caller())) {
+        callers.add(waiting.caller());
       }
     }
-    completions.forEach(CommitThread::handOver);
+    Runnable onEnded = priority.begin();
+    IntConsumer complete;
+    try {
+      List<R> results = work.commit(volume, entries);
+      Objects.checkIndex(group.size() - 1, results.size());
+      complete = i -> group.get(i).stage().complete(results.get(i));
+    } catch (Throwable e) {
+      Defects.check(e);
+      complete = i -> group.get(i).stage().completeExceptionally(e);
+    }
+    for (Shard caller : callers) {
+      handOver(caller, group, complete);
+    }
     onEnded.run();
   }
 
-  private static void add(
-      Map<Shard, List<Runnable>> completions, Shard caller, Runnable completion) {
-    completions.computeIfAbsent(caller, ignored -> new ArrayList<>()).add(completion);
-  }
-
-  private static void handOver(Shard shard, List<Runnable> completions) {
+  private void handOver(Shard shard, List<Waiting<E, R>> group, IntConsumer complete) {
     try {
-      shard.execute(() -> completions.forEach(Runnable::run));
+      shard.execute(
+          () -> {
+            for (int i = 0; i < group.size(); i++) {
+              if (group.get(i).caller() == shard) {
+                complete.accept(i);
+              }
+            }
+          });
     } catch (RejectedExecutionException e) {
-      LOG.warn(
-          "Shard {} has shut down; {} commit results are dropped",
-          shard.index(),
-          completions.size());
+      LOG.warn("Shard {} has shut down; its commit results are dropped", shard.index());
     }
   }
 }

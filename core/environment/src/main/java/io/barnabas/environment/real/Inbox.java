@@ -67,7 +67,11 @@ final class Inbox<E> {
   /** Sleeps until something is put, the time is over or the thread is unparked. */
   void await(long maxNs) {
     if (head.compareAndSet(null, ASLEEP)) {
-      LockSupport.parkNanos(this, maxNs);
+      if (maxNs == Long.MAX_VALUE) {
+        LockSupport.park(this); // spares the kernel a timer
+      } else {
+        LockSupport.parkNanos(this, maxNs);
+      }
       head.compareAndSet(ASLEEP, null);
     }
   }

@@ -29,6 +29,9 @@ public final class ProducerStates {
 
   private long maxHeapBytes = Long.MAX_VALUE;
 
+  /** Unpacked by the check of a batch, for its append. Null once {@link #byId} has changed. */
+  private @Nullable ProducerState checked;
+
   /** How many producers are remembered. */
   public int count() {
     return byId.size();
@@ -110,6 +113,7 @@ public final class ProducerStates {
     if (state != null) {
       state.checkContinues(batch);
     }
+    checked = state;
     return null;
   }
 
@@ -170,6 +174,7 @@ public final class ProducerStates {
       return null;
     }
     if (batch.isControl() && batch.producerId() == RecordBatch.RESET_PRODUCER_ID) {
+      checked = null;
       byId.removeIf(ProducerStates::mayForget);
       return null;
     }
@@ -195,7 +200,11 @@ public final class ProducerStates {
   }
 
   private ProducerState stateOf(RecordBatch batch) {
-    ProducerState known = byId.get(batch.producerId());
+    ProducerState known =
+        checked != null && checked.producerId() == batch.producerId()
+            ? checked
+            : byId.get(batch.producerId());
+    checked = null;
     return known != null
         ? known
         : new ProducerState(batch.producerId(), batch.producerEpoch(), batch.maxTimestamp());
@@ -225,6 +234,7 @@ public final class ProducerStates {
     if (known != null) {
       state.batches().forEach(batch -> known.add(state.epoch(), batch));
     }
+    checked = null;
     byId.put(known != null ? known : state);
     if (state.isInTransaction()) {
       transactions.begin(state.transactionStart());
@@ -236,6 +246,7 @@ public final class ProducerStates {
    * schema registry.
    */
   public void expire(long beforeMs) {
+    checked = null;
     byId.removeIf(s -> s.lastTimestampMs() < beforeMs && mayForget(s));
     verifications.values().removeIf(pending -> pending.askedMs() < beforeMs);
   }

@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.LogException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -76,19 +77,29 @@ public final class TailMemory {
    * than half of all the memory half is enough.
    */
   public CompletionStage<Void> reserve(long bytes) {
-    int blocks = (int) Math.min(maxBlocks / 2, bytes / BLOCK_BYTES + 2);
-    if (waiting.isEmpty() && hasRoom(blocks)) {
+    if (hasRoomFor(bytes)) {
       return CompletableFuture.completedFuture(null);
     }
     // Between shortages a tail is not written when its commit ends, so it has to be asked again.
     while (waiting.isEmpty() && !asked.isEmpty()) {
       askAgain(asked.lastEntry().getKey());
     }
+    int blocks = blocksFor(bytes);
     missingBlocks += blocks;
     Waiting added = new Waiting(blocks, new CompletableFuture<>());
     waiting.add(added);
     askForRoom();
     return added.stage();
+  }
+
+  /** Whether {@link #reserve} would complete at once. */
+  @Internal
+  public boolean hasRoomFor(long bytes) {
+    return waiting.isEmpty() && hasRoom(blocksFor(bytes));
+  }
+
+  private int blocksFor(long bytes) {
+    return (int) Math.min(maxBlocks / 2, bytes / BLOCK_BYTES + 2);
   }
 
   /** Who waits for room is told that there will be none; nothing if the room was given. */
@@ -126,7 +137,7 @@ public final class TailMemory {
   }
 
   private void askAgain(SegmentTail tail) {
-    Integer blocks = asked.remove(tail);
+    Integer blocks = asked.isEmpty() ? null : asked.remove(tail);
     if (blocks != null) {
       missingBlocks += blocks;
       tails.addFirst(tail);

@@ -1,5 +1,6 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.segment.TailMemory;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -39,16 +40,26 @@ public final class JournalWriter implements LogWriter {
 
   @Override
   public CompletionStage<Void> write(WriteStep.Group group) {
-    return joined()
-        .thenCompose(_ -> roomFor(group))
-        .thenCompose(_ -> commit(group))
-        .thenAccept(sequence -> journaled.note(sequence, group.endOffset()))
-        .thenCompose(_ -> group.sideWrites())
-        .thenRun(
-            () -> {
-              group.segment().noteWritten(group.endPosition());
-              tails.onWritten();
-            });
+    CompletionStage<Long> committed =
+        isJoined && memory.hasRoomFor(group.sizeBytes())
+            ? Stages.attempt(() -> commit(group))
+            : joined().thenCompose(_ -> roomFor(group)).thenCompose(_ -> commit(group));
+    if (group.hasSideWrites()) {
+      return committed
+          .thenAccept(sequence -> journaled.note(sequence, group.endOffset()))
+          .thenCompose(_ -> group.sideWrites())
+          .thenRun(() -> onWritten(group));
+    }
+    return committed.thenAccept(
+        sequence -> {
+          journaled.note(sequence, group.endOffset());
+          onWritten(group);
+        });
+  }
+
+  private void onWritten(WriteStep.Group group) {
+    group.segment().noteWritten(group.endPosition());
+    tails.onWritten();
   }
 
   /** The journal keeps the order; waiting for memory, or for the first sync, would not. */

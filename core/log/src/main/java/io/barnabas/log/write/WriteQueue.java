@@ -140,7 +140,7 @@ public final class WriteQueue {
   }
 
   private void completeEnds() {
-    if (underWay.isEmpty()) {
+    if (underWay.isEmpty() && !ends.isEmpty()) {
       List<CompletableFuture<Void>> reached = List.copyOf(ends);
       ends.clear();
       reached.forEach(end -> end.complete(null));
@@ -159,7 +159,13 @@ public final class WriteQueue {
     }
     CompletableFuture<Void> done = new CompletableFuture<>();
     drains.add(done);
-    waiting.add(new WriteStep.Change(work, () -> done.complete(null)));
+    waiting.add(
+        new WriteStep.Change(
+            work,
+            () -> {
+              drains.remove(done);
+              done.complete(null);
+            }));
     startNext();
     return done;
   }
@@ -175,11 +181,7 @@ public final class WriteQueue {
       switch (next) {
         case WriteStep.Group group when mayStart(group) -> start(group);
         case WriteStep.Change change when underWay.isEmpty() -> start(change);
-        case null -> {
-          drains.removeIf(CompletableFuture::isDone);
-          return;
-        }
-        default -> {
+        case null, default -> {
           return;
         }
       }

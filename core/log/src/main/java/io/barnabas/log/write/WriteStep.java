@@ -20,13 +20,13 @@ public sealed interface WriteStep {
 
     private final Segment segment;
     private final long position;
-    private final List<ByteBuffer> batches = new ArrayList<>();
-    private final List<PendingAppend> appends = new ArrayList<>();
+    private final List<ByteBuffer> batches = new ArrayList<>(2);
+    private final List<PendingAppend> appends = new ArrayList<>(2);
     private long endPosition;
     private final long baseOffset;
     private long endOffset;
     private @Nullable Supplier<CompletionStage<Void>> sideWork;
-    private CompletionStage<Void> sideWrites = Stages.done();
+    private @Nullable CompletionStage<Void> sideWrites;
 
     /**
      * @param baseOffset the log end offset before it; compaction may have left a gap after that
@@ -68,7 +68,7 @@ public sealed interface WriteStep {
 
     /** The group counts as written only when these are durable too. */
     CompletionStage<Void> sideWrites() {
-      return sideWrites;
+      return sideWrites == null ? Stages.done() : sideWrites;
     }
 
     /** Whether what comes next goes into a group of its own. */
