@@ -173,12 +173,17 @@ public final class DiskThreads implements AutoCloseable {
     }
 
     private static Lane of(List<ShardLane> lanes, int key) {
-      return lanes.get(Math.floorMod(spread(key), lanes.size()));
+      return lanes.get(indexOf(key, lanes.size()));
     }
   }
 
-  /** Keys are often consecutive or hash codes; the multiplier is 2^32 by the golden ratio. */
-  private static int spread(int key) {
-    return (key * 0x9e3779b9) >>> 8;
+  /**
+   * A log has a pair of keys, and a topic's pairs are consecutive. They go round the threads: two
+   * partitions on one thread sync in turn, and leave the device idle. Distant keys are hash codes;
+   * the multiplier is 2^32 by the golden ratio.
+   */
+  private static int indexOf(int key, int count) {
+    int start = ((key >>> 8) * 0x9e3779b9) >>> 8;
+    return (start + (key & 0xff) / 2 + (key & 1) * Math.ceilDiv(count, 2)) % count;
   }
 }

@@ -265,4 +265,14 @@ class DiskThreadsTest {
 
     assertThat(largest).isEqualTo(count);
   }
+
+  @Test
+  void neighbouringPartitionsSyncOnDifferentThreadsAndReadOnOthers() {
+    Disk disk = first.disk();
+    for (int key = -1024; key < -800; key += 2) {
+      assertThat(List.of(disk.lane(key + 1), disk.lane(key + 3), disk.lane(key + 5)))
+          .doesNotHaveDuplicates();
+      assertThat(disk.lane(key)).isNotSameAs(disk.lane(key + 1));
+    }
+  }
 }
