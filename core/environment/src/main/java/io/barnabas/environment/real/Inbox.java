@@ -67,11 +67,7 @@ final class Inbox<E> {
   /** Sleeps until something is put, the time is over or the thread is unparked. */
   void await(long maxNs) {
     if (head.compareAndSet(null, ASLEEP)) {
-      if (maxNs == Long.MAX_VALUE) {
-        LockSupport.park(this); // spares the kernel a timer
-      } else {
-        LockSupport.parkNanos(this, maxNs);
-      }
+      LockSupport.parkNanos(this, maxNs);
       head.compareAndSet(ASLEEP, null);
     }
   }
