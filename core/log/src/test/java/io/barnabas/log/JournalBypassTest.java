@@ -280,4 +280,20 @@ class JournalBypassTest {
     assertThat(fixture.volume.fileSizes()).containsEntry(SEGMENT, bypassedBytes);
     assertThat(afterCrash()).isEqualTo(acknowledged);
   }
+
+  @Test
+  void theNextGroupIsWrittenDuringASyncAndFailsIfItsWriteBackDoes() {
+    open(1, LogFixture.CONFIG);
+    fixture.volume.slowSyncsBy(1_000_000_000);
+    var first = log.append(LogFixture.batch(LARGE), 0, AppendOrigin.CLIENT);
+    fixture.world.runFor(100_000_000);
+    var second = log.append(LogFixture.batch(LARGE), 0, AppendOrigin.CLIENT);
+    fixture.world.runFor(100_000_000);
+    assertThat(first).isNotDone();
+    assertThat(fixture.volume.fileSizes()).containsEntry(SEGMENT, log.sizeBytes());
+
+    fixture.volume.failWriteBack(SEGMENT::equals);
+    fixture.volume.evictPages(true);
+    assertThatThrownBy(() -> fixture.await(second)).isInstanceOf(LogException.StorageFailure.class);
+  }
 }

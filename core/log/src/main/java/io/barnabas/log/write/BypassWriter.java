@@ -1,9 +1,14 @@
 package io.barnabas.log.write;
 
+import static io.barnabas.environment.task.Stages.outcome;
+
+import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.TailMemory;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -123,9 +128,35 @@ public final class BypassWriter implements LogWriter {
   private CompletionStage<Void> writeAndSync(WriteStep.Group group) {
     isWaiting = false;
     tails.tailAt(group.segment(), group.position()).append(group.batches());
+    // On two lanes, the next group is on its way to the device while this one is synced.
+    return tails
+        .lane()
+        .submit(writeOf(group))
+        .handle(outcome((file, error) -> flusher.syncBy(syncOf(group, file, error))))
+        .thenCompose(stage -> stage);
+  }
+
+  private static SegmentWrite writeOf(WriteStep.Group group) {
     List<ByteBuffer> bytes = group.batches().stream().map(ByteBuffer::duplicate).toList();
-    return flusher.syncBy(
-        new SegmentWrite(group.segment().paths(), group.position(), bytes)::makeDurably);
+    return new SegmentWrite(group.segment().paths(), group.position(), bytes);
+  }
+
+  /** A failed write fails in the turn of its sync, after the groups before it. */
+  private static FileChange syncOf(
+      WriteStep.Group group, VolumeFile written, @Nullable Throwable error) {
+    SegmentWrite again = writeOf(group);
+    return volume -> {
+      if (error != null) {
+        throw error instanceof IOException known ? known : new IOException(error);
+      }
+      try (written) {
+        written.sync();
+        if (!written.hasStayedOpen()) {
+          // The error of a write-back may have gone with the descriptor.
+          again.makeDurably(volume);
+        }
+      }
+    };
   }
 
   /** After a failure the group may lie behind a hole. */

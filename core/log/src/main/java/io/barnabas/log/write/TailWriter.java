@@ -35,6 +35,10 @@ public final class TailWriter {
     this.onFailure = onFailure;
   }
 
+  Lane lane() {
+    return lane;
+  }
+
   /** The tail of the segment that is appended to at a position, begun where there is none. */
   SegmentTail tailAt(Segment appendedTo, long position) {
     SegmentTail known = appendedTo.tail();
