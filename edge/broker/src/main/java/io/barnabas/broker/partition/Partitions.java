@@ -125,7 +125,7 @@ public final class Partitions {
         .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());
   }
 
-  private ShardPartitions ownerOf(TopicPartition partition) {
+  ShardPartitions ownerOf(TopicPartition partition) {
     int spread = partition.topic().hashCode() + partition.partition();
     return shards.get(Math.floorMod(spread, shards.size()));
   }

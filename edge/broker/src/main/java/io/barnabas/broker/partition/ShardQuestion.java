@@ -29,8 +29,7 @@ public final class ShardQuestion {
     return answer;
   }
 
-  private static <R> void complete(
-      CompletableFuture<R> answer, R result, @Nullable Throwable failure) {
+  static <R> void complete(CompletableFuture<R> answer, R result, @Nullable Throwable failure) {
     if (failure == null) {
       answer.complete(result);
     } else {

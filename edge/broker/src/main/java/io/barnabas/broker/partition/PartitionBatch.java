@@ -1,0 +1,78 @@
+package io.barnabas.broker.partition;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
+
+/**
+ * Asks many partitions with one message to each shard. Answers that are ready in the same turn come
+ * back in one message. To be used once, on the asking shard.
+ */
+@Internal
+public final class PartitionBatch {
+  private final Partitions partitions;
+  private final Shard asker;
+  private final Map<Shard, Trip> trips = new LinkedHashMap<>();
+
+  public PartitionBatch(Partitions partitions, Shard asker) {
+    this.partitions = partitions;
+    this.asker = asker;
+  }
+
+  /** As {@link Partitions#ask}; other shards get the question with {@link #send}. */
+  public <R> CompletionStage<R> ask(TopicPartition partition, PartitionQuestion<R> question) {
+    ShardPartitions owner = partitions.ownerOf(partition);
+    return owner.shard() == asker
+        ? owner.ask(partition, question)
+        : trips.computeIfAbsent(owner.shard(), Trip::new).add(() -> owner.ask(partition, question));
+  }
+
+  public void send() {
+    trips.forEach((owner, trip) -> owner.execute(trip));
+  }
+
+  /** Belongs to the other shard from when it is sent. */
+  private final class Trip implements Runnable {
+    private final Shard owner;
+    private final List<Runnable> questions = new ArrayList<>();
+    private List<Runnable> answers = new ArrayList<>();
+
+    Trip(Shard owner) {
+      this.owner = owner;
+    }
+
+    <R> CompletionStage<R> add(Supplier<CompletionStage<R>> question) {
+      CompletableFuture<R> answer = new CompletableFuture<>();
+      Stages.Callback<R> onDone =
+          (result, failure) -> collect(() -> ShardQuestion.complete(answer, result, failure));
+      questions.add(() -> Stages.whenDone(Stages.attempt(question), onDone));
+      return answer;
+    }
+
+    @Override
+    public void run() {
+      questions.forEach(Runnable::run);
+    }
+
+    private void collect(Runnable answer) {
+      if (answers.isEmpty()) {
+        owner.execute(this::reply);
+      }
+      answers.add(answer);
+    }
+
+    private void reply() {
+      List<Runnable> ready = answers;
+      answers = new ArrayList<>();
+      asker.execute(() -> ready.forEach(Runnable::run));
+    }
+  }
+}
