@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
@@ -35,8 +36,35 @@ public final class PartitionBatch {
         : trips.computeIfAbsent(owner.shard(), Trip::new).add(() -> owner.ask(partition, question));
   }
 
+  /** As {@link Partitions#askToAppend}; other shards get the question with {@link #send}. */
+  public <R> CompletionStage<R> askToAppend(
+      TopicPartition partition, long bytes, PartitionQuestion<R> question) {
+    ShardPartitions owner = partitions.ownerOf(partition);
+    // Appends here wait until the others are sent, so that all shards validate at the same time.
+    return owner.shard() == asker && trips.isEmpty()
+        ? owner.askToAppend(partition, bytes, question)
+        : trips
+            .computeIfAbsent(owner.shard(), Trip::new)
+            .add(() -> owner.askToAppend(partition, bytes, question));
+  }
+
+  /**
+   * Runs a task on the asking shard, in order with the answers. Called on a shard that was asked.
+   */
+  public void tellAsker(Shard owner, Runnable task) {
+    if (owner == asker) {
+      task.run();
+    } else {
+      Objects.requireNonNull(trips.get(owner)).collect(task);
+    }
+  }
+
   public void send() {
+    Trip own = trips.remove(asker);
     trips.forEach((owner, trip) -> owner.execute(trip));
+    if (own != null) {
+      own.run();
+    }
   }
 
   /** Belongs to the other shard from when it is sent. */
@@ -52,7 +80,8 @@ public final class PartitionBatch {
     <R> CompletionStage<R> add(Supplier<CompletionStage<R>> question) {
       CompletableFuture<R> answer = new CompletableFuture<>();
       Stages.Callback<R> onDone =
-          (result, failure) -> collect(() -> ShardQuestion.complete(answer, result, failure));
+          (result, failure) ->
+              tellAsker(owner, () -> ShardQuestion.complete(answer, result, failure));
       questions.add(() -> Stages.whenDone(Stages.attempt(question), onDone));
       return answer;
     }

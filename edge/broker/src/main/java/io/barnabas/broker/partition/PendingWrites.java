@@ -26,7 +26,7 @@ public final class PendingWrites {
   private @Nullable Write last;
   private long heldBytes;
 
-  /** When the oldest write became the oldest. */
+  /** When the oldest write became the oldest; kept only where there are other directories. */
   private long progressNs;
 
   PendingWrites(Shard shard, IntSupplier directories) {
@@ -80,7 +80,9 @@ public final class PendingWrites {
     void unlink() {
       if (previous == null) {
         first = next;
-        progressNs = shard.clock().monotonicNs();
+        if (next != null && directories.getAsInt() > 1) {
+          progressNs = shard.clock().monotonicNs();
+        }
       } else {
         previous.next = next;
       }

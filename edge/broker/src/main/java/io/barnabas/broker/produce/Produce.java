@@ -7,6 +7,7 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.PartitionBatch;
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.PendingWrites;
@@ -14,6 +15,7 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Enrollment;
 import io.barnabas.broker.transaction.TransactionalProducer;
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
@@ -55,6 +57,7 @@ public final class Produce {
   private final Call<ProduceRequest> call;
   private final ClusterImage image;
   private final Partitions partitions;
+  private final PartitionBatch appends;
 
   /** By the index of their shard. */
   private final List<ShardQueues> queues;
@@ -95,6 +98,7 @@ public final class Produce {
     this.call = call;
     this.image = image;
     this.partitions = partitions;
+    this.appends = new PartitionBatch(partitions, call.shard());
     this.queues = queues;
     this.answers = new ArrayList<>(call.request().topicData().size());
   }
@@ -105,6 +109,7 @@ public final class Produce {
     for (TopicProduceData topicData : call.request().topicData()) {
       begin(acks, topicData);
     }
+    appends.send();
     finishOne();
     releaseIfWritten();
   }
@@ -133,10 +138,7 @@ public final class Produce {
           (isAllowed
               ? append(acks, byId, topic, data, lent)
               : CompletableFuture.<AppendResult>failedStage(Rights.refusal(TOPIC))),
-          (result, failure) -> {
-            lent.answer(result, failure);
-            lent.onWritten();
-          });
+          lent);
     }
   }
 
@@ -163,12 +165,13 @@ public final class Produce {
     try {
       ByteBuffer batches = batchesOf(data);
       TopicPartition partition = new TopicPartition(topic.name(), data.index());
+      Shard owner = partitions.shardOf(partition);
       Acknowledgement wanted =
-          new Acknowledgement(acks, call.request().timeoutMs(), lent::tellWritten);
-      ShardQueues own = queues.get(partitions.shardOf(partition).index());
+          new Acknowledgement(acks, call.request().timeoutMs(), () -> lent.tellWritten(owner));
+      ShardQueues own = queues.get(owner.index());
       RecompressionQueue.Append append = appendOf(partition, batches, own.verification());
       lent.append = leader -> own.recompression().append(leader, batches, wanted, append);
-      return partitions.askToAppend(call.shard(), partition, batches.remaining(), lent);
+      return appends.askToAppend(partition, batches.remaining(), lent);
     } catch (RefusedException e) {
       return CompletableFuture.failedStage(e);
     }
@@ -209,7 +212,7 @@ public final class Produce {
 
   /** Notes when one partition's log needs the request's memory no more. */
   private final class LentBatch extends PendingWrites.Producer
-      implements PartitionQuestion<AppendResult> {
+      implements PartitionQuestion<AppendResult>, Stages.Callback<AppendResult> {
     private final @Nullable TopicImage topic;
     private final long sizeBytes;
     private final PartitionProduceResponse response;
@@ -240,6 +243,12 @@ public final class Produce {
               });
     }
 
+    @Override
+    public void done(AppendResult result, @Nullable Throwable failure) {
+      answer(result, failure);
+      onWritten();
+    }
+
     void answer(@Nullable AppendResult result, @Nullable Throwable failure) {
       if (isAnswered) {
         return;
@@ -255,9 +264,9 @@ public final class Produce {
     }
 
     /** On the partition's shard, if other replicas have to be waited for. */
-    void tellWritten() {
+    void tellWritten(Shard owner) {
       leaveDisk();
-      call.shard().execute(this::onWritten);
+      appends.tellAsker(owner, this::onWritten);
     }
 
     void onWritten() {

@@ -42,6 +42,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Transactions whose coordinator, partitions and groups are on different brokers. */
 class TransactionsAcrossBrokersTest {
@@ -229,15 +231,16 @@ class TransactionsAcrossBrokersTest {
     cluster.await(() -> committedOffset(groups, group) == 42);
   }
 
-  @Test
-  void onlyClientsThatRetryItAreToldThatACoordinatorLoads() {
+  /** One request after each kill: by a second one, the next coordinator may have loaded. */
+  @ParameterizedTest
+  @CsvSource({"1, COORDINATOR_NOT_AVAILABLE", "2, COORDINATOR_LOAD_IN_PROGRESS"})
+  void onlyClientsThatRetryItAreToldThatACoordinatorLoads(int version, ErrorCode told) {
     String group = groupElsewhere();
     WireClient groups = cluster.connect(coordinatorOf(GROUP, group));
     cluster.await(() -> committedOffset(groups, group) == -1);
     cluster.kill(coordinator);
 
-    assertThat(commitOffset(groups, 1, group)).isEqualTo(ErrorCode.COORDINATOR_NOT_AVAILABLE);
-    assertThat(commitOffset(groups, 2, group)).isEqualTo(ErrorCode.COORDINATOR_LOAD_IN_PROGRESS);
+    assertThat(commitOffset(groups, version, group)).isEqualTo(told);
   }
 
   private ErrorCode commitOffset(WireClient client, String group) {
