@@ -163,8 +163,8 @@ public final class WriteQueue {
         new WriteStep.Change(
             work,
             () -> {
-              drains.remove(done);
               done.complete(null);
+              drains.removeIf(CompletableFuture::isDone);
             }));
     startNext();
     return done;
