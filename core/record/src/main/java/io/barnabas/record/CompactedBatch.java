@@ -63,7 +63,10 @@ public final class CompactedBatch {
             .endingAt(lastOffset, RecordBatch.NO_TIMESTAMP);
     deleteHorizonMs.ifPresent(header::deleteHorizon);
     CompressionType codec = batch.compression();
-    GrowingBuffer target = GrowingBuffer.forRewriting(batch.sizeBytes());
+    long keptBytes =
+        batch.sizeBytes() * (kept.cardinality() + 1L) / Math.max(1, batch.recordCount());
+    GrowingBuffer target =
+        GrowingBuffer.forRewriting(batch.sizeBytes(), Math.min(batch.sizeBytes(), keptBytes));
     try (BatchRewriter rewriter =
         new BatchRewriter(RecordBatch.at(header.build(), 0), codec, codec.defaultLevel(), target)) {
       rewriter.add(records);

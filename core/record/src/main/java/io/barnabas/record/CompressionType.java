@@ -121,14 +121,15 @@ public enum CompressionType {
     if (this == NONE) {
       return packed.slice();
     }
-    GrowingBuffer plain = new GrowingBuffer(2 * packed.remaining(), maxBytes);
     try (InputStream unpacker = codec().decompressing(packed)) {
+      GrowingBuffer plain =
+          new GrowingBuffer(Math.max(unpacker.available(), 2 * packed.remaining()), maxBytes);
       plain.writeAll(unpacker);
+      return plain.written();
     } catch (IOException e) {
       throw new InvalidBatchException(
           Reason.CORRUPT_MESSAGE, "the " + configName + " data is malformed", e);
     }
-    return plain.written();
   }
 
   Codec codec() {

@@ -14,7 +14,6 @@ public final class GrowingBuffer extends OutputStream {
   /** The largest array every JVM can allocate. */
   public static final int UNBOUNDED = Integer.MAX_VALUE - 8;
 
-  private static final int READ_STEP_BYTES = 4096;
   private static final long MAX_REWRITE_GROWTH_BYTES = 16 << 20;
 
   private final int maxBytes;
@@ -33,8 +32,13 @@ public final class GrowingBuffer extends OutputStream {
    * For records of so many bytes in another format, or compressed anew: they may grow by 16 MiB.
    */
   public static GrowingBuffer forRewriting(int sizeBytes) {
+    return forRewriting(sizeBytes, sizeBytes);
+  }
+
+  static GrowingBuffer forRewriting(int sizeBytes, long expectedBytes) {
     int maxBytes = (int) Math.min(UNBOUNDED, sizeBytes + MAX_REWRITE_GROWTH_BYTES);
-    return new GrowingBuffer((int) Math.min(maxBytes, sizeBytes + sizeBytes / 64L), maxBytes);
+    return new GrowingBuffer(
+        (int) Math.min(maxBytes, expectedBytes + expectedBytes / 64), maxBytes);
   }
 
   /** The buffer to write to at its position, with room for the given number of bytes. */
@@ -64,10 +68,8 @@ public final class GrowingBuffer extends OutputStream {
   void writeAll(InputStream in) throws IOException {
     for (int next = in.read(); next >= 0; next = in.read()) {
       write(next);
-      int wanted = Math.min(READ_STEP_BYTES, maxBytes - buffer.position());
-      ByteBuffer room = room(wanted);
-      int read = in.read(room.array(), room.arrayOffset() + room.position(), room.remaining());
-      room.position(room.position() + Math.max(0, read));
+      int read = in.read(buffer.array(), buffer.position(), buffer.remaining());
+      buffer.position(buffer.position() + Math.max(0, read));
     }
   }
 

@@ -1,12 +1,14 @@
 package io.barnabas.record;
 
 import io.barnabas.record.InvalidBatchException.Reason;
+import io.barnabas.record.codec.CodecPool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +29,12 @@ public final class RecordInput implements AutoCloseable {
   private final List<RecordInput> followers = new ArrayList<>(0);
 
   private ByteBuffer window;
-  private ByteBuffer view;
+  private @Nullable ByteBuffer view;
+  private @Nullable ByteBuffer pooled;
+
+  /** How much of the window is in use. Beyond the limit lie the bytes of earlier batches. */
+  private int windowBytes = FIRST_WINDOW_BYTES;
+
   private long windowStart;
   private int index;
   private int limit;
@@ -45,8 +52,8 @@ public final class RecordInput implements AutoCloseable {
     } catch (IOException e) {
       throw malformed(compression, e);
     }
-    window = stream == null ? packed.slice() : ByteBuffer.allocate(FIRST_WINDOW_BYTES);
-    view = window.duplicate();
+    pooled = stream == null ? null : CodecPool.BUFFERS.acquire().clear();
+    window = pooled == null ? packed.slice() : pooled;
     limit = stream == null ? window.limit() : 0;
   }
 
@@ -169,6 +176,10 @@ public final class RecordInput implements AutoCloseable {
   }
 
   private void lend(int start, int bytes, Consumer<ByteBuffer> sink) {
+    Objects.checkFromIndexSize(start, bytes, limit);
+    if (view == null) {
+      view = window.duplicate();
+    }
     sink.accept(view.limit(start + bytes).position(start));
   }
 
@@ -187,11 +198,11 @@ public final class RecordInput implements AutoCloseable {
     if (stream == null) {
       return false;
     }
-    if (limit == window.capacity()) {
+    if (limit == windowBytes) {
       slide();
     }
     try {
-      limit += stream.readNBytes(window.array(), limit, window.capacity() - limit);
+      limit += stream.readNBytes(window.array(), limit, windowBytes - limit);
     } catch (IOException e) {
       throw malformed(compression, e);
     }
@@ -207,8 +218,11 @@ public final class RecordInput implements AutoCloseable {
     int kept = mark >= windowStart && marked < MAX_WINDOW_BYTES ? (int) marked : 0;
     ByteBuffer old = window;
     if (kept == limit) {
-      window = ByteBuffer.allocate(2 * limit);
-      view = window.duplicate();
+      windowBytes *= 2;
+    }
+    if (windowBytes > window.capacity()) {
+      window = ByteBuffer.allocate(windowBytes);
+      view = null;
     }
     window.put(0, old, limit - kept, kept);
     windowStart += limit - kept;
@@ -223,10 +237,16 @@ public final class RecordInput implements AutoCloseable {
         "the %s data is malformed: %s".formatted(compression.configName(), cause.getMessage()));
   }
 
-  /** Frees the codec's native memory. */
+  /** Releases the window and the codec's memory. */
   @Override
   public void close() {
     followers.forEach(RecordInput::close);
+    if (pooled != null) {
+      CodecPool.BUFFERS.release(pooled);
+      pooled = null;
+      window = CodecPool.NO_BUFFER;
+      view = null;
+    }
     try {
       if (stream != null) {
         stream.close();

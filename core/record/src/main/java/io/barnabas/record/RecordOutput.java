@@ -1,5 +1,6 @@
 package io.barnabas.record;
 
+import io.barnabas.record.codec.CodecPool;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
@@ -8,8 +9,8 @@ import java.util.function.Consumer;
 
 /** Compresses bytes as they come, so that only their compressed form is ever whole in memory. */
 public final class RecordOutput implements Consumer<ByteBuffer>, AutoCloseable {
-  private final ByteBuffer staged = ByteBuffer.allocate(8 << 10);
   private final OutputStream stream;
+  private final ByteBuffer staged = CodecPool.BUFFERS.acquire().clear();
   private boolean closed;
 
   public RecordOutput(CompressionType compression, int level, GrowingBuffer out) {
@@ -23,6 +24,9 @@ public final class RecordOutput implements Consumer<ByteBuffer>, AutoCloseable {
 
   /** The buffer to put a few fields into, with room for so many bytes. */
   public ByteBuffer room(int bytes) {
+    if (closed) {
+      throw new IllegalStateException("the output is closed");
+    }
     if (staged.remaining() < bytes) {
       drain();
     }
@@ -60,6 +64,8 @@ public final class RecordOutput implements Consumer<ByteBuffer>, AutoCloseable {
       drain();
     } catch (IOException e) {
       throw failed(e);
+    } finally {
+      CodecPool.BUFFERS.release(staged);
     }
   }
 

@@ -19,15 +19,37 @@ public final class Lz4Codec implements Codec {
   private static final int FAST_LEVEL = 9;
   private static final long SIZE_UNKNOWN = -1;
 
+  /** Magic, independent blocks, 64 KiB, and the checksum of the two. */
+  private static final byte[] HEADER = {0x04, 0x22, 0x4d, 0x18, 0x60, 0x40, (byte) 0x82};
+
+  private static final int STORED_PLAIN_FLAG = 1 << 31;
+
   @Override
   public OutputStream compressing(OutputStream out, int level) throws IOException {
-    return new LZ4FrameOutputStream(
-        out,
-        BLOCKSIZE.SIZE_64KB,
-        SIZE_UNKNOWN,
-        compressor(level),
-        XXHashFactory.fastestInstance().hash32(),
-        FLG.Bits.BLOCK_INDEPENDENCE);
+    return new SmallBatchOutputStream(out) {
+      @Override
+      OutputStream openStream() throws IOException {
+        return new LZ4FrameOutputStream(
+            out,
+            BLOCKSIZE.SIZE_64KB,
+            SIZE_UNKNOWN,
+            compressor(level),
+            XXHashFactory.fastestInstance().hash32(),
+            FLG.Bits.BLOCK_INDEPENDENCE);
+      }
+
+      @Override
+      void compress(byte[] plain, int length, ByteBuffer frame) {
+        int start = frame.put(HEADER).position() + Integer.BYTES;
+        int packedBytes = compressor(level).compress(plain, 0, length, frame.array(), start);
+        if (packedBytes < length) {
+          frame.putInt(packedBytes).position(start + packedBytes);
+        } else if (length > 0) {
+          frame.putInt(length | STORED_PLAIN_FLAG).put(plain, 0, length);
+        }
+        frame.putInt(0);
+      }
+    };
   }
 
   @Override

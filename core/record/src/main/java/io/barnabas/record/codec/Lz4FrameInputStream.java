@@ -5,6 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import net.jpountz.lz4.LZ4Exception;
 import net.jpountz.lz4.LZ4Factory;
+import net.jpountz.lz4.LZ4SafeDecompressor;
 import net.jpountz.xxhash.XXHash32;
 import net.jpountz.xxhash.XXHashFactory;
 import org.jspecify.annotations.Nullable;
@@ -31,11 +32,16 @@ final class Lz4FrameInputStream extends BlockInputStream {
   /** A byte of LZ4 lengthens a match by 255 at most. */
   private static final long MAX_EXPANSION = 255;
 
+  // The factories take a lock.
+  private static final LZ4SafeDecompressor BLOCKS = LZ4Factory.fastestInstance().safeDecompressor();
+  private static final XXHash32 BLOCK_HASH = XXHashFactory.fastestInstance().hash32();
+
+  /** A native call costs more than hashing a header. */
+  private static final XXHash32 HEADER_HASH = XXHashFactory.safeInstance().hash32();
+
   private final ByteBuffer packed;
-  private final XXHash32 hash = XXHashFactory.fastestInstance().hash32();
   private final int flags;
   private final int maxBlockBytes;
-  private ByteBuffer plain = ByteBuffer.allocate(0);
   private boolean ended;
 
   Lz4FrameInputStream(ByteBuffer frame) throws IOException {
@@ -54,8 +60,8 @@ final class Lz4FrameInputStream extends BlockInputStream {
     if ((flags & CONTENT_SIZE_FLAG) != 0) {
       take(Long.BYTES);
     }
-    int checksum = hash.hash(packed, MAGIC_BYTES, packed.position() - MAGIC_BYTES, 0) >> 8;
-    require(take(1).get() == (byte) checksum, "a wrong checksum of its header");
+    int checksum = HEADER_HASH.hash(packed, MAGIC_BYTES, packed.position() - MAGIC_BYTES, 0) >> 8;
+    require(packed.get(take(1)) == (byte) checksum, "a wrong checksum of its header");
   }
 
   @Override
@@ -71,37 +77,35 @@ final class Lz4FrameInputStream extends BlockInputStream {
       return null;
     }
     require(sizeBytes <= maxBlockBytes, "a block larger than it says");
-    ByteBuffer block = take(sizeBytes);
+    int start = take(sizeBytes);
     if ((flags & BLOCK_CHECKSUM_FLAG) != 0) {
-      require(hash.hash(block, 0, sizeBytes, 0) == takeInt(), "a wrong checksum of a block");
+      require(
+          BLOCK_HASH.hash(packed, start, sizeBytes, 0) == takeInt(), "a wrong checksum of a block");
     }
     boolean storedPlain = sizeField < 0;
-    return storedPlain ? block : decompress(block);
+    return storedPlain ? packed.slice(start, sizeBytes) : decompress(start, sizeBytes);
   }
 
-  private ByteBuffer decompress(ByteBuffer block) throws IOException {
-    int largest = (int) Math.min(maxBlockBytes, block.limit() * MAX_EXPANSION);
-    plain = plain.capacity() < largest ? ByteBuffer.allocate(largest) : plain.clear();
+  private ByteBuffer decompress(int start, int sizeBytes) throws IOException {
+    int largest = (int) Math.min(maxBlockBytes, sizeBytes * MAX_EXPANSION);
+    ByteBuffer plain = room(largest);
     try {
-      int plainBytes =
-          LZ4Factory.fastestInstance()
-              .safeDecompressor()
-              .decompress(block, 0, block.limit(), plain, 0, largest);
-      return plain.limit(plainBytes);
+      return plain.limit(BLOCKS.decompress(packed, start, sizeBytes, plain, 0, largest));
     } catch (LZ4Exception e) {
       throw new IOException("an LZ4 block is malformed", e);
     }
   }
 
   private int takeInt() throws IOException {
-    return take(Integer.BYTES).order(ByteOrder.LITTLE_ENDIAN).getInt();
+    return packed.getInt(take(Integer.BYTES));
   }
 
-  private ByteBuffer take(int bytes) throws IOException {
+  /** Skips so many bytes, and returns where they begin. */
+  private int take(int bytes) throws IOException {
     require(bytes <= packed.remaining(), "fewer bytes than it says");
-    ByteBuffer taken = packed.slice(packed.position(), bytes);
-    packed.position(packed.position() + bytes);
-    return taken;
+    int start = packed.position();
+    packed.position(start + bytes);
+    return start;
   }
 
   private static void require(boolean condition, String complaint) throws IOException {

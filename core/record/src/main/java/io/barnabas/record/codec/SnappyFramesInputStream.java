@@ -23,8 +23,6 @@ final class SnappyFramesInputStream extends BlockInputStream {
   private final boolean bare;
   private final int maxWholeBytes;
   private @Nullable LargeSnappyBlock large;
-  private byte[] input = new byte[0];
-  private byte[] plain = new byte[0];
 
   /**
    * @param maxWholeBytes larger blocks are decompressed piece by piece
@@ -79,10 +77,15 @@ final class SnappyFramesInputStream extends BlockInputStream {
       large = new LargeSnappyBlock(block, plainBytes);
       return large.nextPiece();
     }
-    input = input.length < sizeBytes ? new byte[sizeBytes] : input;
-    plain = plain.length < plainBytes ? new byte[plainBytes] : plain;
-    block.get(0, input, 0, sizeBytes);
-    return ByteBuffer.wrap(plain, 0, Snappy.uncompress(input, 0, sizeBytes, plain, 0));
+    ByteBuffer plain = room(plainBytes);
+    ByteBuffer pooled = CodecPool.BUFFERS.acquire();
+    try {
+      byte[] input = sizeBytes <= pooled.capacity() ? pooled.array() : new byte[sizeBytes];
+      block.get(0, input, 0, sizeBytes);
+      return plain.limit(Snappy.uncompress(input, 0, sizeBytes, plain.array(), 0));
+    } finally {
+      CodecPool.BUFFERS.release(pooled);
+    }
   }
 
   private static int readLength(ByteBuffer block) throws IOException {
