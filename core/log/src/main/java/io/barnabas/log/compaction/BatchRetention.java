@@ -64,7 +64,7 @@ final class BatchRetention {
       return retainMarker(batch);
     }
     transactions.pass(batch);
-    if (transactions.isAborted(batch)) {
+    if (transactions.isAborted(batch) || offsets.isReplaced(batch)) {
       return withoutRecords(batch, batch.recordCount());
     }
     if (!batch.isLegacy() && batch.baseOffset() > offsets.latestOffset()) {
@@ -134,7 +134,7 @@ final class BatchRetention {
       return true;
     }
     // Without a key, a record is from a time before the topic was compacted: Kafka drops it too.
-    boolean isLatest = record.keyBytes() >= 0 && record.offset() >= offsets.find(record);
+    boolean isLatest = record.keyBytes() >= 0 && !offsets.isReplaced(batch, record);
     return isLatest && (record.valueBytes() >= 0 || !isDue(batch) || firstSkipped != null);
   }
 

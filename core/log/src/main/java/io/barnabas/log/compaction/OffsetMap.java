@@ -1,16 +1,22 @@
 package io.barnabas.log.compaction;
 
+import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordScanner;
 import java.nio.ByteBuffer;
+import java.security.DigestException;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.BitSet;
 
 /**
  * The latest offset of each key of a part of a log, in a bounded amount of memory: of a key only a
  * hash of 16 bytes is kept, in an open table of three longs for each key. The hash is MD5, as in
  * Kafka, but begins with a salt that is drawn for each cleaning: nobody can make two keys ahead of
  * time of which one would count as the other.
+ *
+ * <p>It also has a bit for each offset whose record a later one has replaced, so that the keys of
+ * the dirty part are hashed and looked up only once.
  */
 final class OffsetMap {
   /** What {@link #find} gives for a key that is not in the map. */
@@ -19,6 +25,9 @@ final class OffsetMap {
   /** The hash and the offset. */
   static final int ENTRY_BYTES = 3 * Long.BYTES;
 
+  /** How many keys can be staged at once. */
+  static final int MAX_STAGED = 1024;
+
   private static final int LONGS = 3;
 
   private final long[] table;
@@ -26,6 +35,19 @@ final class OffsetMap {
   private final int maxEntries;
   private final MessageDigest digest;
   private final byte[] salt;
+  private final ByteBuffer hash = ByteBuffer.allocate(2 * Long.BYTES);
+  private final long[] staged = new long[MAX_STAGED * LONGS];
+  private int stagedEnd;
+
+  @SuppressWarnings("UnusedVariable") // keeps the JIT from dropping the loads
+  private long prefetched;
+
+  /** Counted from the first offset that was put, for {@link #trackedOffsets} of them. */
+  private final BitSet replaced;
+
+  private int trackedOffsets;
+  private long firstOffset = NONE;
+  private boolean full;
   private int entries;
   private long latestOffset = NONE;
 
@@ -41,6 +63,8 @@ final class OffsetMap {
     this.table = new long[this.slots * LONGS];
     this.salt = ByteBuffer.allocate(2 * Long.BYTES).putLong(saltHigh).putLong(saltLow).array();
     this.digest = md5();
+    this.trackedOffsets = (int) Math.min(Integer.MAX_VALUE, (long) this.slots * Byte.SIZE);
+    this.replaced = new BitSet(trackedOffsets);
     Arrays.fill(table, NONE);
   }
 
@@ -59,20 +83,63 @@ final class OffsetMap {
 
   /** Notes that a key is at an offset above all before; false if it is new and there is no room. */
   boolean put(ByteBuffer key, long offset) {
-    return putAt(slotOf(key), offset);
+    beginHash();
+    digest.update(key.duplicate());
+    finishHash();
+    return put(hash.getLong(0), hash.getLong(Long.BYTES), offset);
   }
 
-  /** Likewise for a scanner's current record. */
-  boolean put(RecordScanner record) {
-    return putAt(slotOf(record), record.offset());
+  /**
+   * Hashes a record's key for {@link #putStaged}, which follows at once if it is the last that can
+   * be staged. Keys are put together so that their cache misses overlap.
+   */
+  void stage(RecordScanner record) {
+    hashKey(record);
+    staged[stagedEnd++] = hash.getLong(0);
+    staged[stagedEnd++] = hash.getLong(Long.BYTES);
+    staged[stagedEnd++] = record.offset();
+    if (stagedEnd == staged.length) {
+      putStaged();
+    }
   }
 
-  private boolean putAt(int slot, long offset) {
-    if (table[slot + 2] == NONE) {
+  /** Puts the staged keys in order, until the map is full. */
+  void putStaged() {
+    for (int i = 0; i < stagedEnd; i += LONGS) {
+      int home = homeOf(staged[i]) * LONGS;
+      prefetched += table[home] + table[home + 2];
+    }
+    for (int i = 0; i < stagedEnd && !full; i += LONGS) {
+      full = !put(staged[i], staged[i + 1], staged[i + 2]);
+    }
+    discardStaged();
+  }
+
+  void discardStaged() {
+    stagedEnd = 0;
+  }
+
+  /** Whether a staged key has found no room. None was put after it. */
+  boolean isFull() {
+    return full;
+  }
+
+  private boolean put(long high, long low, long offset) {
+    int slot = slotOf(high, low);
+    long previous = table[slot + 2];
+    if (entries == 0) {
+      firstOffset = offset;
+    }
+    if (offset <= latestOffset) {
+      trackedOffsets = 0; // malformed messages of the old formats can share an offset
+    }
+    if (previous == NONE) {
       if (entries == maxEntries) {
         return false;
       }
       entries++;
+    } else if (isTracked(previous)) {
+      replaced.set((int) (previous - firstOffset));
     }
     table[slot] = high;
     table[slot + 1] = low;
@@ -83,11 +150,34 @@ final class OffsetMap {
 
   /** The latest offset of a key, or {@link #NONE}. */
   long find(ByteBuffer key) {
-    return table[slotOf(key) + 2];
+    beginHash();
+    digest.update(key.duplicate());
+    finishHash();
+    return findHash();
   }
 
-  long find(RecordScanner record) {
-    return table[slotOf(record) + 2];
+  /** Whether the map has a later offset for the key of a batch's record. */
+  boolean isReplaced(RecordBatch batch, RecordScanner record) {
+    long offset = record.offset();
+    if (!batch.isLegacy() && isTracked(offset)) {
+      return replaced.get((int) (offset - firstOffset));
+    }
+    hashKey(record);
+    return offset < findHash();
+  }
+
+  /** Whether the header alone shows that all records of a batch are replaced. */
+  boolean isReplaced(RecordBatch batch) {
+    for (long offset = batch.baseOffset(); offset <= batch.lastOffset(); offset++) {
+      if (!isTracked(offset) || !replaced.get((int) (offset - firstOffset))) {
+        return false;
+      }
+    }
+    return !batch.isLegacy();
+  }
+
+  private boolean isTracked(long offset) {
+    return offset >= firstOffset && offset - firstOffset < trackedOffsets;
   }
 
   /** What is not above it has been looked at; {@link #NONE} if nothing has. */
@@ -104,34 +194,40 @@ final class OffsetMap {
     return entries;
   }
 
-  private long high;
-  private long low;
+  private void hashKey(RecordScanner record) {
+    beginHash();
+    record.copyKey(digest::update);
+    finishHash();
+  }
+
+  /** A malformed batch may have left a part of a key behind. */
+  private void beginHash() {
+    digest.reset();
+    digest.update(salt);
+  }
+
+  private void finishHash() {
+    try {
+      digest.digest(hash.array(), 0, hash.capacity());
+    } catch (DigestException e) {
+      throw new IllegalStateException("MD5 has 16 bytes", e);
+    }
+  }
+
+  private long findHash() {
+    return table[slotOf(hash.getLong(0), hash.getLong(Long.BYTES)) + 2];
+  }
+
+  private int homeOf(long high) {
+    return (int) Math.unsignedMultiplyHigh(high, slots);
+  }
 
   /** The place of the key, or the free one where it would go; there always is a free one. */
-  private int slotOf(ByteBuffer key) {
-    digest.update(salt);
-    digest.update(key.duplicate());
-    return slotOfDigest();
-  }
-
-  private int slotOf(RecordScanner record) {
-    digest.update(salt);
-    record.copyKey(digest::update);
-    return slotOfDigest();
-  }
-
-  private int slotOfDigest() {
-    ByteBuffer hash = ByteBuffer.wrap(digest.digest());
-    high = hash.getLong();
-    low = hash.getLong();
-    int slot = (int) Long.remainderUnsigned(high, slots);
-    while (table[slot * LONGS + 2] != NONE && !isAt(slot * LONGS)) {
-      slot = slot + 1 == slots ? 0 : slot + 1;
+  private int slotOf(long high, long low) {
+    int place = homeOf(high) * LONGS;
+    while (table[place + 2] != NONE && (table[place] != high || table[place + 1] != low)) {
+      place = place + LONGS == table.length ? 0 : place + LONGS;
     }
-    return slot * LONGS;
-  }
-
-  private boolean isAt(int place) {
-    return table[place] == high && table[place + 1] == low;
+    return place;
   }
 }

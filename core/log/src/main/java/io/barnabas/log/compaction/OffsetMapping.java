@@ -1,8 +1,8 @@
 package io.barnabas.log.compaction;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.record.RecordScanner;
 import java.io.IOException;
 
 /** Reads the dirty part of a log for the latest offset of each key, until the map is full. */
@@ -11,7 +11,6 @@ final class OffsetMapping implements CleaningStep {
   private final long fromOffset;
   private final OffsetMap map;
   private final FinishedTransactions transactions;
-  private boolean full;
 
   OffsetMapping(
       CleaningSource source, long fromOffset, OffsetMap map, FinishedTransactions transactions) {
@@ -23,7 +22,7 @@ final class OffsetMapping implements CleaningStep {
 
   /** Whether the map had no room for all of it: the rest is left to another cleaning. */
   boolean isFull() {
-    return full;
+    return map.isFull();
   }
 
   @Override
@@ -36,24 +35,33 @@ final class OffsetMapping implements CleaningStep {
       return true;
     }
     transactions.advanceTo(volume, batch);
-    boolean counts = !batch.isControl() && !transactions.isAborted(batch);
-    // A record that consumers cannot read must not replace one that they can.
-    if (counts && StoredRecords.areValid(batch) && !noteRecords(batch)) {
-      full = true;
+    if (!batch.isControl() && !transactions.isAborted(batch)) {
+      noteRecords(batch);
+    }
+    if (map.isFull()) {
       return false;
     }
     map.advanceTo(batch.lastOffset());
     return true;
   }
 
-  private boolean noteRecords(RecordBatch batch) {
-    try (RecordScanner record = StoredRecords.scan(batch)) {
-      while (record.next()) {
-        if (record.keyBytes() >= 0 && record.offset() >= fromOffset && !map.put(record)) {
-          return false;
-        }
-      }
+  /** All or none: a record that consumers cannot read must not replace one that they can. */
+  private void noteRecords(RecordBatch batch) {
+    boolean staysStaged = !batch.isLegacy() && batch.recordCount() < OffsetMap.MAX_STAGED;
+    if (!staysStaged && !StoredRecords.areValid(batch)) {
+      return;
     }
-    return true;
+    try {
+      StoredRecords.forEach(
+          batch,
+          (record, _) -> {
+            if (record.keyBytes() >= 0 && record.offset() >= fromOffset && !map.isFull()) {
+              map.stage(record);
+            }
+          });
+      map.putStaged();
+    } catch (InvalidBatchException e) {
+      map.discardStaged();
+    }
   }
 }

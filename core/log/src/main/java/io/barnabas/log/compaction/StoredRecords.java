@@ -1,7 +1,5 @@
 package io.barnabas.log.compaction;
 
-import static io.barnabas.record.InvalidBatchException.require;
-
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordScanner;
@@ -23,12 +21,15 @@ final class StoredRecords {
    */
   static int forEach(RecordBatch batch, ObjIntConsumer<RecordScanner> visitor) {
     long previous = batch.isLegacy() ? -1 : batch.baseOffset() - 1;
+    long lastOffset = batch.lastOffset();
     int count = 0;
     try (RecordScanner record = scan(batch)) {
       while (record.next()) {
-        require(
-            record.offset() > previous && record.offset() <= batch.lastOffset(),
-            "the offsets of the records are out of order");
+        if (record.offset() <= previous || record.offset() > lastOffset) {
+          throw new InvalidBatchException(
+              InvalidBatchException.Reason.INVALID_RECORD,
+              "the offsets of the records are out of order");
+        }
         previous = record.offset();
         visitor.accept(record, count++);
       }

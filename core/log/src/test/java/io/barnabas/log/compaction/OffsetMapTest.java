@@ -2,6 +2,9 @@ package io.barnabas.log.compaction;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.record.CompressionType;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
@@ -40,6 +43,38 @@ class OffsetMapTest {
     assertThat(map.put(key(0), 6)).isTrue();
     assertThat(map.find(key(0))).isEqualTo(6);
     assertThat(map.latestOffset()).isEqualTo(6);
+  }
+
+  /** Small maps fill up, or have too few bits; the first records stand for the clean part. */
+  @Test
+  void aRecordIsReplacedExactlyIfALaterOneWithItsKeyWasPut() {
+    Random chance = new Random(5);
+    for (int round = 0; round < 40; round++) {
+      int[] keys = chance.ints(2 * OffsetMap.MAX_STAGED + 99, 0, 1 + chance.nextInt(300)).toArray();
+      RecordBatchBuilder builder = new RecordBatchBuilder(CompressionType.NONE, 0);
+      for (int number : keys) {
+        builder.add(0, key(number), null);
+      }
+      RecordBatch batch = RecordBatch.at(builder.build(), 0);
+      OffsetMap map = new OffsetMap(chance.nextInt(500), 0.9, round, 2);
+      StoredRecords.forEach(
+          batch,
+          (record, index) -> {
+            if (index >= 50) {
+              map.stage(record);
+            }
+          });
+      map.putStaged();
+      int[] latest = new int[300];
+      for (int offset = 50; offset <= map.latestOffset(); offset++) {
+        latest[keys[offset]] = offset;
+      }
+      StoredRecords.forEach(
+          batch,
+          (record, index) ->
+              assertThat(map.isReplaced(batch, record)).isEqualTo(index < latest[keys[index]]));
+      assertThat(map.isReplaced(batch)).isFalse();
+    }
   }
 
   @Test
