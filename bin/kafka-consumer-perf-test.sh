@@ -1,3 +1,3 @@
 #!/bin/sh
 . "$(dirname "$(readlink -f "$0")")/launch"
-launch_tool io.barnabas.cli.performance.ConsumerPerformanceCommand "$@"
+launch_data_tool io.barnabas.cli.performance.ConsumerPerformanceCommand "$@"

@@ -84,6 +84,32 @@ class ScriptsTest {
     assertThat(settings).containsEntry("clientPortAddress", address);
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "kafka-producer-perf-test.sh, true",
+    "kafka-consumer-perf-test.sh, true",
+    "kafka-console-producer.sh, true",
+    "kafka-console-consumer.sh, true",
+    "kafka-verifiable-producer.sh, true",
+    "kafka-verifiable-consumer.sh, true",
+    "kafka-dump-log.sh, true",
+    "barnabas ship, true",
+    "barnabas verify, true",
+    "barnabas doctor, false",
+    "barnabas, false",
+    "kafka-topics.sh, false"
+  })
+  void toolsThatMoveDataGetTheOptimizingCompiler(String tool, boolean optimizes) throws Exception {
+    Files.writeString(
+        root.resolve("bin/launch"),
+        Files.readString(Path.of("../../bin/launch")) + "prepare() { java=echo; }\n");
+
+    String options = sh("KAFKA_OPTS= bin/" + tool);
+
+    assertThat(options).contains("io.barnabas.cli.");
+    assertThat(options.contains("TieredStopAtLevel")).isNotEqualTo(optimizes);
+  }
+
   @Test
   void aLongStepShowsItsProgressUntilItEnds() throws Exception {
     String output =
