@@ -47,7 +47,8 @@ public final class RecordOutput implements Consumer<ByteBuffer>, AutoCloseable {
   private void drain() {
     int bytes = staged.position();
     try {
-      stream.write(staged.clear().array(), 0, bytes);
+      staged.clear();
+      stream.write(staged.array(), staged.arrayOffset(), bytes);
     } catch (IOException e) {
       throw failed(e);
     }

@@ -31,6 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Pooled buffers and contexts save memory, and change no outcome. */
+@SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 class CodecReuseTest {
   private static final int BOUND = 64 << 20;
 
@@ -228,6 +229,7 @@ class CodecReuseTest {
     }
   }
 
+  @SuppressWarnings("ThreadPriorityCheck") // lets other virtual threads borrow meanwhile
   private static void scanNested(int seed) {
     byte[] value = text(seed, 200, 16);
     RecordScanner scanner = kafkasBatch(CompressionType.ofId(1 + seed % 4), value).scan(BOUND);

@@ -7,6 +7,7 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** A stream of what was compressed block by block. */
+@SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 class BlockInputStream extends InputStream {
   private ByteBuffer block = CodecPool.NO_BUFFER;
   private ByteBuffer large = CodecPool.NO_BUFFER;

@@ -15,6 +15,7 @@ import net.jpountz.xxhash.XXHashFactory;
  * LZ4 frames of independent 64 KiB blocks without checksums, as Kafka writes them. Levels 1 to 17;
  * like Kafka's, the default level 9 means the fast compressor, any other the high-compression one.
  */
+@SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 public final class Lz4Codec implements Codec {
   private static final int FAST_LEVEL = 9;
   private static final long SIZE_UNKNOWN = -1;

@@ -12,6 +12,7 @@ import org.xerial.snappy.Snappy;
  * an int. Bytes without that header are one bare snappy block, as some clients send. snappy-java's
  * own stream is not used because it allocates what a block's size claims before it has the block.
  */
+@SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 final class SnappyFramesInputStream extends BlockInputStream {
   private static final long MAGIC = 0x82534e4150505900L;
   private static final int HEADER_BYTES = 16;

@@ -13,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 
 /** Zstandard frames (KIP-110). Levels -131072 to 22. */
+@SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 public final class ZstdCodec implements Codec {
   private static final int MAGIC = 0xfd2fb528;
   private static final int SINGLE_SEGMENT_FLAG = 0x20;
