@@ -12,6 +12,7 @@ import org.xerial.snappy.Snappy;
  * an int. Bytes without that header are one bare snappy block, as some clients send. snappy-java's
  * own stream is not used because it allocates what a block's size claims before it has the block.
  */
+@SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 final class SnappyFramesInputStream extends BlockInputStream {
   private static final long MAGIC = 0x82534e4150505900L;
   private static final int HEADER_BYTES = 16;
@@ -23,8 +24,6 @@ final class SnappyFramesInputStream extends BlockInputStream {
   private final boolean bare;
   private final int maxWholeBytes;
   private @Nullable LargeSnappyBlock large;
-  private byte[] input = new byte[0];
-  private byte[] plain = new byte[0];
 
   /**
    * @param maxWholeBytes larger blocks are decompressed piece by piece
@@ -79,10 +78,15 @@ final class SnappyFramesInputStream extends BlockInputStream {
       large = new LargeSnappyBlock(block, plainBytes);
       return large.nextPiece();
     }
-    input = input.length < sizeBytes ? new byte[sizeBytes] : input;
-    plain = plain.length < plainBytes ? new byte[plainBytes] : plain;
-    block.get(0, input, 0, sizeBytes);
-    return ByteBuffer.wrap(plain, 0, Snappy.uncompress(input, 0, sizeBytes, plain, 0));
+    ByteBuffer plain = room(plainBytes);
+    ByteBuffer pooled = CodecPool.BUFFERS.acquire();
+    try {
+      byte[] input = sizeBytes <= pooled.capacity() ? pooled.array() : new byte[sizeBytes];
+      block.get(0, input, 0, sizeBytes);
+      return plain.limit(Snappy.uncompress(input, 0, sizeBytes, plain.array(), 0));
+    } finally {
+      CodecPool.BUFFERS.release(pooled);
+    }
   }
 
   private static int readLength(ByteBuffer block) throws IOException {
