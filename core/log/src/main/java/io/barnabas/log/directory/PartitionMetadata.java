@@ -16,7 +16,7 @@ public record PartitionMetadata(Uuid topicId) {
   private static final String TOPIC_ID_KEY = "topic_id: ";
 
   public ByteBuffer encode() {
-    return UTF_8.encode(VERSION_LINE + "\n" + TOPIC_ID_KEY + topicId);
+    return ByteBuffer.wrap((VERSION_LINE + "\n" + TOPIC_ID_KEY + topicId).getBytes(UTF_8));
   }
 
   /** Reads the file's content. */

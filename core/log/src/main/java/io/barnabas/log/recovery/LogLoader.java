@@ -69,8 +69,8 @@ public final class LogLoader {
   public LoadedLog open(Volume volume) throws IOException {
     boolean rewrites = journaled.isCut() || !journaled.appends().isEmpty();
     LoadedLog loaded;
-    try {
-      loaded = load(volume, Long.MAX_VALUE, rewrites);
+    try (ListedFolder listed = new ListedFolder(volume, identity.folder())) {
+      loaded = load(listed, Long.MAX_VALUE, rewrites);
     } catch (IOException e) {
       if (Corruption.in(e).isPresent() || !truncateUnreadable(volume)) {
         throw e;
@@ -302,6 +302,9 @@ public final class LogLoader {
     Path file = identity.folder().resolve(PartitionMetadata.FILE_NAME);
     PartitionMetadata expected = new PartitionMetadata(identity.topicId());
     ByteBuffer content = volume.exists(file) ? volume.readFully(file) : ByteBuffer.allocate(0);
+    if (content.equals(expected.encode())) {
+      return false;
+    }
     if (PartitionMetadata.isTorn(content)) {
       volume.createDirectories(identity.folder());
       markStart(volume);

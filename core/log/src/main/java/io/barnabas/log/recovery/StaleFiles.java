@@ -40,6 +40,7 @@ final class StaleFiles {
   private final LeaderEpochs epochs;
   private final boolean isOverCopy;
   private List<Volume.Entry> entries = List.of();
+  private List<String> names = List.of();
   private NavigableSet<Long> logs = new TreeSet<>();
 
   StaleFiles(
@@ -278,11 +279,12 @@ final class StaleFiles {
 
   private void take(List<Volume.Entry> listed) {
     entries = listed;
+    names = listed.stream().map(Volume.Entry::name).toList();
     logs = bases(SegmentPaths.LOG);
   }
 
   private NavigableSet<Long> bases(String suffix) {
-    return MissingSegments.bases(entries.stream().map(Volume.Entry::name).toList(), suffix);
+    return MissingSegments.bases(names, suffix);
   }
 
   private SegmentPaths paths(long base) {

@@ -11,6 +11,7 @@ import io.barnabas.log.journal.JournalKey;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -203,10 +204,10 @@ public final class StrayLogs {
    */
   private static @Nullable Uuid topicIdIn(Volume volume, Path file, PartitionMetadata expected) {
     try {
-      if (!volume.exists(file)) {
-        return null;
-      }
       ByteBuffer content = volume.readFully(file);
+      if (content.equals(expected.encode())) {
+        return expected.topicId();
+      }
       if (expected.isGarbledIn(content.duplicate())) {
         log.error("{} is corrupt, and is written again", file);
         volume.replace(file, expected.encode());
@@ -215,6 +216,8 @@ public final class StrayLogs {
       return PartitionMetadata.isTorn(content)
           ? null
           : PartitionMetadata.decode(file, content).topicId();
+    } catch (NoSuchFileException e) {
+      return null;
     } catch (IOException e) {
       log.warn("Whose log it is can't be read: {}", e.toString());
       return null;

@@ -1,0 +1,217 @@
+package io.barnabas.log.recovery;
+
+import io.barnabas.environment.Volume;
+import io.barnabas.environment.VolumeFile;
+import io.barnabas.log.segment.SegmentPaths;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The volume as one opening of a log sees it. Its checks look at the same few files, so names and
+ * sizes come from one listing, and the last segment stays open. Writes and syncs go straight
+ * through; once a name has changed, so does everything. Nobody else may change the folder.
+ * Blocking.
+ */
+final class ListedFolder implements Volume, Closeable {
+  private final Volume volume;
+  private final Path folder;
+  private final Map<String, ListedFile> files = new HashMap<>();
+  private @Nullable ListedFile lastSegment;
+  private boolean knowsNames = true;
+
+  /** Null after any change. */
+  private @Nullable List<Entry> entries;
+
+  ListedFolder(Volume volume, Path folder) throws IOException {
+    this.volume = volume;
+    this.folder = folder;
+    try {
+      entries = volume.list(folder);
+      for (Entry entry : entries) {
+        ListedFile file = new ListedFile(entry);
+        files.put(entry.name(), file);
+        lastSegment = entry.name().endsWith(SegmentPaths.LOG) ? file : lastSegment;
+        knowsNames &= !entry.isFolder(); // which may be a broken link
+      }
+    } catch (NoSuchFileException e) {
+      knowsNames = false;
+    }
+  }
+
+  /** Null where the listing says nothing about the path. */
+  private @Nullable String nameOf(Path path) {
+    String whole = path.toString();
+    String prefix = folder.toString();
+    int end = whole.lastIndexOf(path.getFileSystem().getSeparator());
+    return knowsNames && end == prefix.length() && whole.startsWith(prefix)
+        ? whole.substring(end + 1)
+        : null;
+  }
+
+  @Override
+  public VolumeFile open(Path path, OpenMode mode) throws IOException {
+    ListedFile file = files.get(nameOf(path));
+    if (mode == OpenMode.READ) {
+      return file == null ? volume.open(path, mode) : file.retain();
+    }
+    if (file == null || mode != OpenMode.WRITE || file.owners > 0) {
+      return changing().open(path, mode);
+    }
+    file.release();
+    file.opened = volume.open(path, mode);
+    return file.retain();
+  }
+
+  @Override
+  public boolean exists(Path path) throws IOException {
+    String name = nameOf(path);
+    return name == null ? volume.exists(path) : files.containsKey(name);
+  }
+
+  @Override
+  public List<Entry> list(Path path) throws IOException {
+    return entries != null && path.equals(folder) ? entries : volume.list(path);
+  }
+
+  /** A deleted segment that stayed open would keep its disk space. */
+  private Volume changing() throws IOException {
+    close();
+    return volume;
+  }
+
+  @Override
+  public void close() throws IOException {
+    knowsNames = false;
+    entries = null;
+    if (lastSegment != null) {
+      lastSegment.release();
+      lastSegment = null;
+    }
+  }
+
+  @Override
+  public void createDirectories(Path path) throws IOException {
+    changing().createDirectories(path);
+  }
+
+  @Override
+  public void move(Path from, Path to) throws IOException {
+    changing().move(from, to);
+  }
+
+  @Override
+  public boolean delete(Path path) throws IOException {
+    return changing().delete(path);
+  }
+
+  @Override
+  public Closeable lock(Path file) throws IOException {
+    return changing().lock(file);
+  }
+
+  @Override
+  public long lastModifiedMs(Path file) throws IOException {
+    return volume.lastModifiedMs(file);
+  }
+
+  @Override
+  public void syncDirectory(Path path) throws IOException {
+    volume.syncDirectory(path);
+  }
+
+  @Override
+  public long usableBytes(Path path) throws IOException {
+    return volume.usableBytes(path);
+  }
+
+  @Override
+  public long totalBytes(Path path) throws IOException {
+    return volume.totalBytes(path);
+  }
+
+  /** Opened when its bytes are needed. */
+  private final class ListedFile implements VolumeFile {
+    private final String name;
+    private @Nullable VolumeFile opened;
+    private int owners;
+
+    /** -1 where the file has to be asked. */
+    private long sizeBytes;
+
+    ListedFile(Entry entry) {
+      name = entry.name();
+      sizeBytes = entry.sizeBytes();
+    }
+
+    private VolumeFile file() throws IOException {
+      opened = opened == null ? volume.open(path(), OpenMode.READ) : opened;
+      return opened;
+    }
+
+    private VolumeFile resizing() throws IOException {
+      sizeBytes = -1;
+      entries = null;
+      return file();
+    }
+
+    @Override
+    public Path path() {
+      return folder.resolve(name);
+    }
+
+    @Override
+    public long size() throws IOException {
+      sizeBytes = knowsNames && sizeBytes >= 0 ? sizeBytes : file().size();
+      return sizeBytes;
+    }
+
+    @Override
+    public int read(ByteBuffer target, long position) throws IOException {
+      return target.hasRemaining() ? file().read(target, position) : 0;
+    }
+
+    @Override
+    public void write(long position, ByteBuffer... sources) throws IOException {
+      resizing().write(position, sources);
+    }
+
+    @Override
+    public void truncate(long newBytes) throws IOException {
+      resizing().truncate(newBytes);
+    }
+
+    @Override
+    public void sync() throws IOException {
+      file().sync();
+    }
+
+    @Override
+    public VolumeFile retain() {
+      owners++;
+      return this;
+    }
+
+    @Override
+    public void close() throws IOException {
+      owners--;
+      if (!equals(lastSegment)) {
+        release();
+      }
+    }
+
+    private void release() throws IOException {
+      VolumeFile closing = opened;
+      if (owners == 0 && closing != null) {
+        opened = null;
+        closing.close();
+      }
+    }
+  }
+}
