@@ -18,9 +18,12 @@ public final class CheckpointFormat {
 
   private CheckpointFormat() {}
 
+  static StringBuilder header(int entries) {
+    return new StringBuilder(VERSION).append('\n').append(entries).append('\n');
+  }
+
   public static ByteBuffer encode(List<String> entries) {
-    StringBuilder text = new StringBuilder();
-    text.append(VERSION).append('\n').append(entries.size()).append('\n');
+    StringBuilder text = header(entries.size());
     for (String entry : entries) {
       text.append(entry).append('\n');
     }

@@ -15,11 +15,13 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /**
  * One of {@code log.dirs}: partitions' folders, and the files that speak of them all. Locked
@@ -30,6 +32,10 @@ public final class LogDirectory {
   private final Path path;
   private final Lane lane;
   private final DirectoryContent content;
+
+  /** What was last written to each checkpoint file. Only work on the lane uses it. */
+  private final Map<CheckpointFile, Map<TopicPartition, Long>> written =
+      new EnumMap<>(CheckpointFile.class);
 
   private LogDirectory(Path path, Lane lane, DirectoryContent content) {
     this.path = path;
@@ -130,10 +136,40 @@ public final class LogDirectory {
    * Writes a checkpoint file anew, durably.
    *
    * @param offsets must not change meanwhile: they may be many, and are encoded off the shard
+   * @deprecated the product uses {@link #update}
    */
+  @Deprecated
   public CompletionStage<Void> write(CheckpointFile file, Map<TopicPartition, Long> offsets) {
-    Path target = path.resolve(file.fileName());
-    return submit(volume -> volume.replace(target, OffsetCheckpoint.encode(offsets)));
+    return rewrite(
+        file,
+        all -> {
+          all.clear();
+          all.putAll(offsets);
+        });
+  }
+
+  /**
+   * Changes entries of a checkpoint file, durably. The shard does no work for the other entries.
+   *
+   * @param changes not to be used afterwards; a negative offset removes its entry
+   */
+  @Internal
+  public CompletionStage<Void> update(CheckpointFile file, Map<TopicPartition, Long> changes) {
+    return rewrite(
+        file,
+        all ->
+            changes.forEach(
+                (name, offset) -> all.compute(name, (_, _) -> offset < 0 ? null : offset)));
+  }
+
+  private CompletionStage<Void> rewrite(
+      CheckpointFile file, Consumer<Map<TopicPartition, Long>> edit) {
+    return submit(
+        volume -> {
+          var all = written.computeIfAbsent(file, _ -> OffsetCheckpoint.sorted(checkpoint(file)));
+          edit.accept(all);
+          volume.replace(path.resolve(file.fileName()), OffsetCheckpoint.encode(all));
+        });
   }
 
   private CompletionStage<Void> replace(String fileName, ByteBuffer bytes) {

@@ -3,22 +3,34 @@ package io.barnabas.log.directory;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.TopicPartition;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 
 /** Kafka's file of one offset for each partition of a log directory. */
 public final class OffsetCheckpoint {
   private OffsetCheckpoint() {}
 
+  static Map<TopicPartition, Long> sorted(Map<TopicPartition, Long> offsets) {
+    Map<TopicPartition, Long> sorted =
+        new TreeMap<>(
+            Comparator.comparing(TopicPartition::topic)
+                .thenComparingInt(TopicPartition::partition));
+    sorted.putAll(offsets);
+    return sorted;
+  }
+
   static ByteBuffer encode(Map<TopicPartition, Long> offsets) {
-    List<String> entries =
-        offsets.entrySet().stream()
-            .map(e -> e.getKey().topic() + " " + e.getKey().partition() + " " + e.getValue())
-            .sorted()
-            .toList();
-    return CheckpointFormat.encode(entries);
+    StringBuilder text = CheckpointFormat.header(offsets.size());
+    offsets.forEach(
+        (name, offset) -> {
+          text.append(name.topic()).append(' ').append(name.partition());
+          text.append(' ').append(offset.longValue()).append('\n');
+        });
+    return ByteBuffer.wrap(text.toString().getBytes(StandardCharsets.UTF_8));
   }
 
   public static Map<TopicPartition, Long> decode(Path file, ByteBuffer content)

@@ -54,8 +54,8 @@ class LogDirectoryTest {
   void whatIsWrittenIsFoundAtTheNextStart() {
     LogDirectory directory = open();
     fixture.await(directory.write(META));
-    fixture.await(directory.write(CheckpointFile.RECOVERY_POINT, Map.of(PARTITION, 42L)));
-    fixture.await(directory.write(CheckpointFile.LOG_START_OFFSET, Map.of(PARTITION, 7L)));
+    fixture.await(directory.update(CheckpointFile.RECOVERY_POINT, Map.of(PARTITION, 42L)));
+    fixture.await(directory.update(CheckpointFile.LOG_START_OFFSET, Map.of(PARTITION, 7L)));
     fixture.await(directory.markCleanShutdown());
     fixture.await(directory.close());
     LogDirectory again = open();

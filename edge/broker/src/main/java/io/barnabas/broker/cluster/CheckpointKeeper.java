@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.partition.ActivePartitions.Changes;
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
@@ -17,12 +18,10 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Writes the checkpoint files from time to time, when something must be remembered, and a last time
@@ -44,10 +43,8 @@ final class CheckpointKeeper {
   private final Task writes;
   private boolean isShuttingDown;
 
-  /**
-   * Each shard's count of changes before the last write, if that was periodic and has not failed.
-   */
-  private List<Long> writtenChanges = List.of();
+  /** Directories whose files have been given all logs, and need only what changes. */
+  private final Set<Path> complete = new HashSet<>();
 
   CheckpointKeeper(
       Shard home, Partitions partitions, OffsetCheckpoints files, Supplier<GivenPartitions> given) {
@@ -65,55 +62,29 @@ final class CheckpointKeeper {
 
   /** Begins to write every so often. */
   void every(long intervalMs) {
-    tasks.repeat(
-        "checkpoint interval",
-        intervalMs,
-        () -> partitions.askAll(home, CheckpointKeeper::changes).thenAccept(this::writeIfChanged));
-  }
-
-  private static CompletionStage<Long> changes(ShardPartitions shard) {
-    return CompletableFuture.completedStage(shard.active().measure().offsetChanges());
-  }
-
-  private void writeIfChanged(List<Long> changes) {
-    if (!changes.equals(writtenChanges)) {
-      writtenChanges = changes;
-      due.addAll(files.directories());
-      writes.runNow();
-    }
+    tasks.every("checkpoint interval", intervalMs, this::writeNow);
   }
 
   /** Writes what has changed, once for all that is asked for meanwhile. */
   void writeNow() {
-    writtenChanges = List.of();
     due.addAll(files.directories());
     writes.runNow();
   }
 
   private CompletionStage<Long> write() {
     List<Path> directories = due.stream().filter(it -> !busy.contains(it)).toList();
-    if (directories.isEmpty()) {
-      return CompletableFuture.completedStage(Task.IDLE);
-    }
-    CompletionStage<Map<Path, List<CheckpointedOffsets>>> offsets =
-        partitions
-            .askAll(home, shard -> CompletableFuture.completedStage(shard.offsets()))
-            .thenApply(
-                all ->
-                    all.stream()
-                        .flatMap(List::stream)
-                        .collect(Collectors.groupingBy(it -> it.identity().directory())));
+
     for (Path directory : directories) {
       due.remove(directory);
       busy.add(directory);
       List<Wait> served = waiting.stream().filter(it -> it.directory().equals(directory)).toList();
       waiting.removeIf(it -> it.directory().equals(directory));
       Stages.whenDone(
-          offsets.thenCompose(all -> writeIn(directory, all.getOrDefault(directory, List.of()))),
+          Stages.attempt(() -> writeIn(directory)),
           (notWritten, failure) ->
               onWritten(directory, served, failure == null && notWritten.isEmpty()));
     }
-    return offsets.thenApply(_ -> Task.IDLE);
+    return CompletableFuture.completedStage(Task.IDLE);
   }
 
   /** One who waits until what is to be said of a directory's logs is in its files. */
@@ -143,9 +114,7 @@ final class CheckpointKeeper {
 
   private void onWritten(Path directory, List<Wait> served, boolean isWritten) {
     busy.remove(directory);
-    if (!isWritten) {
-      writtenChanges = List.of();
-    }
+
     for (Wait wait : served) {
       if (isWritten) {
         wait.done().complete(null);
@@ -165,10 +134,33 @@ final class CheckpointKeeper {
     }
   }
 
-  private CompletionStage<Set<Path>> writeIn(Path directory, List<CheckpointedOffsets> offsets) {
-    return ended.contains(directory)
-        ? CompletableFuture.completedStage(Set.of())
-        : files.writeIn(List.of(directory), current(offsets));
+  private CompletionStage<Set<Path>> writeIn(Path directory) {
+    // A shard that is closed counts its logs as gone.
+    boolean needsAll = !complete.remove(directory) || isShuttingDown;
+    return partitions
+        .askAll(
+            home, shard -> CompletableFuture.completedStage(changes(shard, directory, needsAll)))
+        .thenCompose(byShard -> writeIn(directory, byShard, needsAll));
+  }
+
+  private static Changes changes(ShardPartitions shard, Path directory, boolean needsAll) {
+    Changes changes = shard.active().takeChanges(directory);
+    return needsAll ? new Changes(shard.offsets(), List.of()) : changes;
+  }
+
+  private CompletionStage<Set<Path>> writeIn(
+      Path directory, List<Changes> byShard, boolean areAll) {
+    if (ended.contains(directory)) {
+      return CompletableFuture.completedStage(Set.of());
+    }
+    var offsets = current(byShard.stream().flatMap(it -> it.offsets().stream()).toList());
+    var gone = byShard.stream().flatMap(it -> it.gone().stream()).toList();
+    var written =
+        areAll
+            ? files.writeIn(List.of(directory), offsets)
+            : files.update(directory, offsets, gone);
+    complete.add(directory);
+    return written;
   }
 
   /**

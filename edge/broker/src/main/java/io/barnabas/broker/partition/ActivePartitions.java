@@ -1,16 +1,24 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
+import io.barnabas.log.TopicPartition;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Queue;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions of a shard that periodic checks visit, and totals over all of them. On a large
  * shard an idle partition is left out until it is used. What changes without use, by a flush or a
- * compaction, is seen when {@link ShardHealth} activates all. To be used on the shard.
+ * compaction, is seen when {@link ShardHealth} gets round to it. To be used on the shard.
  */
 @Internal
 public final class ActivePartitions {
@@ -20,16 +28,21 @@ public final class ActivePartitions {
   private final Collection<HostedPartition> all;
   private final List<Entry> active = new ArrayList<>();
   private Consumer<PartitionLog> limit = _ -> {};
-  private long offsetChanges;
+
+  /** By directory, who has changed, come or left since its checkpoints last asked. */
+  private final Map<Path, Map<TopicPartition, Entry>> unwritten = new HashMap<>();
+
+  /** Those that the current round of {@link #activateNext} has yet to reach. */
+  private final Queue<HostedPartition> round = new ArrayDeque<>();
+
   private long producerBytes;
   private long segmentBytes;
 
-  /**
-   * Sums over all partitions of the shard.
-   *
-   * @param offsetChanges goes up when the checkpoint files should say something else
-   */
-  public record Totals(int partitions, long offsetChanges, long producerBytes, long segmentBytes) {}
+  /** Sums over all partitions of the shard. */
+  public record Totals(int partitions, long producerBytes, long segmentBytes) {}
+
+  /** The logs of a directory with new offsets, and the partitions that have left it. */
+  public record Changes(List<CheckpointedOffsets> offsets, List<TopicPartition> gone) {}
 
   /** A partition's part in the totals, as last measured. */
   final class Entry {
@@ -38,8 +51,7 @@ public final class ActivePartitions {
     private boolean wasUsed;
     private boolean isRemoved;
 
-    /** Offsets only rise, but for a truncation, which writes the checkpoints itself. */
-    private long offsetSum = -1;
+    private @Nullable CheckpointedOffsets offsets;
 
     private long ownProducerBytes;
     private long ownSegmentBytes;
@@ -63,8 +75,18 @@ public final class ActivePartitions {
       return active.add(this);
     }
 
-    void onMoved() {
-      offsetChanges++;
+    void onMoved(LogIdentity from) {
+      markUnwritten(from);
+      markUnwritten(partition.identity());
+      onUse();
+    }
+
+    private void markUnwritten(LogIdentity log) {
+      if (!isRemoved) {
+        unwritten
+            .computeIfAbsent(log.directory(), _ -> new HashMap<>())
+            .put(log.topicPartition(), this);
+      }
     }
 
     boolean isRemoved() {
@@ -72,17 +94,17 @@ public final class ActivePartitions {
     }
 
     void remove() {
+      markUnwritten(partition.identity());
       isRemoved = true;
-      offsetChanges++;
       count(0, 0);
     }
 
     private void measure() {
       CheckpointedOffsets now = partition.offsets();
-      long sum =
-          now.recoveryPoint() + now.logStartOffset() + now.highWatermark() + now.cleanedOffset();
-      offsetChanges += sum == offsetSum ? 0 : 1;
-      offsetSum = sum;
+      if (!now.equals(offsets)) {
+        offsets = now;
+        markUnwritten(now.identity());
+      }
       PartitionLog log = partition.log().orElse(null);
       count(
           log == null ? 0 : log.producers().heapBytes(),
@@ -126,6 +148,18 @@ public final class ActivePartitions {
     return entries().stream().map(entry -> entry.partition).toList();
   }
 
+  /** Activates the next of so many equal parts of all partitions. */
+  void activateNext(long parts) {
+    if (round.isEmpty()) {
+      round.addAll(all);
+    }
+    for (long left = Math.ceilDiv(Math.max(all.size(), round.size()), parts);
+        left > 0 && !round.isEmpty();
+        left--) {
+      round.remove().activity().activate();
+    }
+  }
+
   void activateAll() {
     all.forEach(partition -> partition.activity().activate());
   }
@@ -139,12 +173,31 @@ public final class ActivePartitions {
 
   public Totals measure() {
     entries().forEach(Entry::measure);
-    return new Totals(all.size(), offsetChanges, producerBytes, segmentBytes);
+    return new Totals(all.size(), producerBytes, segmentBytes);
   }
 
   /** Sets the limits of the active logs now, and those of the others before their next use. */
   public void limitBy(Consumer<PartitionLog> newLimit) {
     limit = newLimit;
     entries().forEach(entry -> entry.partition.log().ifPresent(newLimit));
+  }
+
+  /** What has changed in a directory since the last call. */
+  public Changes takeChanges(Path directory) {
+    entries().forEach(Entry::measure);
+    Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());
+    unwritten
+        .getOrDefault(directory, Map.of())
+        .forEach(
+            (name, entry) -> {
+              if (entry.isRemoved || !entry.partition.identity().directory().equals(directory)) {
+                changes.gone().add(name);
+              } else {
+                entry.offsets = entry.partition.offsets();
+                changes.offsets().add(entry.offsets);
+              }
+            });
+    unwritten.remove(directory);
+    return changes;
   }
 }

@@ -236,6 +236,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   @Override
   public CompletionStage<Void> checkpointStart() {
+    activity.onUse(); // the checkpoints ask no idle partition
     return owner.onCut(identity().directory());
   }
 
@@ -344,7 +345,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   public void onMoved(PartitionPlace place) {
     LogIdentity from = identity();
     life.onMoved(place.stored());
-    activity.onMoved();
+    activity.onMoved(from);
     room = owner.roomIn(place.identity().directory());
     writes = owner.writesIn(place.identity().directory());
     owner.onMoved(from, place.identity());

@@ -28,7 +28,6 @@ final class ShardHealth {
   private final long diskTimeoutMs;
   private final Runnable onChecked;
   private Set<Path> hung = Set.of();
-  private long sinceFullCheckMs;
 
   ShardHealth(Shard shard, ActivePartitions partitions, long diskTimeoutMs, Runnable onChecked) {
     this.onChecked = onChecked;
@@ -61,11 +60,12 @@ final class ShardHealth {
       }
     }
     report(directories);
-    sinceFullCheckMs += period.ms();
+
     // What one partition finds wrong with a disk holds for the idle ones too.
-    if (hasFault || !hung.isEmpty() || sinceFullCheckMs >= FULL_CHECK_MS) {
-      sinceFullCheckMs = 0;
+    if (hasFault || !hung.isEmpty()) {
       partitions.activateAll();
+    } else {
+      partitions.activateNext(Math.max(1, FULL_CHECK_MS / period.ms()));
     }
     Predicate<HostedPartition> isHung =
         it -> stalled.contains(it) || hung.contains(it.identity().directory());

@@ -1,12 +1,16 @@
 package io.barnabas.broker.storage;
 
+import io.barnabas.broker.partition.CheckpointedOffsets;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.CheckpointFile;
 import io.barnabas.log.directory.LogDirectory;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One checkpoint file: what it is meant to say, and what it is known to say, which differ while a
@@ -15,48 +19,66 @@ import java.util.concurrent.CompletionStage;
 final class KeptFile {
   private final LogDirectory directory;
   private final CheckpointFile kind;
-  private Map<TopicPartition, Long> meant;
-  private Map<TopicPartition, Long> sure;
+  private final Map<TopicPartition, Long> meant;
+
+  /** The partitions edited since the last complete write, with the offset that it gave them. */
+  private Map<TopicPartition, Long> unsure = new HashMap<>();
+
+  private long edits;
 
   KeptFile(LogDirectory directory, CheckpointFile kind) {
     this.directory = directory;
     this.kind = kind;
-    this.sure = new HashMap<>(directory.checkpoint(kind));
-    this.meant = sure;
-  }
-
-  CheckpointFile kind() {
-    return kind;
+    this.meant = new HashMap<>(directory.checkpoint(kind));
   }
 
   boolean mayMention(TopicPartition partition) {
-    return meant.containsKey(partition) || sure.containsKey(partition);
+    return meant.containsKey(partition) || unsure.containsKey(partition);
   }
 
-  /** Writes the file, unless it says that already. */
-  CompletionStage<Void> write(Map<TopicPartition, Long> content) {
-    if (content.equals(meant) && content.equals(sure)) {
-      return CompletableFuture.completedStage(null);
+  void put(CheckpointedOffsets known) {
+    long offset =
+        switch (kind) {
+          case RECOVERY_POINT -> known.recoveryPoint();
+          case HIGH_WATERMARK -> known.highWatermark();
+          case LOG_START_OFFSET -> known.logStartOffset();
+          case CLEANER_OFFSET -> known.cleanedOffset();
+        };
+    boolean namesAll =
+        kind == CheckpointFile.RECOVERY_POINT || kind == CheckpointFile.HIGH_WATERMARK;
+    edit(known.identity().topicPartition(), namesAll || offset > 0 ? offset : null);
+  }
+
+  void remove(TopicPartition partition) {
+    edit(partition, null);
+  }
+
+  private void edit(TopicPartition partition, @Nullable Long offset) {
+    Long before = offset == null ? meant.remove(partition) : meant.put(partition, offset);
+    if (!Objects.equals(before, offset)) {
+      edits++;
+      unsure.putIfAbsent(partition, before == null ? 0 : before);
     }
-    // Not Map.copyOf: it probes linearly, which is quadratic on the dense hash codes of partitions.
-    Map<TopicPartition, Long> written = new HashMap<>(content);
-    meant = written;
-    return directory.write(kind, written).thenRun(() -> sure = written);
   }
 
-  CompletionStage<Void> put(TopicPartition partition, long offset) {
-    Map<TopicPartition, Long> more = new HashMap<>(meant);
-    more.put(partition, offset);
-    return write(more);
+  Stream<TopicPartition> partitions() {
+    return meant.keySet().stream();
   }
 
-  CompletionStage<Void> remove(TopicPartition partition) {
-    Map<TopicPartition, Long> rest = new HashMap<>(meant);
-    rest.remove(partition);
-    return write(rest);
+  /** Writes the file, unless it says already what is meant. */
+  CompletionStage<Void> write() {
+    if (unsure.isEmpty()) {
+      return Stages.done();
+    }
+    Map<TopicPartition, Long> changes = new HashMap<>();
+    unsure.keySet().forEach(it -> changes.put(it, meant.getOrDefault(it, -1L)));
+    long written = edits;
+    return directory
+        .update(kind, changes)
+        .thenRun(() -> unsure = edits == written ? new HashMap<>() : unsure);
   }
 
   long offsetOf(TopicPartition partition) {
-    return sure.getOrDefault(partition, 0L);
+    return unsure.getOrDefault(partition, meant.getOrDefault(partition, 0L));
   }
 }

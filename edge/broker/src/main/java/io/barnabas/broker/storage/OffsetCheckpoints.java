@@ -13,7 +13,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -24,7 +23,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -48,6 +46,9 @@ public final class OffsetCheckpoints {
 
   /** What is said of logs that come to another directory, until they are known to be there. */
   private final Map<TopicPartition, CheckpointedOffsets> announced = new HashMap<>();
+
+  /** Their entries stay until the next update of the directory, which knows whether they came. */
+  private final Map<Path, Set<TopicPartition>> unannounced = new HashMap<>();
 
   /**
    * @param isUsable whether a directory can be written to now; one that can't may be the mount
@@ -85,58 +86,60 @@ public final class OffsetCheckpoints {
     Set<Path> failed = new HashSet<>();
     List<CompletionStage<Void>> writes = new ArrayList<>();
     for (Path directory : directories) {
-      writes.add(
-          write(directory, byDirectory.getOrDefault(directory, List.of()))
-              .exceptionally(recovery(cause -> noteFailure(directory, cause, failed))));
+      List<CheckpointedOffsets> all = byDirectory.getOrDefault(directory, List.of());
+      writes.add(update(directory, all, othersThan(directory, all)).thenAccept(failed::addAll));
     }
     return Stages.all(writes).thenApply(_ -> failed);
   }
 
-  private static @Nullable Void noteFailure(Path directory, Throwable cause, Set<Path> failed) {
-    log.warn("The checkpoints in {} can't be written: {}", directory, cause.toString());
-    failed.add(directory);
-    return null;
+  private List<TopicPartition> othersThan(Path directory, List<CheckpointedOffsets> offsets) {
+    Set<TopicPartition> named = HashSet.newHashSet(offsets.size());
+    offsets.forEach(known -> named.add(known.identity().topicPartition()));
+    return filesIn(directory).stream()
+        .flatMap(KeptFile::partitions)
+        .filter(it -> !named.contains(it))
+        .toList();
   }
 
-  private CompletionStage<Void> write(Path directory, List<CheckpointedOffsets> offsets) {
-    if (!isUsable.test(directory)) {
-      return CompletableFuture.failedStage(new IOException("the directory can't be used"));
-    }
-    Map<CheckpointFile, Map<TopicPartition, Long>> files = new EnumMap<>(CheckpointFile.class);
-    KEPT.forEach(file -> files.put(file, new HashMap<>()));
-    announced.values().stream()
-        .filter(coming -> coming.identity().directory().equals(directory))
-        .forEach(coming -> add(files, coming));
-    offsets.forEach(known -> add(files, known));
-    offsets.forEach(known -> forget(known.identity()));
-    CompletionStage<Void> done = CompletableFuture.completedStage(null);
+  /**
+   * As {@link #writeIn}, but leaves the entries of other partitions as they are. What can't be
+   * written now goes with the next write.
+   *
+   * @param gone partitions that have left the directory; one that is back is among the changed too
+   */
+  @Internal
+  public CompletionStage<Set<Path>> update(
+      Path directory, List<CheckpointedOffsets> changed, List<TopicPartition> gone) {
     for (KeptFile file : filesIn(directory)) {
-      Map<TopicPartition, Long> content = files.getOrDefault(file.kind(), Map.of());
-      done = done.thenCompose(_ -> file.write(content));
+      gone.forEach(file::remove);
+      unannounced.getOrDefault(directory, Set.of()).forEach(file::remove);
+      announced.values().stream()
+          .filter(coming -> coming.identity().directory().equals(directory))
+          .forEach(file::put);
+      changed.forEach(file::put);
+    }
+    unannounced.remove(directory);
+    changed.forEach(known -> forget(known.identity()));
+    CompletionStage<Void> written =
+        isUsable.test(directory)
+            ? writeEdited(directory)
+            : CompletableFuture.failedStage(new IOException("the directory can't be used"));
+    return written
+        .thenApply(_ -> Set.<Path>of())
+        .exceptionally(recovery(cause -> noteFailure(directory, cause)));
+  }
+
+  private static Set<Path> noteFailure(Path directory, Throwable cause) {
+    log.warn("The checkpoints in {} can't be written: {}", directory, cause.toString());
+    return Set.of(directory);
+  }
+
+  private CompletionStage<Void> writeEdited(Path directory) {
+    CompletionStage<Void> done = Stages.done();
+    for (KeptFile file : filesIn(directory)) {
+      done = done.thenCompose(_ -> file.write());
     }
     return done;
-  }
-
-  private static void add(
-      Map<CheckpointFile, Map<TopicPartition, Long>> files, CheckpointedOffsets known) {
-    TopicPartition partition = known.identity().topicPartition();
-    files.forEach(
-        (file, content) -> {
-          switch (file) {
-            case RECOVERY_POINT -> content.put(partition, known.recoveryPoint());
-            case HIGH_WATERMARK -> content.put(partition, known.highWatermark());
-            case LOG_START_OFFSET -> {
-              if (known.logStartOffset() > 0) {
-                content.put(partition, known.logStartOffset());
-              }
-            }
-            case CLEANER_OFFSET -> {
-              if (known.cleanedOffset() > 0) {
-                content.put(partition, known.cleanedOffset());
-              }
-            }
-          }
-        });
   }
 
   private void forget(LogIdentity known) {
@@ -152,23 +155,20 @@ public final class OffsetCheckpoints {
    */
   public CompletionStage<Void> announce(CheckpointedOffsets coming) {
     TopicPartition partition = coming.identity().topicPartition();
+    unannounce(partition);
     announced.put(partition, coming);
-    Map<CheckpointFile, Map<TopicPartition, Long>> said = new EnumMap<>(CheckpointFile.class);
-    KEPT.forEach(file -> said.put(file, new HashMap<>()));
-    add(said, coming);
-    CompletionStage<Void> done = CompletableFuture.completedStage(null);
-    for (KeptFile file : filesIn(coming.identity().directory())) {
-      Long offset = said.getOrDefault(file.kind(), Map.of()).get(partition);
-      done =
-          done.thenCompose(
-              _ -> offset == null ? file.remove(partition) : file.put(partition, offset));
-    }
-    return done;
+    filesIn(coming.identity().directory()).forEach(file -> file.put(coming));
+    return writeEdited(coming.identity().directory());
   }
 
   /** A log does not come, or is gone. */
   public void unannounce(TopicPartition partition) {
-    announced.remove(partition);
+    CheckpointedOffsets coming = announced.remove(partition);
+    if (coming != null) {
+      unannounced
+          .computeIfAbsent(coming.identity().directory(), _ -> new HashSet<>())
+          .add(partition);
+    }
   }
 
   private List<KeptFile> filesIn(Path directory) {
@@ -189,10 +189,7 @@ public final class OffsetCheckpoints {
 
   /** Takes out what they say of it; completes when that is durable. */
   public CompletionStage<Void> purge(LogIdentity identity) {
-    CompletionStage<Void> done = CompletableFuture.completedStage(null);
-    for (KeptFile file : filesIn(identity.directory())) {
-      done = done.thenCompose(_ -> file.remove(identity.topicPartition()));
-    }
-    return done;
+    filesIn(identity.directory()).forEach(file -> file.remove(identity.topicPartition()));
+    return writeEdited(identity.directory());
   }
 }

@@ -40,6 +40,10 @@ class ActivePartitionsTest {
     assertThat(active.list()).isEmpty();
   }
 
+  private ActivePartitions.Changes takeChanges() {
+    return active.takeChanges(Path.of("/data"));
+  }
+
   private void pass(int seconds) {
     world.runFor(seconds * 1_000_000_000L);
   }
@@ -60,16 +64,18 @@ class ActivePartitionsTest {
   void aUsedPartitionGetsItsLimitsAndCountsUntilItIsDeleted() {
     List<TopicPartition> limited = new ArrayList<>();
     active.limitBy(log -> limited.add(log.topicPartition()));
-    ActivePartitions.Totals before = active.measure();
+    takeChanges();
 
     append();
     assertThat(limited).containsExactly(USED);
     pass(5);
 
     assertThat(active.list()).isEmpty();
-    assertThat(active.measure().offsetChanges()).isGreaterThan(before.offsetChanges());
+    assertThat(takeChanges().offsets()).extracting(it -> it.highWatermark()).containsExactly(2L);
+    assertThat(takeChanges().offsets()).isEmpty();
     assertThat(active.measure().producerBytes()).isPositive();
     partitions.delete(USED);
+    assertThat(takeChanges().gone()).containsExactly(USED);
     assertThat(active.measure().producerBytes()).isZero();
   }
 
@@ -77,12 +83,12 @@ class ActivePartitionsTest {
   void theFlushOfAnIdleLogIsSeenWithinAMinute() {
     append();
     pass(5);
-    long changes = active.measure().offsetChanges();
+    takeChanges();
 
     partitions.logs().forEach(PartitionLog::flush);
     pass(60);
 
-    assertThat(active.measure().offsetChanges()).isEqualTo(changes + 1);
+    assertThat(takeChanges().offsets()).extracting(it -> it.recoveryPoint()).containsExactly(1L);
   }
 
   @Test
