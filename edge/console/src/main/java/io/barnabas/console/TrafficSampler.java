@@ -17,7 +17,6 @@ final class TrafficSampler {
   private final TrafficHistory history;
   private final OffsetGrowth growth = new OffsetGrowth();
   private boolean countsOffsets;
-  private long ownBytes;
 
   TrafficSampler(ObservedCluster observed, Clients clients, TrafficHistory history) {
     this.observed = observed;
@@ -44,7 +43,7 @@ final class TrafficSampler {
       }
     }
     BrokerTraffic own = observed.traffic();
-    ownBytes = bytesOf(own);
+
     if (countsOffsets) {
       history.add(growth.last(), own.allTopics(), System.currentTimeMillis(), System.nanoTime());
     } else {
@@ -53,12 +52,6 @@ final class TrafficSampler {
   }
 
   private boolean isIdle() {
-    return observed instanceof RemoteCluster remote
-        ? remote.isIdle()
-        : growth.isIdle() && bytesOf(observed.traffic()) == ownBytes;
-  }
-
-  private static long bytesOf(BrokerTraffic traffic) {
-    return traffic.allTopics().bytesIn() + traffic.allTopics().bytesOut();
+    return observed instanceof RemoteCluster remote ? remote.isIdle() : growth.isIdle();
   }
 }

@@ -48,7 +48,7 @@ public final class OffsetGrowth {
     return last;
   }
 
-  /** Whether the last sample found nothing new, and the next can wait. */
+  /** Whether the next sample can wait while nobody looks: one of many partitions is costly. */
   @Internal
   public boolean isIdle() {
     return !backoff.isDue();
@@ -106,7 +106,8 @@ public final class OffsetGrowth {
           last.traffic().topics().getOrDefault(topic.name(), Traffic.NONE).plus(growth));
       all = topic.internal() ? all : all.plus(growth);
     }
-    backoff.onPolled(now.size(), !now.equals(ends));
+    // One busy partition must not have every broker ask for all of them at each step.
+    backoff.onPolled(now.size(), false);
     ends = now;
     knowsEnds = true;
     last =

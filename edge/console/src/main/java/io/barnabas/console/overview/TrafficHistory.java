@@ -104,7 +104,7 @@ public final class TrafficHistory {
     return Math.max(0, count.applyAsLong(now) - count.applyAsLong(before)) / seconds;
   }
 
-  /** An idle cluster is sampled less often; the last sample still stands. */
+  /** A large cluster is sampled less often; the last sample still stands. */
   @Internal
   public synchronized void skip() {
     addedNs = System.nanoTime();
