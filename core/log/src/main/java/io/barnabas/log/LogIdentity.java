@@ -11,6 +11,7 @@ import java.nio.file.Path;
 public record LogIdentity(Path folder, TopicPartition topicPartition, Uuid topicId) {
   /** The log directory that the folder is in. */
   public Path directory() {
-    return folder.resolveSibling("");
+    Path parent = folder.getParent();
+    return parent != null ? parent : folder.resolveSibling("");
   }
 }

@@ -39,20 +39,22 @@ final class LogOpening {
       LogConfig config,
       RecoveredLog journaled,
       boolean isOverCopy) {
-    return volume -> {
-      JournalSpill spill = new JournalSpill(volume, identity.folder());
-      Optional<RecoveredLog> spilled = spill.read();
-      RecoveredLog content = spilled.orElse(journaled);
-      LogLoader loader =
-          new LogLoader(
-              identity, start.withRecoveryPoint(content.recoveryPoint()), config, content);
-      LoadedLog loaded =
-          new ReserveFile(identity.directory())
-              .retryForLog(volume, it -> loader.open(it, isOverCopy));
-      if (spilled.isPresent()) {
-        spill.delete();
+    return disk -> {
+      try (ListedFolder volume = new ListedFolder(disk, identity.folder())) {
+        JournalSpill spill = new JournalSpill(volume, identity.folder());
+        Optional<RecoveredLog> spilled = spill.read();
+        RecoveredLog content = spilled.orElse(journaled);
+        LogLoader loader =
+            new LogLoader(
+                identity, start.withRecoveryPoint(content.recoveryPoint()), config, content);
+        LoadedLog loaded =
+            new ReserveFile(identity.directory())
+                .retryForLog(volume, it -> loader.open(it, isOverCopy));
+        if (spilled.isPresent()) {
+          spill.delete();
+        }
+        return new Opened(loaded, loader.damage());
       }
-      return new Opened(loaded, loader.damage());
     };
   }
 

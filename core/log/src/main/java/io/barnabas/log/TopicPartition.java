@@ -11,17 +11,4 @@ public record TopicPartition(String topic, int partition) {
   public String toString() {
     return topic + "-" + partition;
   }
-
-  /** A record's own would be the same for {@code t1-31} and {@code t2-0}. */
-  @Override
-  public int hashCode() {
-    return topic.hashCode() * 0x9E3779B1 + partition;
-  }
-
-  @Override
-  public boolean equals(Object other) {
-    return other instanceof TopicPartition that
-        && partition == that.partition
-        && topic.equals(that.topic);
-  }
 }

@@ -37,7 +37,9 @@ public final class CheckpointFormat {
    */
   public static List<String[]> decode(Path file, ByteBuffer content, int fieldCount)
       throws MalformedFileException {
-    List<String> lines = UTF_8.decode(content).toString().lines().toList();
+    byte[] bytes = new byte[content.remaining()];
+    content.get(bytes);
+    List<String> lines = new String(bytes, UTF_8).lines().toList();
     if (lines.size() < HEADER_LINES) {
       throw new MalformedFileException(file, "the header is truncated");
     }

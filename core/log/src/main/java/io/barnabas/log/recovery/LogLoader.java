@@ -69,8 +69,8 @@ public final class LogLoader {
   public LoadedLog open(Volume volume) throws IOException {
     boolean rewrites = journaled.isCut() || !journaled.appends().isEmpty();
     LoadedLog loaded;
-    try (ListedFolder listed = new ListedFolder(volume, identity.folder())) {
-      loaded = load(listed, Long.MAX_VALUE, rewrites);
+    try {
+      loaded = load(volume, Long.MAX_VALUE, rewrites);
     } catch (IOException e) {
       if (Corruption.in(e).isPresent() || !truncateUnreadable(volume)) {
         throw e;

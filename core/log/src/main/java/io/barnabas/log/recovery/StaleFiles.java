@@ -40,7 +40,7 @@ final class StaleFiles {
   private final LeaderEpochs epochs;
   private final boolean isOverCopy;
   private List<Volume.Entry> entries = List.of();
-  private List<String> names = List.of();
+
   private NavigableSet<Long> logs = new TreeSet<>();
 
   StaleFiles(
@@ -57,6 +57,9 @@ final class StaleFiles {
 
   /** Returns the folder's entries afterwards. */
   List<Volume.Entry> clear(List<Volume.Entry> listed) throws IOException {
+    if (!isOverCopy && hasOneSegment(listed)) {
+      return listed;
+    }
     take(listed);
     settleSwaps();
     if (isOverCopy && isOfDeletedTopic()) {
@@ -82,6 +85,23 @@ final class StaleFiles {
       }
     }
     return entries;
+  }
+
+  /** Only a swap or a later segment can be stale. */
+  private static boolean hasOneSegment(List<Volume.Entry> listed) {
+    String first = null;
+    for (Volume.Entry entry : listed) {
+      String name = entry.name();
+      if (name.endsWith(SegmentPaths.LOG) || name.endsWith(SegmentPaths.OFFSET_INDEX)) {
+        first = first == null ? name : first;
+        if (!name.regionMatches(0, first, 0, first.indexOf('.') + 1)) {
+          return false;
+        }
+      } else if (name.endsWith(SwapFiles.SWAP)) {
+        return false;
+      }
+    }
+    return true;
   }
 
   /** Spares a start reading every segment: one that has replaced the next was written after it. */
@@ -279,12 +299,12 @@ final class StaleFiles {
 
   private void take(List<Volume.Entry> listed) {
     entries = listed;
-    names = listed.stream().map(Volume.Entry::name).toList();
+
     logs = bases(SegmentPaths.LOG);
   }
 
   private NavigableSet<Long> bases(String suffix) {
-    return MissingSegments.bases(names, suffix);
+    return MissingSegments.bases(entries.stream().map(Volume.Entry::name).toList(), suffix);
   }
 
   private SegmentPaths paths(long base) {

@@ -87,7 +87,7 @@ class LogDirectoryTest {
     LogDirectory directory = open();
     fixture.await(directory.write(META));
     fixture.await(
-        directory.write(
+        directory.update(
             CheckpointFile.HIGH_WATERMARK, Map.of(PARTITION, 5L, new TopicPartition("a", 0), 6L)));
     assertThat(content("meta.properties"))
         .isEqualTo(

@@ -1,5 +1,6 @@
 package io.barnabas.broker.storage;
 
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -34,6 +36,9 @@ import org.slf4j.LoggerFactory;
  */
 public final class StrayLogs {
   private static final Logger log = LoggerFactory.getLogger(StrayLogs.class);
+
+  /** The start waits for a read in each folder, so many are shared among the disk threads. */
+  private static final int FOLDERS_PER_LANE = 1_000;
 
   private final Shard shard;
   private final LogDirs logDirs;
@@ -165,14 +170,24 @@ public final class StrayLogs {
   static CompletionStage<List<TopicPartition>> putAside(
       Shard shard, Path path, Map<TopicPartition, Optional<Uuid>> expected) {
     String suffix = "." + shard.randomness().nextUuid().toString().replace("-", "") + "-stray";
-    return shard.disk().laneOf(path).submit(volume -> putAside(volume, path, expected, suffix));
+    List<CompletionStage<List<TopicPartition>>> parts = new ArrayList<>();
+    for (var part :
+        expected.entrySet().stream().gather(Gatherers.windowFixed(FOLDERS_PER_LANE)).toList()) {
+      Lane lane =
+          parts.isEmpty() ? shard.disk().laneOf(path) : shard.disk().of(path).lane(parts.size());
+      parts.add(lane.submit(volume -> putAside(volume, path, part, suffix)));
+    }
+    return Stages.gather(parts).thenApply(all -> all.stream().flatMap(List::stream).toList());
   }
 
   private static List<TopicPartition> putAside(
-      Volume volume, Path directory, Map<TopicPartition, Optional<Uuid>> expected, String suffix)
+      Volume volume,
+      Path directory,
+      List<Map.Entry<TopicPartition, Optional<Uuid>>> expected,
+      String suffix)
       throws IOException {
     List<TopicPartition> strays = new ArrayList<>();
-    for (Map.Entry<TopicPartition, Optional<Uuid>> entry : expected.entrySet()) {
+    for (Map.Entry<TopicPartition, Optional<Uuid>> entry : expected) {
       Path folder = directory.resolve(entry.getKey().toString());
       if (isStray(volume, folder, entry.getValue())) {
         log.warn("{} is not the log of a current replica; it is kept as a stray", folder);

@@ -103,4 +103,26 @@ class ActivePartitionsTest {
     assertThat(faults.all()).isEmpty();
     assertThat(active.list()).isEmpty();
   }
+
+  @Test
+  void idlePartitionsAreNeverVisitedAllAtOnce() {
+    List<PartitionLog> visited = new ArrayList<>();
+    active.activateNext(60);
+    active.limitBy(visited::add);
+    assertThat(visited).hasSize(Math.ceilDiv(ActivePartitions.LARGE_SHARD, 60));
+  }
+
+  @Test
+  void producersExpireInEveryPartitionOfALargeShard() {
+    for (PartitionLog log : partitions.logs()) {
+      var batch =
+          new RecordBatchBuilder().producer(1, (short) 0, 0).add(0, null, ByteBuffer.allocate(1));
+      log.append(batch.build(), 0, AppendOrigin.CLIENT);
+    }
+    pass(30);
+    assertThat(partitions.logs()).allMatch(log -> log.producers().count() == 1);
+    partitions.expireProducersEvery(2_000);
+    pass(3);
+    assertThat(partitions.logs()).allMatch(log -> log.producers().count() == 0);
+  }
 }

@@ -1,4 +1,4 @@
-package io.barnabas.log.recovery;
+package io.barnabas.log;
 
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The volume as one opening of a log sees it. Its checks look at the same few files, so names and
- * sizes come from one listing, and the last segment stays open. Writes and syncs go straight
- * through; once a name has changed, so does everything. Nobody else may change the folder.
- * Blocking.
+ * sizes come from one listing, and the last segment stays open, with its first block in memory.
+ * Writes and syncs go straight through; once a name has changed, so does everything. Nobody else
+ * may change the folder. Blocking.
  */
 final class ListedFolder implements Volume, Closeable {
   private final Volume volume;
@@ -140,6 +140,7 @@ final class ListedFolder implements Volume, Closeable {
   private final class ListedFile implements VolumeFile {
     private final String name;
     private @Nullable VolumeFile opened;
+    private @Nullable ByteBuffer firstBlock;
     private int owners;
 
     /** -1 where the file has to be asked. */
@@ -157,6 +158,7 @@ final class ListedFolder implements Volume, Closeable {
 
     private VolumeFile resizing() throws IOException {
       sizeBytes = -1;
+      firstBlock = null;
       entries = null;
       return file();
     }
@@ -174,7 +176,20 @@ final class ListedFolder implements Volume, Closeable {
 
     @Override
     public int read(ByteBuffer target, long position) throws IOException {
-      return target.hasRemaining() ? file().read(target, position) : 0;
+      if (!target.hasRemaining()) {
+        return 0;
+      }
+      if (!equals(lastSegment) || position + target.remaining() > Math.min(size(), BLOCK_BYTES)) {
+        return file().read(target, position);
+      }
+      if (firstBlock == null) {
+        ByteBuffer block = ByteBuffer.allocate((int) Math.min(size(), BLOCK_BYTES));
+        file().read(block, 0);
+        firstBlock = block.flip();
+      }
+      int count = Math.clamp(firstBlock.limit() - position, 0, target.remaining());
+      target.put(firstBlock.array(), (int) position, count);
+      return count;
     }
 
     @Override
@@ -189,6 +204,7 @@ final class ListedFolder implements Volume, Closeable {
 
     @Override
     public void sync() throws IOException {
+      firstBlock = null; // a failed write-back may have taken it
       file().sync();
     }
 
