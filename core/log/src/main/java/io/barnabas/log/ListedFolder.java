@@ -188,7 +188,7 @@ final class ListedFolder implements Volume, Closeable {
         firstBlock = block.flip();
       }
       int count = Math.clamp(firstBlock.limit() - position, 0, target.remaining());
-      target.put(firstBlock.array(), (int) position, count);
+      target.put(firstBlock.slice((int) Math.min(position, firstBlock.limit()), count));
       return count;
     }
 

@@ -1,6 +1,9 @@
 package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
@@ -12,7 +15,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 public final class ActivePartitions {
   /** Visiting fewer costs next to nothing. */
   static final int LARGE_SHARD = 1_000;
+
+  private static final int VISITS_PER_TURN = 500;
 
   private final Collection<HostedPartition> all;
   private final List<Entry> active = new ArrayList<>();
@@ -150,12 +158,13 @@ public final class ActivePartitions {
 
   /** Activates the next of so many equal parts of all partitions. */
   void activateNext(long parts) {
+    if (round.size() > all.size()) {
+      round.removeIf(partition -> partition.activity().isRemoved);
+    }
     if (round.isEmpty()) {
       round.addAll(all);
     }
-    for (long left = Math.ceilDiv(Math.max(all.size(), round.size()), parts);
-        left > 0 && !round.isEmpty();
-        left--) {
+    for (long left = Math.ceilDiv(all.size(), parts); left > 0 && !round.isEmpty(); left--) {
       round.remove().activity().activate();
     }
   }
@@ -199,5 +208,22 @@ public final class ActivePartitions {
             });
     unwritten.remove(directory);
     return changes;
+  }
+
+  /** Visits all partitions after each interval, with pauses in which the shard serves requests. */
+  void visitEvery(Tasks tasks, String task, long intervalMs, Consumer<HostedPartition> visit) {
+    List<HostedPartition> left = new ArrayList<>();
+    Supplier<CompletionStage<Long>> turn =
+        () -> {
+          if (left.isEmpty()) {
+            left.addAll(all);
+          }
+          var part = left.subList(Math.max(0, left.size() - VISITS_PER_TURN), left.size());
+          part.removeIf(it -> it.activity().isRemoved());
+          Defects.guardEach(part, visit);
+          part.clear();
+          return CompletableFuture.completedStage(left.isEmpty() ? intervalMs : 1);
+        };
+    tasks.loop(task, Backoff.fixed(intervalMs), turn).runIn(intervalMs);
   }
 }
