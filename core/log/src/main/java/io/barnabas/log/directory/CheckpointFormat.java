@@ -18,9 +18,12 @@ public final class CheckpointFormat {
 
   private CheckpointFormat() {}
 
+  static StringBuilder header(int entries) {
+    return new StringBuilder(VERSION).append('\n').append(entries).append('\n');
+  }
+
   public static ByteBuffer encode(List<String> entries) {
-    StringBuilder text = new StringBuilder();
-    text.append(VERSION).append('\n').append(entries.size()).append('\n');
+    StringBuilder text = header(entries.size());
     for (String entry : entries) {
       text.append(entry).append('\n');
     }
@@ -34,7 +37,9 @@ public final class CheckpointFormat {
    */
   public static List<String[]> decode(Path file, ByteBuffer content, int fieldCount)
       throws MalformedFileException {
-    List<String> lines = UTF_8.decode(content).toString().lines().toList();
+    byte[] bytes = new byte[content.remaining()];
+    content.get(bytes);
+    List<String> lines = new String(bytes, UTF_8).lines().toList();
     if (lines.size() < HEADER_LINES) {
       throw new MalformedFileException(file, "the header is truncated");
     }

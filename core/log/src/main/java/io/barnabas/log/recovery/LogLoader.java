@@ -302,6 +302,9 @@ public final class LogLoader {
     Path file = identity.folder().resolve(PartitionMetadata.FILE_NAME);
     PartitionMetadata expected = new PartitionMetadata(identity.topicId());
     ByteBuffer content = volume.exists(file) ? volume.readFully(file) : ByteBuffer.allocate(0);
+    if (content.equals(expected.encode())) {
+      return false;
+    }
     if (PartitionMetadata.isTorn(content)) {
       volume.createDirectories(identity.folder());
       markStart(volume);
