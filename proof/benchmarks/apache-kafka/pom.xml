@@ -12,7 +12,7 @@
 
   <properties>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
-    <apache.kafka.version>4.3.1</apache.kafka.version>
+    <apache.kafka.version>4.4.0</apache.kafka.version>
     <log4j.version>2.25.3</log4j.version>
   </properties>
 
@@ -25,11 +25,6 @@
     <dependency>
       <groupId>org.apache.kafka</groupId>
       <artifactId>kafka-tools</artifactId>
-      <version>${apache.kafka.version}</version>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.kafka</groupId>
-      <artifactId>connect-mirror</artifactId>
       <version>${apache.kafka.version}</version>
     </dependency>
     <!-- The logging back end of Kafka's own distribution, which the published artifact leaves to its user. -->

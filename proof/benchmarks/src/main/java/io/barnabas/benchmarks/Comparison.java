@@ -46,7 +46,7 @@ record Comparison(
         System.err.printf("%s, %s: %s%n", round, contestant.title(), row.name());
         long rowNanos = System.nanoTime();
         BrokerProcess.writeBackDirtyPages(data);
-        row.measure(session);
+        measure(row, session);
         tellTime(row.name(), rowNanos);
       }
       broker.kill(); // its data is not needed again
@@ -54,6 +54,17 @@ record Comparison(
     BrokerProcess.writeBackDirtyPages(data);
     DeviceFigures.awaitIdle(data);
     tellTime("the turn", turnNanos);
+  }
+
+  /** A row that fails does not cost the figures of the others. */
+  private static void measure(Row row, Session session) {
+    try {
+      row.measure(session);
+    } catch (IOException | RuntimeException e) {
+      e.printStackTrace(System.err);
+      session.note(row.name(), "failed: " + e);
+      session.results().markFailed();
+    }
   }
 
   private static void tellTime(String what, long startNanos) {

@@ -8,6 +8,7 @@ import io.barnabas.benchmarks.report.Results;
 import io.barnabas.benchmarks.row.Row;
 import io.barnabas.benchmarks.row.Rows;
 import io.barnabas.benchmarks.row.Session.Windows;
+import io.barnabas.benchmarks.row.SteadyRows;
 import io.barnabas.benchmarks.server.ApacheKafka;
 import io.barnabas.benchmarks.server.AsyncProfiler;
 import io.barnabas.benchmarks.server.Barnabas;
@@ -18,6 +19,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -39,19 +41,29 @@ import picocli.CommandLine.ParameterException;
     sortOptions = false)
 public final class Main implements Callable<Integer> {
   private static final Duration QUICK = Duration.ofSeconds(3);
+
+  /** Long enough that a lull of the compilers does not end a warm-up. */
+  private static final Duration STEADY_STEP = Duration.ofSeconds(4);
+
   private static final List<Metric> CHARTED =
       List.of(
-          Metric.PRODUCER_TOOL,
-          Metric.CONSUMER_TOOL,
-          Metric.FRESH,
-          Metric.FRESH_LARGE,
-          Metric.UNCACHED,
+          Metric.PLAIN_CPU,
+          Metric.COMPRESSED_CPU,
+          Metric.ENCRYPTED_CPU,
+          Metric.GROUPS_CPU,
+          Metric.NARROW_CPU,
+          Metric.WIDE_CPU,
+          Metric.NODES_NARROW_CPU,
+          Metric.NODES_WIDE_CPU,
+          Metric.HIGHEST_RATE,
+          Metric.CLIENT_TRANSACTIONS,
+          Metric.COMPACTION,
+          Metric.START,
+          Metric.IDLE_MEMORY,
           Metric.FETCH,
-          Metric.JOURNAL_MANY,
           Metric.LARGE,
           Metric.MEDIUM,
-          Metric.SMALL,
-          Metric.PIPELINED);
+          Metric.QUIET_P99);
 
   @Option(names = "--quick", description = "One round of windows of 3 seconds.")
   private boolean quick;
@@ -59,7 +71,7 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--headline",
       description =
-          "The table of docs/benchmarks.md, for all four brokers. Its chart goes to proof/benchmarks/target/benchmarks.svg.")
+          "The table of docs/benchmarks.md. Its chart goes to proof/benchmarks/target/benchmarks.svg.")
   private boolean isHeadline;
 
   @Option(
@@ -76,12 +88,14 @@ public final class Main implements Callable<Integer> {
 
   @Option(
       names = "--seconds",
-      description = "Length of a measured window. Default: 10, and 3 with --headline")
+      description =
+          "Length of a measured window. Default: 10; 8 for everyday loads; 3 for the other rows of --headline")
   private @Nullable Integer seconds;
 
   @Option(
       names = "--warm-up",
-      description = "Seconds of load before each window. Default: 8, and 1 to 5 with --headline")
+      description =
+          "Seconds of load before each window. Default: 8, which everyday loads multiply for their bound; 1 to 5 for the other rows of --headline")
   private @Nullable Integer warmUpSeconds;
 
   @Option(
@@ -154,7 +168,8 @@ public final class Main implements Callable<Integer> {
     List<Contestant> contestants = contestants(target);
     try {
       for (Part part : parts()) {
-        new Comparison(contestants, part.rows(), windows(), data, profiler(target))
+        new Comparison(
+                takingPart(contestants, part), part.rows(), windows(part), data, profiler(target))
             .run(part.rounds(), results);
       }
     } catch (IOException | RuntimeException e) {
@@ -176,16 +191,35 @@ public final class Main implements Callable<Integer> {
         .generatorShares()
         .forEach(
             (row, share) -> System.err.printf(Locale.ROOT, "- %s: %.0f %%%n", row, 100 * share));
-    return 0;
+    return results.hasFailed() ? 1 : 0;
   }
 
   /** Rows that share their brokers' processes. */
-  private record Part(List<Row> rows, int rounds) {}
+  private record Part(List<Row> rows, int rounds) {
+    boolean isSteady() {
+      return rows.stream().allMatch(SteadyRows::contains);
+    }
+  }
+
+  private List<Contestant> takingPart(List<Contestant> contestants, Part part) {
+    boolean encrypts = part.rows().stream().anyMatch(Row::isEncrypted);
+    boolean takesVariants = !isHeadline || !part.isSteady();
+    return contestants.stream()
+        .filter(it -> takesVariants || it.hasDefaults())
+        .map(it -> encrypts ? it.encrypting() : it)
+        .toList();
+  }
 
   private List<Part> parts() {
     int count = quick ? 1 : rounds;
     if (isHeadline && (isOrdinaryDisk || !only.isEmpty())) {
       throw new ParameterException(new CommandLine(this), "--headline chooses its rows itself");
+    }
+    if (isHeadline) {
+      return List.of(
+          new Part(SteadyRows.ONE_BROKER, count),
+          new Part(rows(), count),
+          new Part(SteadyRows.OWN_BROKERS, count));
     }
     if (!isOrdinaryDisk) {
       return List.of(new Part(rows(), count));
@@ -221,11 +255,7 @@ public final class Main implements Callable<Integer> {
             "barnabas-pagecache",
             new Barnabas(
                 Contestant.BARNABAS_PAGECACHE, home, List.of("log.durability=pagecache"), false));
-    boolean encrypts = rows().stream().anyMatch(Row::isEncrypted);
-    return brokers.stream()
-        .map(name -> known(known.get(name), "--brokers", name))
-        .map(contestant -> encrypts ? contestant.encrypting() : contestant)
-        .toList();
+    return brokers.stream().map(name -> known(known.get(name), "--brokers", name)).toList();
   }
 
   private List<Row> rows() {
@@ -245,9 +275,14 @@ public final class Main implements Callable<Integer> {
     return value;
   }
 
-  private Windows windows() {
+  private Windows windows(Part part) {
     if (quick) {
       return new Windows(QUICK, QUICK, QUICK);
+    }
+    if (part.isSteady()) {
+      Duration bound = secondsOr(warmUpSeconds, 8);
+      return new Windows(
+          Collections.min(List.of(STEADY_STEP, bound)), bound, secondsOr(seconds, 8));
     }
     return new Windows(
         secondsOr(warmUpSeconds, isHeadline ? 1 : 8),

@@ -7,7 +7,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
- * The medians of brokers side by side, the ratio of ours to the one compared with, and the targets.
+ * The medians of brokers side by side, the ratio of ours to the one compared with, and the notes.
  */
 public final class MarkdownTable {
   private static final String MISSING = "–";
@@ -22,7 +22,7 @@ public final class MarkdownTable {
    *
    * @param brokers the columns
    * @param theirs the broker to compare with
-   * @param ours the broker that has targets
+   * @param ours the broker whose figure is divided by theirs
    */
   public MarkdownTable(Results results, List<String> brokers, String theirs, String ours) {
     this.results = results;
@@ -34,12 +34,15 @@ public final class MarkdownTable {
   /** A row for each metric that was measured, in the order of {@link Metric}. */
   public String render() {
     StringBuilder out = new StringBuilder();
-    out.append("| work | unit | %s | ratio | target | |\n".formatted(String.join(" | ", brokers)));
-    out.append("| --- | --- | %s---: | ---: | --- |\n".formatted("---: | ".repeat(brokers.size())));
+    out.append("| work | unit | %s | ratio |\n".formatted(String.join(" | ", brokers)));
+    out.append("| --- | --- | %s---: |\n".formatted("---: | ".repeat(brokers.size())));
     for (Metric metric : Metric.values()) {
       if (brokers.stream().anyMatch(broker -> results.median(metric, broker).isPresent())) {
         out.append(row(metric));
       }
+    }
+    if (!results.notes().isEmpty()) {
+      out.append("\n").append(joined("", results.notes(), note -> "- " + note + "\n"));
     }
     return out.toString();
   }
@@ -49,20 +52,12 @@ public final class MarkdownTable {
     OptionalDouble b = results.median(metric, ours);
     // A figure that is shown as zero gives no ratio.
     boolean both = b.isPresent() && a.orElse(0) >= 0.5 / Math.pow(10, metric.decimals());
-    return "| %s | %s | %s | %s | %s | %s |\n"
+    return "| %s | %s | %s | %s |\n"
         .formatted(
             metric.title(),
             metric.unit(),
             joined(" | ", brokers, broker -> figure(metric, results.median(metric, broker))),
-            both ? String.format(Locale.ROOT, "%.2f", b.getAsDouble() / a.getAsDouble()) : MISSING,
-            joined(", ", metric.targets(), target -> target.text(metric.unit())),
-            joined(", ", metric.targets(), target -> verdict(metric, target)));
-  }
-
-  private String verdict(Metric metric, Target target) {
-    OptionalDouble measure = target.yardstick().in(results, metric, theirs, ours);
-    return target.verdict(
-        results.median(metric, ours).orElse(Double.NaN), measure.orElse(Double.NaN));
+            both ? String.format(Locale.ROOT, "%.2f", b.getAsDouble() / a.getAsDouble()) : MISSING);
   }
 
   private static <T> String joined(String between, List<T> parts, Function<T, String> words) {
@@ -70,8 +65,6 @@ public final class MarkdownTable {
   }
 
   private static String figure(Metric metric, OptionalDouble value) {
-    return value.isEmpty()
-        ? MISSING
-        : String.format(Locale.ROOT, "%,." + metric.decimals() + "f", value.getAsDouble());
+    return value.isEmpty() ? MISSING : metric.format(value.getAsDouble());
   }
 }

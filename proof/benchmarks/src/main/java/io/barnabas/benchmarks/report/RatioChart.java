@@ -3,7 +3,7 @@ package io.barnabas.benchmarks.report;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws our rates as multiples of another broker's, a bar for each metric, as SVG. */
+/** Draws how many times better we do than another broker, a bar for each metric, as SVG. */
 public record RatioChart(Results results, List<Metric> metrics, String theirs, String ours) {
   private static final int WIDTH = 860;
   private static final int LABEL_WIDTH = 420;
@@ -17,7 +17,8 @@ public record RatioChart(Results results, List<Metric> metrics, String theirs, S
         metrics.stream()
             .filter(
                 it ->
-                    results.median(it, ours).isPresent() && results.median(it, theirs).isPresent())
+                    results.median(it, ours).orElse(0) > 0
+                        && results.median(it, theirs).orElse(0) > 0)
             .toList();
   }
 
@@ -54,14 +55,15 @@ public record RatioChart(Results results, List<Metric> metrics, String theirs, S
     svg.append(line("<path d='M%.0f %dV%d' stroke='black'/>", even, TOP - 8, bottom));
     return svg.append(
             line(
-                "<text x='%.0f' y='%d' text-anchor='middle'>Rate of %s; %s = 1</text></svg>",
-                even, TOP - 14, ours, theirs))
+                "<text x='%.0f' y='%d' text-anchor='middle'>%s, times the rate, or times less CPU, time or memory; %s = 1</text></svg>",
+                WIDTH / 2.0, TOP - 14, ours, theirs))
         .toString();
   }
 
   private double ratio(Metric metric) {
-    return results.median(metric, ours).orElseThrow()
-        / results.median(metric, theirs).orElseThrow();
+    double ratio =
+        results.median(metric, ours).orElseThrow() / results.median(metric, theirs).orElseThrow();
+    return metric.isRate() ? ratio : 1 / ratio;
   }
 
   @SuppressWarnings("AnnotateFormatMethod")

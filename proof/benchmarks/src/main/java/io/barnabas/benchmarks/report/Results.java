@@ -16,6 +16,25 @@ public final class Results {
   private final Map<String, Double> generatorShares = new LinkedHashMap<>();
 
   private final ThreadTable threads = new ThreadTable();
+  private final List<String> notes = new ArrayList<>();
+  private boolean hasFailed;
+
+  public void markFailed() {
+    hasFailed = true;
+  }
+
+  public boolean hasFailed() {
+    return hasFailed;
+  }
+
+  public void addNote(String note) {
+    notes.add(note);
+  }
+
+  /** What a reader of the figures must know, such as a rate that was not held. */
+  public List<String> notes() {
+    return List.copyOf(notes);
+  }
 
   public ThreadTable threads() {
     return threads;

@@ -1,8 +1,6 @@
 package io.barnabas.benchmarks.row;
 
-import io.barnabas.benchmarks.server.Contestant;
 import java.io.IOException;
-import java.util.List;
 
 /**
  * A read row of the headline run. Only the brokers with default settings take part, as the others
@@ -18,8 +16,7 @@ record HeadlineReadRow(Row row) implements Row {
 
   @Override
   public void measure(Session session) throws IOException {
-    if (List.of(Contestant.APACHE_KAFKA, Contestant.BARNABAS)
-        .contains(session.contestant().title())) {
+    if (session.contestant().hasDefaults()) {
       row.measure(session.warmingUpLonger(MAX_WARM_UPS));
     }
   }

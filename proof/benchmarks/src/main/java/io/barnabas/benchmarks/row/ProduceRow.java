@@ -108,7 +108,7 @@ record ProduceRow(
       List<ProduceWorkload> workloads = connect(generator, admin, batch);
       long requestBytes = (long) batch.sizeInBytes() * shape.batchesPerRequest();
       long atMost = MAX_BYTES / requestBytes;
-      session.warmUp(generator, () -> acknowledged(workloads), atMost);
+      session.warmUp(name(), generator, () -> acknowledged(workloads), atMost);
       DeviceMeter meter = new DeviceMeter(session);
       long before = acknowledged(workloads);
       Session.Measurement window =

@@ -27,12 +27,22 @@ record ReplicatedTopic(ThreeNodes cluster, Uuid id) {
   }
 
   static ReplicatedTopic create(ThreeNodes cluster, String name, int replicas) throws IOException {
+    awaitInSync(cluster);
     try (AdminConnection admin = AdminConnection.open(cluster.node(0).address())) {
-      long startNs = System.nanoTime();
-      while (!isWhole(admin.metadata())) {
-        pause(startNs);
-      }
       return new ReplicatedTopic(cluster, admin.createTopic(name, ProduceRow.PARTITIONS, replicas));
+    }
+  }
+
+  static void awaitInSync(ThreeNodes cluster) throws IOException {
+    long startNs = System.nanoTime();
+    while (!isInSync(cluster)) {
+      pause(startNs);
+    }
+  }
+
+  static boolean isInSync(ThreeNodes cluster) throws IOException {
+    try (AdminConnection admin = AdminConnection.open(cluster.node(0).address())) {
+      return isWhole(admin.metadata());
     }
   }
 

@@ -114,6 +114,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
               .metering(Metric.MEDIUM_AMPLIFICATION, Metric.MEDIUM_WRITES),
           produce("batches-1mb", Metric.LARGE, LARGE)
               .metering(Metric.LARGE_AMPLIFICATION, Metric.LARGE_WRITES),
+          new OverwriteRow(),
           new SustainedDiskRow(CATCH_UP_GIGABYTES * GIGABYTE),
           new ZeroFillRow(),
           new BacklogRow(CATCH_UP_GIGABYTES * GIGABYTE),
@@ -147,27 +148,19 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
   }
 
   /**
-   * What a new user measures first. Gigabytes come late, as a virtual disk stays busy after them.
-   * Kafka's tools come when the code for both produce and fetch is compiled.
+   * The headline rows of the raw generator. Gigabytes come late, as a virtual disk stays busy after
+   * them.
    */
   public List<Row> headline() {
     return List.of(
         new StartRow(0),
         named("memory-idle"),
         named("warm-up"),
-        named("singles-pipelined"),
-        named("singles"),
         named("quiet-p99"),
-        named("journal-200"),
         named("batches-16kb"),
         new HeadlineReadRow(named("fetch")),
-        named("perf-tools"),
-        new HeadlineReadRow(
-            new FirstReadRow(
-                "fresh-1gb-then-uncached", GIGABYTE, List.of(FRESH, UNCACHED, UNCACHED_ALONE))),
-        new HeadlineReadRow(named("fresh-3gb")),
         named("batches-1mb"),
-        new SustainedDiskRow(GIGABYTE));
+        named("disk-overwrite"));
   }
 
   private Row named(String name) {
@@ -212,10 +205,13 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new ManyPartitionsRow("partitions-20000", 2, 10_000));
     return Stream.of(
             EVERYDAY,
+            SteadyRows.ONE_BROKER,
             ENCRYPTED,
             DURABLE,
             ORDINARY_DISK,
             FIRST_READS,
+            SteadyRows.OWN_BROKERS,
+            SteadyRows.HALVES,
             List.of(CLIENTS, BEYOND_MEMORY),
             restarts)
         .flatMap(List::stream)

@@ -51,6 +51,13 @@ public record Session(
 
   void record(Metric metric, double figure) {
     results.add(metric, contestant.title(), figure);
+    System.err.println("  = " + metric.describe(figure));
+  }
+
+  /** Adds a caveat below the table. */
+  public void note(String row, String text) {
+    results.addNote("%s, `%s`: %s".formatted(contestant.title(), row, text));
+    System.err.printf("  ! %s: %s%n", row, text);
   }
 
   void record(Metric p50, Metric p99, Histogram nanos) {
@@ -58,9 +65,7 @@ public record Session(
     record(p99, nanos.getValueAtPercentile(99) / 1e6);
   }
 
-  /**
-   * The machine alone is measured once a round, in the turn of the broker whose aims refer to it.
-   */
+  /** The machine alone is measured once a round, in the turn of Barnabas. */
   boolean measuresMachine() {
     return contestant.title().equals(Contestant.BARNABAS);
   }
@@ -99,7 +104,7 @@ public record Session(
    */
   Measurement measure(String row, LoadGenerator generator, LongSupplier counter, long atMost)
       throws IOException {
-    warmUp(generator, counter, atMost);
+    warmUp(row, generator, counter, atMost);
     return window(row, generator, counter, atMost);
   }
 
@@ -122,11 +127,13 @@ public record Session(
     return new Measurement(count, nanos / 1e9, cpu);
   }
 
-  void warmUp(LoadGenerator generator, LongSupplier counter, long atMost) throws IOException {
-    WarmUp.run(
-        () -> warmUpOnce(generator, counter, atMost),
-        broker.figures()::compilerSeconds,
-        windows.maxWarmUp());
+  void warmUp(String row, WarmUp.Load load, WarmUp.Compilers compilers) throws IOException {
+    WarmUp.run(load, compilers, windows.maxWarmUp()).ifPresent(remark -> note(row, remark));
+  }
+
+  void warmUp(String row, LoadGenerator generator, LongSupplier counter, long atMost)
+      throws IOException {
+    warmUp(row, () -> warmUpOnce(generator, counter, atMost), broker.figures()::compilerSeconds);
   }
 
   private void warmUpOnce(LoadGenerator generator, LongSupplier counter, long atMost)

@@ -36,7 +36,7 @@ record TieredProduceRow(ProduceRow load) implements Row {
           session.measure(name() + "-before", generator, bytes, ProduceRow.MAX_BYTES).perSecond()
               / 1e6);
       tiering.enable(name(), -2);
-      session.warmUp(generator, bytes, ProduceRow.MAX_BYTES);
+      session.warmUp(name(), generator, bytes, ProduceRow.MAX_BYTES);
       long uploaded = store.receivedBytes();
       Session.Measurement window = session.window(name(), generator, bytes, ProduceRow.MAX_BYTES);
       session.record(Metric.TIERED_PRODUCE, window.perSecond() / 1e6);

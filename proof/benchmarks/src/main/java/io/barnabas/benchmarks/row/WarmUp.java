@@ -3,6 +3,7 @@ package io.barnabas.benchmarks.row;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Optional;
 
 /** Loads JVMs until their compilers have little left to do. */
 final class WarmUp {
@@ -21,8 +22,8 @@ final class WarmUp {
     double seconds() throws IOException;
   }
 
-  /** Tells on standard error how far it got, as the limit may come first. */
-  static void run(Load load, Compilers compilers, Duration limit) throws IOException {
+  /** Returns a remark on how far it got, if the limit came first. */
+  static Optional<String> run(Load load, Compilers compilers, Duration limit) throws IOException {
     long startNanos = System.nanoTime();
     double share;
     do {
@@ -31,11 +32,16 @@ final class WarmUp {
       load.run();
       share = (compilers.seconds() - before) / secondsSince(beforeNanos);
     } while (share > WARM_SHARE && secondsSince(startNanos) < limit.toSeconds());
-    System.err.printf(
-        Locale.ROOT,
-        "  warmed up for %.0f s; compilers take %.0f %% of a core%n",
-        secondsSince(startNanos),
-        100 * share);
+    String progress =
+        String.format(
+            Locale.ROOT,
+            "warmed up for %.0f s; compilers take %.0f %% of a core",
+            secondsSince(startNanos),
+            100 * share);
+    System.err.println("  " + progress);
+    return share > WARM_SHARE
+        ? Optional.of("the warm-up hit its bound: " + progress)
+        : Optional.empty();
   }
 
   private static double secondsSince(long nanos) {

@@ -131,7 +131,7 @@ public record ApacheKafka(
     command.addAll(
         List.of(
             "-cp",
-            classPath(),
+            libraries.resolveSibling("mirror/*").toString(),
             "org.apache.kafka.connect.mirror.MirrorMaker",
             settings.toString()));
     return command;

@@ -32,6 +32,7 @@ public final class BrokerProcess implements AutoCloseable {
 
   private final List<String> command;
   private final Process process;
+  private final ProcessFigures figures;
   private final Path folder;
   private final InetSocketAddress address;
   private final Thread endWithJvm;
@@ -41,6 +42,7 @@ public final class BrokerProcess implements AutoCloseable {
       List<String> command, Process process, Path folder, InetSocketAddress address) {
     this.command = command;
     this.process = process;
+    this.figures = new ProcessFigures(process.pid());
     this.folder = folder;
     this.address = address;
     this.endWithJvm = new Thread(process::destroyForcibly);
@@ -115,7 +117,7 @@ public final class BrokerProcess implements AutoCloseable {
   }
 
   public ProcessFigures figures() {
-    return new ProcessFigures(process.pid());
+    return figures;
   }
 
   /** Seconds from the start of the process to its first answer, to ApiVersions. */

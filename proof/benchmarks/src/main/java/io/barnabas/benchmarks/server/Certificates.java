@@ -11,10 +11,15 @@ import java.time.Instant;
 import java.util.List;
 
 /** The key of a broker that encrypts; the load generator believes any. */
-final class Certificates {
+public final class Certificates {
   private static final Duration HOUR = Duration.ofHours(1);
 
   private Certificates() {}
+
+  /** The certificate that clients of the broker in that folder trust. */
+  public static Path authorityIn(Path folder) {
+    return folder.resolve("authority.pem");
+  }
 
   /** Makes a key in a broker's folder, and gives the settings that name it, the same for both. */
   static List<String> settings(Path folder) throws IOException {
@@ -25,6 +30,7 @@ final class Certificates {
           authority.issue("CN=broker", List.of("localhost"), from, HOUR.multipliedBy(24));
       Path file = folder.resolve("broker.pem");
       Files.writeString(file, broker.keyPem() + broker.certificatePem());
+      Files.writeString(authorityIn(folder), authority.identity().certificatePem());
       return List.of("ssl.keystore.type=PEM", "ssl.keystore.location=" + file);
     } catch (GeneralSecurityException e) {
       throw new IOException(e);

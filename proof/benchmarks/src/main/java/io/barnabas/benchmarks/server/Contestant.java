@@ -7,7 +7,7 @@ import java.util.List;
 /** A broker that can be started for a comparison. */
 public sealed interface Contestant permits ApacheKafka, Barnabas {
   /** What the table calls the broker to compare with. */
-  String APACHE_KAFKA = "Apache Kafka 4.3.1";
+  String APACHE_KAFKA = "Apache Kafka 4.4.0";
 
   /** The same, syncing after every batch. */
   String KAFKA_SYNCING = APACHE_KAFKA + ", syncing";
@@ -37,6 +37,11 @@ public sealed interface Contestant permits ApacheKafka, Barnabas {
 
   /** How the table calls it. */
   String title();
+
+  /** False for the variants that differ in when they sync. */
+  default boolean hasDefaults() {
+    return title().equals(APACHE_KAFKA) || title().equals(BARNABAS);
+  }
 
   /**
    * Does what must be done once before the first start, and gives the command that starts the

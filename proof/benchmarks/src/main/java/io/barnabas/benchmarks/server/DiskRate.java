@@ -3,7 +3,10 @@ package io.barnabas.benchmarks.server;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -62,8 +65,48 @@ public final class DiskRate {
     int pieces = PIECES / files;
     Callable<Void> growing = () -> growSynced(folder, pieces);
     long start = System.nanoTime();
-    try (ExecutorService threads = Executors.newFixedThreadPool(files)) {
-      for (Future<Void> done : threads.invokeAll(Collections.nCopies(files, growing))) {
+    runTogether(Collections.nCopies(files, growing));
+    return (double) files * pieces * PIECE_BYTES / ((System.nanoTime() - start) / 1e9);
+  }
+
+  /** Of writers that each overwrite a file of their own, 1 MB and a sync at a time. */
+  public static double overwrittenBytesPerSecond(Path folder, int writers, Duration time)
+      throws IOException {
+    int pieces = PIECES / writers;
+    List<RawFile> files = new ArrayList<>();
+    try {
+      for (int i = 0; i < writers; i++) {
+        files.add(RawFile.filled(folder, pieces));
+      }
+      AtomicLong bytes = new AtomicLong();
+      long start = System.nanoTime();
+      runTogether(
+          files.stream()
+              .<Callable<Void>>map(file -> () -> overwrite(file, pieces, time, bytes))
+              .toList());
+      return bytes.get() / ((System.nanoTime() - start) / 1e9);
+    } finally {
+      for (RawFile file : files) {
+        file.close();
+      }
+    }
+  }
+
+  private static Void overwrite(RawFile file, int pieces, Duration time, AtomicLong bytes)
+      throws IOException {
+    ByteBuffer piece = RawFile.piece();
+    long start = System.nanoTime();
+    for (long i = 0; i == 0 || System.nanoTime() - start < time.toNanos(); i++) {
+      file.write(piece, (i % pieces) * PIECE_BYTES);
+      file.sync();
+      bytes.addAndGet(PIECE_BYTES);
+    }
+    return null;
+  }
+
+  private static void runTogether(List<Callable<Void>> writers) throws IOException {
+    try (ExecutorService threads = Executors.newFixedThreadPool(writers.size())) {
+      for (Future<Void> done : threads.invokeAll(writers)) {
         done.get();
       }
     } catch (ExecutionException e) {
@@ -72,7 +115,6 @@ public final class DiskRate {
       Thread.currentThread().interrupt();
       throw new IOException("Interrupted while the disk is measured", e);
     }
-    return (double) files * pieces * PIECE_BYTES / ((System.nanoTime() - start) / 1e9);
   }
 
   private static Void growSynced(Path folder, int pieces) throws IOException {

@@ -16,6 +16,9 @@ public final class ProcessFigures {
 
   private final Path folder;
 
+  /** As last seen. A JVM ends idle compiler threads, whose time stays in that of the process. */
+  private final Map<Path, Double> compilers = new HashMap<>();
+
   /** Figures of the process with {@code pid}, for as long as it lives. */
   public ProcessFigures(long pid) {
     this.folder = Path.of("/proc", Long.toString(pid));
@@ -26,12 +29,22 @@ public final class ProcessFigures {
     return cpuSeconds(Files.readString(folder.resolve("stat")));
   }
 
-  /** The part of {@link #cpuSeconds()} that a JVM's living compiler threads have used. */
+  /** The part of {@link #cpuSeconds()} that a JVM's compiler threads have used. */
   public double compilerSeconds() throws IOException {
-    return threadSeconds().entrySet().stream()
-        .filter(thread -> thread.getKey().contains(" CompilerThre"))
-        .mapToDouble(Map.Entry::getValue)
-        .sum();
+    try (Stream<Path> threads = Files.list(folder.resolve("task"))) {
+      for (Path thread : threads.toList()) {
+        String stat = statOf(thread);
+        if (stat.contains(" CompilerThre")) {
+          compilers.put(thread, cpuSeconds(stat));
+        }
+      }
+    }
+    return compilers.values().stream().mapToDouble(Double::doubleValue).sum();
+  }
+
+  /** CPU time without that of the JIT compilers. */
+  public double workSeconds() throws IOException {
+    return cpuSeconds() - compilerSeconds();
   }
 
   /** CPU time of each living thread. Linux cuts names to 15 characters; equal ones get a prime. */

@@ -1,0 +1,128 @@
+package io.barnabas.benchmarks.client;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.HdrHistogram.Histogram;
+import org.HdrHistogram.Recorder;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Kafka's producers at a fixed rate, and groups that read along. The schedule ignores responses,
+ * and latency counts from when a record was due, so a stall is charged to all that it held up.
+ */
+public final class SteadyClients implements AutoCloseable {
+  /** Waking for each record of a high rate would take the cores from the broker. */
+  private static final long MIN_PAUSE_NANOS = 500_000;
+
+  private final String topic;
+  private final List<KafkaProducer<byte[], byte[]>> producers;
+  private final List<ReadingGroup> groups;
+  private final JsonRecords records = new JsonRecords();
+  private final Tally sent = new Tally();
+  private final Tally answered = new Tally();
+  private final Recorder ackNanos = new Recorder(3);
+  private final Recorder endToEndNanos = new Recorder(3);
+  private volatile @Nullable Exception failure;
+
+  /**
+   * The figures of one run.
+   *
+   * @param rateShare the rate until the last record was consumed, over the rate that was asked for
+   */
+  public record Outcome(double rateShare, Histogram ackNanos, Histogram endToEndNanos) {
+    public boolean heldRate() {
+      return rateShare >= 0.97;
+    }
+  }
+
+  /** Creates the topic, too. */
+  public SteadyClients(Endpoint endpoint, String topic, int replicas, Traffic traffic) {
+    this.topic = topic;
+    endpoint.create(new NewTopic(topic, traffic.partitions(), (short) replicas));
+    producers =
+        Stream.generate(() -> endpoint.producer(traffic.producerSettings()))
+            .limit(traffic.producers())
+            .toList();
+    groups =
+        IntStream.range(0, traffic.groups())
+            .mapToObj(it -> new ReadingGroup(endpoint, topic, it, endToEndNanos))
+            .toList();
+  }
+
+  /** Has each producer write to each partition, so that no window pays for a log's first record. */
+  public void prime() {
+    for (var producer : producers) {
+      for (var partition : producer.partitionsFor(topic)) {
+        var record = records.next(topic, System.nanoTime());
+        send(
+            producer,
+            new ProducerRecord<>(topic, partition.partition(), record.key(), record.value()));
+      }
+    }
+    drain();
+    ackNanos.reset();
+    endToEndNanos.reset();
+  }
+
+  /**
+   * Sends what is due in that time, for at most twice as long, and waits until every group has it.
+   */
+  public Outcome run(Duration time, int perSecond) {
+    long startNanos = System.nanoTime();
+    long total = time.toMillis() * perSecond / 1_000;
+    long count = 0;
+    for (long now = startNanos;
+        count < total && now - startNanos < 2 * time.toNanos();
+        now = System.nanoTime()) {
+      long dueNanos = startNanos + (count + 1) * 1_000_000_000 / perSecond;
+      if (dueNanos > now) {
+        LockSupport.parkNanos(Math.max(dueNanos - now, MIN_PAUSE_NANOS));
+      } else {
+        send(producers.get((int) (count++ % producers.size())), records.next(topic, dueNanos));
+      }
+    }
+    drain();
+    return new Outcome(
+        count * 1e9 / (System.nanoTime() - startNanos) / perSecond,
+        ackNanos.getIntervalHistogram(),
+        endToEndNanos.getIntervalHistogram());
+  }
+
+  private void send(KafkaProducer<byte[], byte[]> producer, ProducerRecord<byte[], byte[]> record) {
+    long dueNanos = JsonRecords.dueNanos(record.value());
+    sent.add(dueNanos);
+    var _ =
+        producer.send(
+            record,
+            (_, error) -> {
+              if (error != null) {
+                failure = error;
+              }
+              ackNanos.recordValue(System.nanoTime() - dueNanos);
+              answered.add(dueNanos);
+            });
+  }
+
+  private void drain() {
+    Patience.await("the acknowledgements of " + topic, () -> answered.hasAllOf(sent));
+    if (failure != null) {
+      throw new IllegalStateException("A record of " + topic + " was refused", failure);
+    }
+    Patience.await(
+        "a group that misses records of " + topic,
+        () -> groups.stream().allMatch(it -> it.hasAllOf(sent)));
+  }
+
+  @Override
+  public void close() {
+    groups.forEach(ReadingGroup::askToStop);
+    producers.forEach(it -> it.close(Duration.ZERO));
+    groups.forEach(ReadingGroup::awaitStop);
+  }
+}

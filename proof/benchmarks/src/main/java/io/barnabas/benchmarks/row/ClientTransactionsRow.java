@@ -1,0 +1,59 @@
+package io.barnabas.benchmarks.row;
+
+import io.barnabas.benchmarks.client.Endpoint;
+import io.barnabas.benchmarks.client.JsonRecords;
+import io.barnabas.benchmarks.report.Metric;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import org.HdrHistogram.Histogram;
+import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.producer.KafkaProducer;
+
+/** Counts the transactions that one of Kafka's producers commits, one after the other. */
+record ClientTransactionsRow() implements Row {
+  private static final int RECORDS = 10;
+
+  @Override
+  public String name() {
+    return "client-transactions";
+  }
+
+  @Override
+  public void measure(Session session) throws IOException {
+    Endpoint endpoint = Endpoint.of(session.broker());
+    NewTopic topic = new NewTopic(name(), ProduceRow.PARTITIONS, (short) 1);
+    endpoint.create(topic);
+    Histogram warmUp = new Histogram(3);
+    try (var producer = endpoint.producer(Map.of("transactional.id", name()))) {
+      producer.initTransactions();
+      new SteadyMeter(session.warmingUpLonger(3), name(), List.of(session.broker()))
+          .warmUp(() -> warmUp.add(commit(producer, session.windows().warmUp())));
+      session.profiler().begin(session.broker().pid());
+      long startNanos = System.nanoTime();
+      Histogram nanos = commit(producer, session.windows().measured());
+      double seconds = (System.nanoTime() - startNanos) / 1e9;
+      session.profiler().end(session.broker().pid(), session.contestant().title() + " " + name());
+      endpoint.requireRecords(topic, RECORDS * (warmUp.getTotalCount() + nanos.getTotalCount()));
+      session.record(Metric.CLIENT_TRANSACTIONS, nanos.getTotalCount() / seconds);
+      session.record(Metric.TRANSACTION_P50, Metric.TRANSACTION_P99, nanos);
+    }
+  }
+
+  /** Returns how long each transaction took. */
+  private Histogram commit(KafkaProducer<byte[], byte[]> producer, Duration time) {
+    JsonRecords records = new JsonRecords();
+    Histogram nanos = new Histogram(3);
+    long startNanos = System.nanoTime();
+    for (long now = startNanos; now - startNanos < time.toNanos(); now = System.nanoTime()) {
+      producer.beginTransaction();
+      for (int i = 0; i < RECORDS; i++) {
+        var _ = producer.send(records.next(name(), now));
+      }
+      producer.commitTransaction();
+      nanos.recordValue(System.nanoTime() - now);
+    }
+    return nanos;
+  }
+}
