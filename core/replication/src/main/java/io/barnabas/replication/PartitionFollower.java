@@ -437,6 +437,7 @@ public final class PartitionFollower implements Role {
   @Internal
   @Override
   public void signal() {
+    onChange();
     consumers.signal();
   }
 
@@ -447,6 +448,7 @@ public final class PartitionFollower implements Role {
 
   @Override
   public void release(RuntimeException why) {
+    onChange();
     consumers.fail(why);
   }
 

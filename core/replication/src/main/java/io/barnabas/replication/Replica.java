@@ -482,6 +482,7 @@ public final class Replica {
   /** Whether nothing may be appended by a follower, because the log is about to be closed. */
   public void holdBack(boolean isHeldBack) {
     heldBack = isHeldBack;
+    signal();
   }
 
   boolean isHeldBack() {

@@ -159,16 +159,20 @@ public final class ShardPartitions {
 
   /** From time to time lets each log forget producers that have been idle for too long. */
   public void expireProducersEvery(long intervalMs) {
-    tasks.every(
-        "producer expiry", intervalMs, () -> guardEach(logs(), PartitionLog::expireProducers));
+    active.visitEvery(
+        tasks,
+        "producer expiry",
+        intervalMs,
+        it -> it.log().ifPresent(PartitionLog::expireProducers));
   }
 
   /** From time to time deletes what the logs need not keep any longer. */
   public void deleteOldSegmentsEvery(long intervalMs) {
-    tasks.every(
+    active.visitEvery(
+        tasks,
         "log retention",
         intervalMs,
-        () -> guardEach(replicas(), ShardPartitions::deleteOldSegments));
+        it -> it.status().ifPresent(ShardPartitions::deleteOldSegments));
   }
 
   /** From now on has replicas step back whose disks are full or hang. */
@@ -224,13 +228,13 @@ public final class ShardPartitions {
 
   /** From time to time has leaders look for followers that lack something for too long. */
   public void dropLateReplicasEvery(long intervalMs) {
-    tasks.every("ISR shrink", intervalMs, this::dropLateReplicas);
+    active.visitEvery(tasks, "ISR shrink", intervalMs, ShardPartitions::dropLateReplicas);
   }
 
-  private void dropLateReplicas() {
-    guardEach(
-        partitions.values().stream().filter(HostedPartition::hasPeers).toList(),
-        hosted -> hosted.leader().ifPresent(PartitionLeader::dropLateReplicas));
+  private static void dropLateReplicas(HostedPartition hosted) {
+    if (hosted.hasPeers()) {
+      hosted.leader().ifPresent(PartitionLeader::dropLateReplicas);
+    }
   }
 
   /**
