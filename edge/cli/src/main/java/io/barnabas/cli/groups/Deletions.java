@@ -1,5 +1,6 @@
 package io.barnabas.cli.groups;
 
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;

@@ -1,5 +1,6 @@
 package io.barnabas.cli.groups;
 
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.ListedGroup;
 import java.io.PrintStream;

@@ -1,6 +1,7 @@
 package io.barnabas.cli.groups;
 
 import io.barnabas.cli.Console;
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;

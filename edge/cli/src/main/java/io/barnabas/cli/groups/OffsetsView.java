@@ -1,5 +1,6 @@
 package io.barnabas.cli.groups;
 
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.group.CommittedOffset;
 import java.time.Duration;

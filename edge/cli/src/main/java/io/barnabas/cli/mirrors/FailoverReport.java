@@ -1,16 +1,24 @@
 package io.barnabas.cli.mirrors;
 
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.mirror.LinkStatus;
 import io.barnabas.client.mirror.TopicStatus;
 import io.barnabas.protocol.mirror.MirrorPartition;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 
 /** What a failover may have lost. Its table comes from the metadata, so it can be printed again. */
 final class FailoverReport {
   private FailoverReport() {}
+
+  private record Row(String topic, int partition, MirrorPartition.End end) {
+    long gap() {
+      // A source that ends before the copy has another log.
+      return end.sourceOffset() < 0 ? -1 : end.sourceOffset() - end.offset();
+    }
+  }
 
   static void print(PrintStream out, LinkStatus before, LinkStatus after) {
     List<TopicStatus> topics =
@@ -19,36 +27,24 @@ final class FailoverReport {
       out.println("A cutover promoted these topics, with all their records.");
       return;
     }
-    TabTable table =
-        new TabTable(
-            "TOPIC",
-            "PARTITION",
-            "COPIED-END",
-            "LAST-SOURCE-END",
-            "KNOWN-MISSING",
-            "ABORTED-TRANSACTIONS");
-    long missing = 0;
-    long aborted = 0;
-    int unknown = 0;
+    List<Row> rows = new ArrayList<>();
     for (TopicStatus topic : topics) {
       List<MirrorPartition> partitions = topic.stored().partitions();
       for (int i = 0; i < partitions.size(); i++) {
-        MirrorPartition.End end = partitions.get(i).end();
-        // A source that ends before the copy has another log.
-        long gap = end.sourceOffset() < 0 ? -1 : end.sourceOffset() - end.offset();
-        table.add(
-            topic.name(),
-            i,
-            end.offset(),
-            MirrorText.number(end.sourceOffset()),
-            MirrorText.number(gap),
-            end.abortedTransactions());
-        missing += Math.max(0, gap);
-        unknown += gap < 0 ? 1 : 0;
-        aborted += end.abortedTransactions();
+        rows.add(new Row(topic.name(), i, partitions.get(i).end()));
       }
     }
-    table.print(out);
+    new TextTable<>(rows)
+        .column("TOPIC", Row::topic)
+        .column("PARTITION", Row::partition)
+        .column("COPIED-END", it -> it.end.offset())
+        .column("LAST-SOURCE-END", it -> MirrorText.number(it.end.sourceOffset()))
+        .column("KNOWN-MISSING", it -> MirrorText.number(it.gap()))
+        .column("ABORTED-TRANSACTIONS", it -> it.end.abortedTransactions())
+        .printTabbed(out);
+    long missing = rows.stream().mapToLong(it -> Math.max(0, it.gap())).sum();
+    long unknown = rows.stream().filter(it -> it.gap() < 0).count();
+    long aborted = rows.stream().mapToLong(it -> it.end.abortedTransactions()).sum();
     out.println(
         "Offsets known to be missing: "
             + missing

@@ -5,7 +5,7 @@ import static io.barnabas.cli.mirrors.MirrorText.number;
 import static io.barnabas.cli.mirrors.MirrorText.section;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.mirror.LinkStatus;
@@ -35,16 +35,13 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
   }
 
   void list() {
-    TabTable table = new TabTable("MIRROR", "TOPICS", "PROMOTED", "CLUSTER-ID", "BOOTSTRAP-SERVER");
-    for (LinkStatus it : admin.statusOfAll()) {
-      table.add(
-          it.link().name(),
-          it.topics().size(),
-          it.names(TopicStatus::isPromoted).size(),
-          clusterId(it),
-          it.source());
-    }
-    table.print(out);
+    new TextTable<>(admin.statusOfAll())
+        .column("MIRROR", it -> it.link().name())
+        .column("TOPICS", it -> it.topics().size())
+        .column("PROMOTED", it -> it.names(TopicStatus::isPromoted).size())
+        .column("CLUSTER-ID", StatusView::clusterId)
+        .column("BOOTSTRAP-SERVER", LinkStatus::source)
+        .printTabbed(out);
   }
 
   /**
@@ -106,7 +103,7 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
         status.topics().stream().allMatch(TopicStatus::isPromoted)
             ? "no mirror topics"
             : MirrorText.progress(status.lag(), pace));
-    (form == Form.TOPICS ? topics(status) : partitions(status)).print(out);
+    (form == Form.TOPICS ? topics(status) : partitions(status)).printTabbed(out);
     section(
         out,
         "Settings",
@@ -121,37 +118,27 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
     out.println();
   }
 
-  private static TabTable topics(LinkStatus status) {
-    TabTable table = new TabTable("TOPIC", "STATE", "PARTITIONS", "COPIED", "LAG", "LAG-TIME");
-    for (TopicStatus it : status.topics()) {
-      long lag = it.isPromoted() ? -1 : it.lag();
-      table.add(
-          it.name(),
-          it.hasFailed() ? "FAILED" : it.state(),
-          it.stored().partitions().size(),
-          lag < 0 ? "-" : it.copiedPercent() + "%",
-          number(lag),
-          duration(it.lagMs()));
-    }
-    return table;
+  private static TextTable<?> topics(LinkStatus status) {
+    return new TextTable<>(status.topics())
+        .column("TOPIC", TopicStatus::name)
+        .column("STATE", it -> it.hasFailed() ? "FAILED" : it.state())
+        .column("PARTITIONS", it -> it.stored().partitions().size())
+        .column("COPIED", it -> !it.isPromoted() && it.lag() >= 0 ? it.copiedPercent() + "%" : "-")
+        .column("LAG", it -> it.isPromoted() ? "-" : number(it.lag()))
+        .column("LAG-TIME", it -> duration(it.lagMs()));
   }
 
-  private static TabTable partitions(LinkStatus status) {
-    TabTable table =
-        new TabTable("TOPIC", "PARTITION", "SOURCE-OFFSET", "DESTINATION-OFFSET", "LAG", "STATE");
-    for (TopicStatus topic : status.topics()) {
-      rows(topic)
-          .forEach(
-              it ->
-                  table.add(
-                      topic.name(),
-                      it.partition(),
-                      number(it.sourceOffset()),
-                      number(it.destinationOffset()),
-                      number(it.lag()),
-                      it.state()));
-    }
-    return table;
+  private static TextTable<?> partitions(LinkStatus status) {
+    record Row(String topic, PartitionRow of) {}
+    List<Row> all = new ArrayList<>();
+    status.topics().forEach(topic -> rows(topic).forEach(it -> all.add(new Row(topic.name(), it))));
+    return new TextTable<>(all)
+        .column("TOPIC", Row::topic)
+        .column("PARTITION", it -> it.of.partition())
+        .column("SOURCE-OFFSET", it -> number(it.of.sourceOffset()))
+        .column("DESTINATION-OFFSET", it -> number(it.of.destinationOffset()))
+        .column("LAG", it -> number(it.of.lag()))
+        .column("STATE", it -> it.of.state());
   }
 
   /** A promoted partition has the offsets at which copying ended. */

@@ -1,7 +1,7 @@
 package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.cli.UsageException;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.protocol.ErrorCode;
@@ -11,9 +11,9 @@ import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse.ReplicaState;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -145,37 +145,21 @@ public final class DescribeAction implements Runnable {
 
   private void printReplication(DescribeQuorumResponse.PartitionData partition) {
     ReplicaState leader = leader(partition);
-    TabTable table =
-        new TabTable(
-            "NodeId",
-            "DirectoryId",
-            "LogEndOffset",
-            "Lag",
-            "LastFetchTimestamp",
-            "LastCaughtUpTimestamp",
-            "Status");
-    add(table, leader, Stream.of(leader), "Leader");
-    add(
-        table,
-        leader,
-        partition.currentVoters().stream().filter(voter -> !voter.equals(leader)),
-        "Follower");
-    add(table, leader, partition.observers().stream(), "Observer");
-    table.print(console.out());
-  }
-
-  private void add(
-      TabTable table, ReplicaState leader, Stream<ReplicaState> replicas, String status) {
-    replicas.forEach(
-        it ->
-            table.add(
-                it.replicaId(),
-                it.replicaDirectoryId(),
-                it.logEndOffset(),
-                leader.logEndOffset() - it.logEndOffset(),
-                time(it.lastFetchTimestamp()),
-                time(it.lastCaughtUpTimestamp()),
-                status));
+    record Row(ReplicaState state, String status) {}
+    List<Row> rows = new ArrayList<>(List.of(new Row(leader, "Leader")));
+    partition.currentVoters().stream()
+        .filter(voter -> !voter.equals(leader))
+        .forEach(voter -> rows.add(new Row(voter, "Follower")));
+    partition.observers().forEach(observer -> rows.add(new Row(observer, "Observer")));
+    new TextTable<>(rows)
+        .column("NodeId", it -> it.state.replicaId())
+        .column("DirectoryId", it -> it.state.replicaDirectoryId())
+        .column("LogEndOffset", it -> it.state.logEndOffset())
+        .column("Lag", it -> leader.logEndOffset() - it.state.logEndOffset())
+        .column("LastFetchTimestamp", it -> time(it.state.lastFetchTimestamp()))
+        .column("LastCaughtUpTimestamp", it -> time(it.state.lastCaughtUpTimestamp()))
+        .column("Status", Row::status)
+        .printTabbed(console.out());
   }
 
   private String time(long timestampMs) {

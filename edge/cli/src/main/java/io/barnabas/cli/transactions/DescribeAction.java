@@ -2,13 +2,14 @@ package io.barnabas.cli.transactions;
 
 import static java.util.stream.Collectors.joining;
 
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.client.admin.TransactionView;
 import java.io.PrintStream;
+import java.util.List;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -30,28 +31,20 @@ final class DescribeAction extends TransactionAction {
             .orElseThrow(
                 () -> new ClientException("there is no transactional id " + transactionalId));
 
+    long nowMs = System.currentTimeMillis();
     boolean hasBegun = found.startTimeMs() >= 0;
-    TabTable table =
-        new TabTable(
-            "CoordinatorId",
-            "TransactionalId",
-            "ProducerId",
-            "ProducerEpoch",
-            "TransactionState",
-            "TransactionTimeoutMs",
-            "CurrentTransactionStartTimeMs",
-            "TransactionDurationMs",
-            "TopicPartitions");
-    table.add(
-        found.coordinatorId(),
-        transactionalId,
-        found.producerId(),
-        found.producerEpoch(),
-        found.state(),
-        found.timeoutMs(),
-        hasBegun ? found.startTimeMs() : "None",
-        hasBegun ? System.currentTimeMillis() - found.startTimeMs() : "None",
-        found.partitions().stream().map(TopicPartition::toString).collect(joining(",")));
-    table.print(out);
+    new TextTable<>(List.of(found))
+        .column("CoordinatorId", TransactionView::coordinatorId)
+        .column("TransactionalId", _ -> transactionalId)
+        .column("ProducerId", TransactionView::producerId)
+        .column("ProducerEpoch", TransactionView::producerEpoch)
+        .column("TransactionState", TransactionView::state)
+        .column("TransactionTimeoutMs", TransactionView::timeoutMs)
+        .column("CurrentTransactionStartTimeMs", it -> hasBegun ? it.startTimeMs() : "None")
+        .column("TransactionDurationMs", it -> hasBegun ? nowMs - it.startTimeMs() : "None")
+        .column(
+            "TopicPartitions",
+            it -> it.partitions().stream().map(TopicPartition::toString).collect(joining(",")))
+        .printTabbed(out);
   }
 }

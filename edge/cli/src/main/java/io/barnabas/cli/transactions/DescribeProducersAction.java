@@ -1,6 +1,6 @@
 package io.barnabas.cli.transactions;
 
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ActiveProducer;
@@ -27,33 +27,22 @@ final class DescribeProducersAction extends TransactionAction {
 
   @Override
   void run(Cluster cluster, PrintStream out) {
-    TabTable table =
-        new TabTable(
-            "ProducerId",
-            "ProducerEpoch",
-            "LatestCoordinatorEpoch",
-            "LastSequence",
-            "LastTimestamp",
-            "CurrentTransactionStartOffset");
-    describe(cluster, brokerId, List.of(partition.value()))
-        .values()
-        .forEach(found -> found.orThrow().forEach(producer -> add(table, producer)));
-    table.print(out);
+    var found = describe(cluster, brokerId, List.of(partition.value())).values();
+    new TextTable<>(found.stream().flatMap(it -> it.orThrow().stream()).toList())
+        .column("ProducerId", ActiveProducer::producerId)
+        .column("ProducerEpoch", ActiveProducer::producerEpoch)
+        .column("LatestCoordinatorEpoch", ActiveProducer::coordinatorEpoch)
+        .column("LastSequence", ActiveProducer::lastSequence)
+        .column("LastTimestamp", ActiveProducer::lastTimestampMs)
+        .column(
+            "CurrentTransactionStartOffset",
+            it -> it.hasOpenTransaction() ? it.transactionStartOffset() : "None")
+        .printTabbed(out);
   }
 
   static SortedMap<TopicPartition, Outcome<List<ActiveProducer>>> describe(
       Cluster cluster, @Nullable Integer brokerId, List<TopicPartition> partitions) {
     ProducerAdmin admin = new ProducerAdmin(cluster);
     return brokerId == null ? admin.describe(partitions) : admin.describe(brokerId, partitions);
-  }
-
-  private static void add(TabTable table, ActiveProducer producer) {
-    table.add(
-        producer.producerId(),
-        producer.producerEpoch(),
-        producer.coordinatorEpoch(),
-        producer.lastSequence(),
-        producer.lastTimestampMs(),
-        producer.hasOpenTransaction() ? producer.transactionStartOffset() : "None");
   }
 }

@@ -2,7 +2,7 @@ package io.barnabas.cli.transactions;
 
 import static io.barnabas.cli.OptionChecks.refuse;
 
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.PartitionView;
@@ -51,7 +51,19 @@ final class FindHangingAction extends TransactionAction {
     List<HangingTransactions.Hanging> found =
         new HangingTransactions(cluster, brokerId)
             .olderThan(TimeUnit.MINUTES.toMillis(maxTimeoutMinutes), partitions(cluster));
-    print(found, out);
+    long nowMs = System.currentTimeMillis();
+    new TextTable<>(found)
+        .column("Topic", it -> it.partition().topic())
+        .column("Partition", it -> it.partition().partition())
+        .column("ProducerId", it -> it.producer().producerId())
+        .column("ProducerEpoch", it -> it.producer().producerEpoch())
+        .column("CoordinatorEpoch", it -> it.producer().coordinatorEpoch())
+        .column("StartOffset", it -> it.producer().transactionStartOffset())
+        .column("LastTimestamp", it -> it.producer().lastTimestampMs())
+        .column(
+            "Duration(min)",
+            it -> TimeUnit.MILLISECONDS.toMinutes(nowMs - it.producer().lastTimestampMs()))
+        .printTabbed(out);
   }
 
   private List<TopicPartition> partitions(Cluster cluster) {
@@ -72,31 +84,5 @@ final class FindHangingAction extends TransactionAction {
   private boolean isWanted(PartitionView view) {
     return (partition == null || view.index() == partition)
         && (brokerId == null || view.replicas().contains(brokerId));
-  }
-
-  private void print(List<HangingTransactions.Hanging> found, PrintStream out) {
-    TabTable table =
-        new TabTable(
-            "Topic",
-            "Partition",
-            "ProducerId",
-            "ProducerEpoch",
-            "CoordinatorEpoch",
-            "StartOffset",
-            "LastTimestamp",
-            "Duration(min)");
-    long nowMs = System.currentTimeMillis();
-    found.forEach(
-        hanging ->
-            table.add(
-                hanging.partition().topic(),
-                hanging.partition().partition(),
-                hanging.producer().producerId(),
-                hanging.producer().producerEpoch(),
-                hanging.producer().coordinatorEpoch(),
-                hanging.producer().transactionStartOffset(),
-                hanging.producer().lastTimestampMs(),
-                TimeUnit.MILLISECONDS.toMinutes(nowMs - hanging.producer().lastTimestampMs())));
-    table.print(out);
   }
 }

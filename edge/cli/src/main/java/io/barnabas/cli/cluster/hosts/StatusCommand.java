@@ -3,7 +3,7 @@ package io.barnabas.cli.cluster.hosts;
 import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.Console;
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.Cluster;
 import java.util.List;
 import java.util.Optional;
@@ -54,21 +54,14 @@ public final class StatusCommand implements Callable<Integer> {
   }
 
   private void print(List<Installation> nodes) {
-    TabTable table = new TabTable("HOST", "NODE", "ROLES", "ADDRESS", "RUNNING", "VERSION");
-    for (Installation node : nodes) {
-      if (node.isNew()) {
-        table.add(node.host().name(), "-", "-", "-", "-", "not installed");
-      } else {
-        table.add(
-            node.host().name(),
-            node.id(),
-            node.roles(),
-            node.address().orElse("-"),
-            running(node),
-            node.version());
-      }
-    }
-    table.print(console.out());
+    new TextTable<>(nodes)
+        .column("HOST", it -> it.host().name())
+        .column("NODE", it -> it.isNew() ? "-" : it.id())
+        .column("ROLES", it -> it.isNew() ? "-" : it.roles())
+        .column("ADDRESS", it -> it.isNew() ? "-" : it.address().orElse("-"))
+        .column("RUNNING", it -> it.isNew() ? "-" : running(it))
+        .column("VERSION", it -> it.isNew() ? "not installed" : it.version())
+        .printTabbed(console.out());
     console.out().flush();
   }
 

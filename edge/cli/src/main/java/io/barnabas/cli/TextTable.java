@@ -1,5 +1,6 @@
-package io.barnabas.cli.groups;
+package io.barnabas.cli;
 
+import io.barnabas.environment.Internal;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,13 +13,14 @@ import org.jspecify.annotations.Nullable;
  * Lines of words in columns, which begin below the column's title. A column is as wide as its
  * longest word, and at least as wide as in Kafka's tool.
  */
-final class TextTable<T> {
+@Internal
+public final class TextTable<T> {
   private static final String NOTHING = "-";
 
   private final List<T> rows;
   private final List<List<String>> columns = new ArrayList<>();
 
-  TextTable(Collection<T> rows) {
+  public TextTable(Collection<T> rows) {
     this.rows = List.copyOf(rows);
   }
 
@@ -28,7 +30,7 @@ final class TextTable<T> {
    * @param width the least it has; 0 for one that ends a line without spaces
    * @param cell gives null where a row has nothing to show
    */
-  TextTable<T> column(String title, int width, Function<T, @Nullable Object> cell) {
+  public TextTable<T> column(String title, int width, Function<T, @Nullable Object> cell) {
     List<String> words = new ArrayList<>();
     rows.forEach(row -> words.add(Objects.toString(cell.apply(row), NOTHING)));
     int longest = words.stream().mapToInt(String::length).max().orElse(0);
@@ -39,10 +41,27 @@ final class TextTable<T> {
     return this;
   }
 
-  void print(PrintStream out) {
+  /** Adds a column for {@link #printTabbed}, which finds the widths itself. */
+  public TextTable<T> column(String title, Function<T, @Nullable Object> cell) {
+    return column(title, 0, cell);
+  }
+
+  public void print(PrintStream out) {
     for (int i = 0; i <= rows.size(); i++) {
-      int line = i;
-      out.println(String.join(" ", columns.stream().map(words -> words.get(line)).toList()));
+      out.println(String.join(" ", line(i)));
     }
+  }
+
+  /** Prints in the layout of {@link TabTable}. */
+  public void printTabbed(PrintStream out) {
+    TabTable table = new TabTable(line(0));
+    for (int i = 1; i <= rows.size(); i++) {
+      table.add((Object[]) line(i));
+    }
+    table.print(out);
+  }
+
+  private String[] line(int number) {
+    return columns.stream().map(words -> words.get(number)).toArray(String[]::new);
   }
 }
