@@ -73,8 +73,8 @@ public final class DumpLogCommand implements Callable<Integer> {
         console.out().println(snapshotTitle(file));
         new LogDump(options, console).print(path);
       }
-      case ".index" -> new IndexDump(options, console).print(IndexDump.Kind.OFFSETS, file);
-      case ".timeindex" -> new IndexDump(options, console).print(IndexDump.Kind.TIMES, file);
+      case ".index" -> new IndexDump(options, console, file).printOffsets();
+      case ".timeindex" -> new IndexDump(options, console, file).printTimes();
       case ".snapshot" -> new StateDump(console.out()).printProducers(path);
       case ".txnindex" -> new StateDump(console.out()).printAbortedTransactions(path);
       case ".journal" -> new JournalDump(options, console).print(path);

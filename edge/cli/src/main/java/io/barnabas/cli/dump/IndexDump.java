@@ -4,6 +4,7 @@ import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -13,100 +14,97 @@ import org.jspecify.annotations.Nullable;
  * Shows the entries of a segment's index, and checks each against the log. The file of an active
  * segment is longer than its entries; what follows them is zeros.
  */
-record IndexDump(DumpOptions options, Console console) {
-  /** What kind of index it is: how its entries are read, shown and checked. */
-  enum Kind {
-    OFFSETS(8),
-    TIMES(12);
+record IndexDump(DumpOptions options, Console console, SegmentFile file) {
+  private static final int OFFSET_ENTRY_BYTES = 8;
+  private static final int TIME_ENTRY_BYTES = 12;
 
-    private final int entryBytes;
+  /**
+   * One entry; the file has its offset relative to the base offset. An index ascends by {@code
+   * key}: the offset, or the timestamp.
+   */
+  private record Entry(long key, long offset, String text, Check check) {}
 
-    Kind(int entryBytes) {
-      this.entryBytes = entryBytes;
-    }
-
-    /** Reads the next entry; its offset is relative to the segment's base offset. */
-    Entry read(ByteBuffer entries, long baseOffset) {
-      return switch (this) {
-        case OFFSETS -> new OffsetEntry(baseOffset + entries.getInt(), entries.getInt());
-        case TIMES -> new TimeEntry(entries.getLong(), baseOffset + entries.getInt());
-      };
-    }
-  }
-
-  /** One entry of an index. */
-  interface Entry {
-    long offset();
-
-    String text();
-
-    /** Whether the entry may stand behind a first one. */
-    boolean mayFollow(Entry first);
-
-    /** What is wrong with it by the log; null when nothing is. */
+  private interface Check {
+    /** What is wrong with an entry by the log; null when nothing is. */
     @Nullable String complaint(LogSide log) throws IOException;
   }
 
-  /**
-   * Shows or checks an index.
-   *
-   * @throws ClientException if it can't be one
-   */
-  void print(Kind kind, SegmentFile file) throws IOException {
-    List<Entry> entries = entries(kind, file);
+  /** An offset index says where in the log the batch is that ends with an offset. */
+  void printOffsets() throws IOException {
+    List<Entry> entries = new ArrayList<>();
+    for (ByteBuffer in = read(file.path(), OFFSET_ENTRY_BYTES); in.hasRemaining(); ) {
+      long offset = file.baseOffset() + in.getInt();
+      int position = in.getInt();
+      String text = "offset: " + offset + " position: " + position;
+      entries.add(new Entry(offset, offset, text, log -> log.checkPosition(offset, position)));
+    }
     // Kafka's tool has no such line for a time index.
-    if (entries.isEmpty() && kind == Kind.OFFSETS) {
+    if (entries.isEmpty()) {
       console.out().println(file.path() + " is empty.");
-    } else if (options.sanityCheckOnly) {
-      checkSanity(entries, file);
     } else {
-      printAll(entries, file);
+      print(entries);
     }
   }
 
-  private static List<Entry> entries(Kind kind, SegmentFile file) throws IOException {
-    ByteBuffer bytes = IndexEntries.read(file.path(), kind.entryBytes);
+  /** A time index has the largest timestamp up to an offset. */
+  void printTimes() throws IOException {
     List<Entry> entries = new ArrayList<>();
-    while (bytes.hasRemaining()) {
-      entries.add(kind.read(bytes, file.baseOffset()));
+    for (ByteBuffer in = read(file.path(), TIME_ENTRY_BYTES); in.hasRemaining(); ) {
+      long timestampMs = in.getLong();
+      long offset = file.baseOffset() + in.getInt();
+      String text = "timestamp: " + timestampMs + " offset: " + offset;
+      entries.add(new Entry(timestampMs, offset, text, log -> log.checkTime(offset, timestampMs)));
+    }
+    print(entries);
+  }
+
+  /**
+   * Reads an index file whole; it is megabytes at most.
+   *
+   * @throws ClientException if it is not a whole number of entries
+   */
+  static ByteBuffer read(Path file, int entryBytes) throws IOException {
+    ByteBuffer entries = ByteBuffer.wrap(Files.readAllBytes(file));
+    if (entries.limit() % entryBytes != 0) {
+      throw new ClientException(
+          "%s is corrupt: its %d bytes are not a whole number of entries of %d"
+              .formatted(file, entries.limit(), entryBytes));
     }
     return entries;
   }
 
-  /** What a broker looks at when it starts: the last entry alone. */
-  private void checkSanity(List<Entry> entries, SegmentFile file) {
-    if (!entries.isEmpty() && !isSane(entries.getFirst(), entries.getLast(), file.baseOffset())) {
-      throw new ClientException(
-          "%s is corrupt: the last entry (%s) is below the first (%s) or the offset in the name"
-              .formatted(file.path(), entries.getLast().text(), entries.getFirst().text()));
+  private void print(List<Entry> entries) throws IOException {
+    if (options.sanityCheckOnly) {
+      if (!entries.isEmpty()) {
+        checkSanity(entries.getFirst(), entries.getLast());
+      }
+      console.out().println(file.path() + " passed sanity check.");
+      return;
     }
-    console.out().println(file.path() + " passed sanity check.");
-  }
-
-  private static boolean isSane(Entry first, Entry last, long baseOffset) {
-    return last.offset() >= baseOffset && last.mayFollow(first);
-  }
-
-  private void printAll(List<Entry> entries, SegmentFile file) throws IOException {
     try (BatchFile batches = BatchFile.open(file.sibling(".log"), Long.MAX_VALUE)) {
       LogSide log = new LogSide(batches);
       for (int i = 0; i < entries.size(); i++) {
         Entry entry = entries.get(i);
-        if (i > 0 && entry.offset() == file.baseOffset()) {
+        if (i > 0 && entry.offset == file.baseOffset()) {
           return;
         }
-        print(file.path(), entry, log);
+        String complaint = entry.check.complaint(log);
+        if (complaint != null) {
+          console.err().println(file.path() + ": " + complaint);
+        }
+        if (!options.verifyOnly) {
+          console.out().println(entry.text);
+        }
       }
     }
   }
 
-  private void print(Path file, Entry entry, LogSide log) throws IOException {
-    String complaint = entry.complaint(log);
-    if (complaint != null) {
-      console.err().println(file + ": " + complaint);
-    }
-    if (!options.verifyOnly) {
-      console.out().println(entry.text());
+  /** What a broker looks at when it starts: the last entry alone. */
+  private void checkSanity(Entry first, Entry last) {
+    if (last.offset < file.baseOffset() || last.key < first.key) {
+      throw new ClientException(
+          "%s is corrupt: the last entry (%s) is below the first (%s) or the offset in the name"
+              .formatted(file.path(), last.text, first.text));
     }
   }
 }

@@ -2,6 +2,7 @@ package io.barnabas.cli.dump;
 
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
+import org.jspecify.annotations.Nullable;
 
 /** Looks up in the log what an index claims of it. */
 final class LogSide {
@@ -13,12 +14,20 @@ final class LogSide {
     this.batches = batches;
   }
 
-  BatchFile batches() {
-    return batches;
+  /** The complaint if no batch at that position ends with the offset; else null. */
+  @Nullable String checkPosition(long offset, int position) throws IOException {
+    String claim = "offset %d is said to be at %d, where the log has ";
+    BatchFile.Located located = batches.at(position);
+    if (located == null) {
+      return (claim + "no batch").formatted(offset, position);
+    }
+    RecordBatch batch = located.batch();
+    long found = batch.magic() >= RecordBatch.MAGIC_V2 ? batch.lastOffset() : batch.baseOffset();
+    return found == offset ? null : (claim + "offset %d").formatted(offset, position, found);
   }
 
-  /** The largest timestamp up to an offset; to be asked for ascending offsets. */
-  long largestTimestampUpTo(long offset) throws IOException {
+  /** The complaint if that is not the largest timestamp up to the offset. Offsets must ascend. */
+  @Nullable String checkTime(long offset, long timestampMs) throws IOException {
     while (lastOffset < offset) {
       BatchFile.Located located = batches.next();
       if (located == null) {
@@ -27,6 +36,9 @@ final class LogSide {
       largestMs = Math.max(largestMs, located.batch().maxTimestamp());
       lastOffset = located.batch().nextOffset() - 1;
     }
-    return largestMs;
+    return largestMs == timestampMs
+        ? null
+        : "the largest timestamp up to offset %d is said to be %d, in the log it is %d"
+            .formatted(offset, timestampMs, largestMs);
   }
 }

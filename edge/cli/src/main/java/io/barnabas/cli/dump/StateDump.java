@@ -68,7 +68,7 @@ record StateDump(PrintStream out) {
 
   /** The aborted transactions of a segment. */
   void printAbortedTransactions(Path file) throws IOException {
-    ByteBuffer entries = IndexEntries.read(file, TRANSACTION_ENTRY_BYTES);
+    ByteBuffer entries = IndexDump.read(file, TRANSACTION_ENTRY_BYTES);
     while (entries.hasRemaining()) {
       out.println(
           "version: %d producerId: %d firstOffset: %d lastOffset: %d lastStableOffset: %d"
