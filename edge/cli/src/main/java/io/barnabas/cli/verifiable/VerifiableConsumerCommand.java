@@ -1,5 +1,9 @@
 package io.barnabas.cli.verifiable;
 
+import static io.barnabas.cli.verifiable.Events.event;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.OrderlyEnd;
@@ -16,7 +20,6 @@ import io.barnabas.client.consume.RebalanceListener;
 import io.barnabas.client.group.CommittedOffset;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -111,7 +114,7 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
   @Override
   public Integer call() {
     ClientProperties properties = properties();
-    events.tell("startup_complete");
+    events.tell(event("startup_complete"));
     try (OrderlyEnd end = new OrderlyEnd();
         Cluster cluster = new Cluster(ClientConfig.from(properties, "verifiable-consumer"))) {
       try (Consumer<String, String> consumer =
@@ -122,7 +125,7 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
           read += read(consumer, most < 0 ? Long.MAX_VALUE : most - read);
         }
       }
-      events.tell("shutdown_complete");
+      events.tell(event("shutdown_complete"));
     }
     return 0;
   }
@@ -136,18 +139,9 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
           .computeIfAbsent(record.partition(), _ -> new LongSummaryStatistics())
           .accept(record.offset());
       if (isVerbose) {
-        events.tell(
-            "record_data",
-            "key",
-            record.key(),
-            "value",
-            record.value(),
-            "topic",
-            record.topic(),
-            "partition",
-            record.partition().partition(),
-            "offset",
-            record.offset());
+        ObjectNode data =
+            event("record_data").put("key", record.key()).put("value", record.value());
+        events.tell(Events.put(data, record.partition()).put("offset", record.offset()));
       }
     }
     if (count > 0) {
@@ -158,19 +152,15 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
   }
 
   private void tellRead(long count, Map<TopicPartition, LongSummaryStatistics> parts) {
-    List<Map<String, @Nullable Object>> partitions = new ArrayList<>();
+    ObjectNode event = event("records_consumed").put("count", count);
+    ArrayNode partitions = event.putArray("partitions");
     parts.forEach(
         (partition, part) ->
-            partitions.add(
-                Events.of(
-                    partition,
-                    "count",
-                    part.getCount(),
-                    "minOffset",
-                    part.getMin(),
-                    "maxOffset",
-                    part.getMax())));
-    events.tell("records_consumed", "count", count, "partitions", partitions);
+            Events.put(partitions.addObject(), partition)
+                .put("count", part.getCount())
+                .put("minOffset", part.getMin())
+                .put("maxOffset", part.getMax()));
+    events.tell(event);
   }
 
   private void commit(
@@ -179,28 +169,32 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
       return;
     }
     Map<TopicPartition, CommittedOffset> offsets = new TreeMap<>();
-    List<Map<String, @Nullable Object>> told = new ArrayList<>();
-    parts.forEach(
-        (partition, part) -> {
-          offsets.put(partition, CommittedOffset.at(part.getMax() + 1));
-          told.add(Events.of(partition, "offset", part.getMax() + 1));
-        });
+    parts.forEach((partition, it) -> offsets.put(partition, CommittedOffset.at(it.getMax() + 1)));
+    ObjectNode event = event("offsets_committed");
+    ArrayNode told = event.putArray("offsets");
+    offsets.forEach((at, next) -> Events.put(told.addObject(), at).put("offset", next.offset()));
     try {
       consumer.commit(offsets);
-      events.tell("offsets_committed", "offsets", told, "success", true);
+      events.tell(event.put("success", true));
     } catch (ClientException e) {
-      events.tell("offsets_committed", "offsets", told, "success", false, "error", e.getMessage());
+      events.tell(event.put("success", false).put("error", e.getMessage()));
     }
   }
 
   @Override
   public void onPartitionsAssigned(Set<TopicPartition> partitions) {
-    events.tell("partitions_assigned", "partitions", partitions.stream().map(Events::of).toList());
+    tell(event("partitions_assigned"), partitions);
   }
 
   @Override
   public void onPartitionsRevoked(Set<TopicPartition> partitions) {
-    events.tell("partitions_revoked", "partitions", partitions.stream().map(Events::of).toList());
+    tell(event("partitions_revoked"), partitions);
+  }
+
+  private void tell(ObjectNode event, Set<TopicPartition> partitions) {
+    ArrayNode told = event.putArray("partitions");
+    partitions.forEach(it -> Events.put(told.addObject(), it));
+    events.tell(event);
   }
 
   private ClientProperties properties() {

@@ -1,5 +1,8 @@
 package io.barnabas.cli.verifiable;
 
+import static io.barnabas.cli.verifiable.Events.event;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.OrderlyEnd;
@@ -100,7 +103,7 @@ public final class VerifiableProducerCommand implements Callable<Integer> {
             .overriddenBy(Map.of("bootstrap.servers", server, "acks", acks));
     long startMs = System.currentTimeMillis();
     long sent = 0;
-    events.tell("startup_complete");
+    events.tell(event("startup_complete"));
     try (OrderlyEnd end = new OrderlyEnd();
         Cluster cluster = new Cluster(ClientConfig.from(properties, "verifiable-producer"))) {
       try (Producer<String, String> producer =
@@ -111,18 +114,14 @@ public final class VerifiableProducerCommand implements Callable<Integer> {
           send(producer, sent++);
         }
       }
-      events.tell("shutdown_complete");
+      events.tell(event("shutdown_complete"));
       double seconds = Math.max(1, System.currentTimeMillis() - startMs) / 1000.0;
       events.tell(
-          "tool_data",
-          "sent",
-          sent,
-          "acked",
-          acknowledged.get(),
-          "target_throughput",
-          throughput,
-          "avg_throughput",
-          acknowledged.get() / seconds);
+          event("tool_data")
+              .put("sent", sent)
+              .put("acked", acknowledged.get())
+              .put("target_throughput", throughput)
+              .put("avg_throughput", acknowledged.get() / seconds));
     }
     return 0;
   }
@@ -144,33 +143,14 @@ public final class VerifiableProducerCommand implements Callable<Integer> {
       ProducerRecord<String, String> record,
       @Nullable RecordMetadata metadata,
       @Nullable ClientException failure) {
+    ObjectNode event = event(metadata != null ? "producer_send_success" : "producer_send_error");
+    event.put("key", record.key()).put("value", record.value()).put("topic", topic);
     if (metadata != null) {
       acknowledged.incrementAndGet();
-      events.tell(
-          "producer_send_success",
-          "key",
-          record.key(),
-          "value",
-          record.value(),
-          "topic",
-          topic,
-          "partition",
-          metadata.partition().partition(),
-          "offset",
-          metadata.offset());
+      events.tell(Events.put(event, metadata.partition()).put("offset", metadata.offset()));
     } else if (failure != null) {
-      events.tell(
-          "producer_send_error",
-          "key",
-          record.key(),
-          "value",
-          record.value(),
-          "topic",
-          topic,
-          "exception",
-          failure.getClass().getName(),
-          "message",
-          failure.getMessage());
+      event.put("exception", failure.getClass().getName()).put("message", failure.getMessage());
+      events.tell(event);
     }
   }
 }
