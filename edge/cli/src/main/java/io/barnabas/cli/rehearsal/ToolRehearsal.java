@@ -30,7 +30,6 @@ import java.util.stream.Stream;
 
 /** Runs every tool once, so that the JVM of tools learns which classes they load. */
 final class ToolRehearsal {
-  private static final String TOPIC = "rehearsal";
   private static final int LINES = 5_000;
   private static final int START_ATTEMPTS = 5;
 
@@ -75,80 +74,61 @@ final class ToolRehearsal {
   }
 
   private void manageTopics() {
-    ask(TopicsCommand::new, "--create", "--topic", TOPIC, "--partitions", "3");
-    ask(TopicsCommand::new, "--alter", "--topic", TOPIC, "--partitions", "4");
+    ask(TopicsCommand::new, "--create --topic rehearsal --partitions 3");
+    ask(TopicsCommand::new, "--alter --topic rehearsal --partitions 4");
     ask(TopicsCommand::new, "--list");
-    ask(TopicsCommand::new, "--describe", "--topic", TOPIC);
+    ask(TopicsCommand::new, "--describe --topic rehearsal");
     run(TopicsCommand::new, "--help");
-    run(BarnabasCommand::create, "import-kafka", "--help");
+    run(BarnabasCommand::create, "import-kafka --help");
   }
 
   private void manageConfigs() {
-    ask(ConfigsCommand::new, "--alter", "--topic", TOPIC, "--add-config", "retention.ms=3600000");
-    ask(ConfigsCommand::new, "--describe", "--topic", TOPIC, "--all");
+    ask(ConfigsCommand::new, "--alter --topic rehearsal --add-config retention.ms=3600000");
+    ask(ConfigsCommand::new, "--describe --topic rehearsal --all");
   }
 
   private void sendAndReceive() {
     for (CompressionType codec : CompressionType.values()) {
       ask(
           ConsoleProducerCommand::new,
-          "--topic",
-          TOPIC,
-          "--compression-codec",
-          codec.configName(),
-          "--reader-property",
-          "parse.key=true");
+          "--topic rehearsal --reader-property parse.key=true --compression-codec "
+              + codec.configName());
     }
     int records = LINES * CompressionType.values().length;
     ask(
         ConsoleConsumerCommand::new,
-        "--topic",
-        TOPIC,
-        "--from-beginning",
-        "--max-messages",
-        Integer.toString(records));
+        "--topic rehearsal --from-beginning --max-messages " + records);
   }
 
   private void useGroups() {
     readInGroup("classic");
     readInGroup("consumer");
-    ask(ConsumerGroupsCommand::new, "--list", "--state");
-    ask(ConsumerGroupsCommand::new, "--describe", "--all-groups", "--lag-time");
-    ask(ConsumerGroupsCommand::new, "--describe", "--all-groups", "--members");
+    ask(ConsumerGroupsCommand::new, "--list --state");
+    ask(ConsumerGroupsCommand::new, "--describe --all-groups --lag-time");
+    ask(ConsumerGroupsCommand::new, "--describe --all-groups --members");
     ask(
         ConsumerGroupsCommand::new,
-        "--reset-offsets",
-        "--all-groups",
-        "--all-topics",
-        "--to-earliest",
-        "--execute");
-    ask(ConsumerGroupsCommand::new, "--delete", "--all-groups");
+        "--reset-offsets --all-groups --all-topics --to-earliest --execute");
+    ask(ConsumerGroupsCommand::new, "--delete --all-groups");
   }
 
   private void readInGroup(String protocol) {
     ask(
         ConsoleConsumerCommand::new,
-        "--topic",
-        TOPIC,
-        "--from-beginning",
-        "--max-messages",
-        Integer.toString(LINES),
-        "--group",
-        TOPIC + "-" + protocol,
-        "--consumer-property",
-        "group.protocol=" + protocol);
+        "--topic rehearsal --from-beginning --max-messages %s --group rehearsal-%s --consumer-property group.protocol=%<s"
+            .formatted(LINES, protocol));
   }
 
   /** A log that was written a moment ago may have no file yet; the journal has. */
   private void dumpLog() {
     Path journal = folder.resolve("1.journal");
-    run(DumpLogCommand::new, "--print-data-log", "--files", journal.toString());
+    run(DumpLogCommand::new, "--print-data-log --files", journal);
   }
 
   private void describeLogDirs() {
     ask(LogDirsCommand::new, "--describe");
-    ask(GetOffsetsCommand::new, "--topic-partitions", TOPIC + ":0-");
-    ask(GetOffsetsCommand::new, "--time", "max-timestamp");
+    ask(GetOffsetsCommand::new, "--topic-partitions rehearsal:0-");
+    ask(GetOffsetsCommand::new, "--time max-timestamp");
   }
 
   private void deleteRecords() {
@@ -156,21 +136,22 @@ final class ToolRehearsal {
     try {
       Files.writeString(
           offsets,
-          "{\"partitions\": [{\"topic\": \"" + TOPIC + "\", \"partition\": 0, \"offset\": 1}]}");
+          "{\"partitions\": [{\"topic\": \"rehearsal\", \"partition\": 0, \"offset\": 1}]}");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    ask(DeleteRecordsCommand::new, "--offset-json-file", offsets.toString());
+    ask(DeleteRecordsCommand::new, "--offset-json-file", offsets);
   }
 
-  private void ask(Tool.ToolFactory tool, String... arguments) {
-    String[] all =
-        Stream.concat(Stream.of("--bootstrap-server", server), Stream.of(arguments))
+  private void ask(Tool.ToolFactory tool, String line, Path... files) {
+    run(tool, "--bootstrap-server " + server + " " + line, files);
+  }
+
+  /** Runs a command line. Files follow it as words of their own, for they may have spaces. */
+  private void run(Tool.ToolFactory tool, String line, Path... files) {
+    String[] arguments =
+        Stream.concat(Stream.of(line.split(" ")), Stream.of(files).map(Path::toString))
             .toArray(String[]::new);
-    run(tool, all);
-  }
-
-  private void run(Tool.ToolFactory tool, String... arguments) {
     Console console =
         new Console(
             new ByteArrayInputStream(input.getBytes(UTF_8)),
