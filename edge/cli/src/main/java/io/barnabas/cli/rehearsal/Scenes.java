@@ -38,8 +38,8 @@ record Scenes(Cluster cluster, int times) {
     try (BrokerConnection first = connect();
         BrokerConnection second = connect()) {
       new ProduceScene(first, times).play(singles, batches);
-      new FetchScene(first, times).play(batches);
-      new FollowScene(first, second, times / 16).play(singles);
+      new FetchScene(first, times).catchUp(batches);
+      new FetchScene(second, times / 16).follow(singles, first);
       new GroupScene(cluster, times).play(singles);
     }
   }
