@@ -5,23 +5,19 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
-import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /** Finds the partitions there are, and their offsets; what is not there is left out. */
 record ExistingPartitions(Cluster cluster) {
   /** All partitions of a topic; none if it is not there. */
   List<TopicPartition> of(String topic) {
     TopicView view = cluster.describeTopics(List.of(topic), false).topic(topic);
-    return view == null
-        ? List.of()
-        : view.partitions().stream().map(it -> new TopicPartition(topic, it.index())).toList();
+    return view == null ? List.of() : view.topicPartitions();
   }
 
   /** An offset of each partition that is there and has a leader. */
@@ -42,14 +38,8 @@ record ExistingPartitions(Cluster cluster) {
     if (topics.isEmpty()) {
       return List.of();
     }
-    Map<String, TopicView> views = cluster.describeTopics(topics, false).topics();
-    return partitions.stream().filter(one -> hasLeader(views.get(one.topic()), one)).toList();
-  }
-
-  private static boolean hasLeader(@Nullable TopicView topic, TopicPartition partition) {
-    return topic != null
-        && topic.partitions().stream()
-            .filter(view -> view.index() == partition.partition())
-            .anyMatch(PartitionView::hasLeader);
+    var led = cluster.describeTopics(topics, false).partitions();
+    led.values().removeIf(it -> !it.hasLeader());
+    return partitions.stream().filter(led::containsKey).toList();
   }
 }

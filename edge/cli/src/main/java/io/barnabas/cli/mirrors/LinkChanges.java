@@ -136,12 +136,7 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
                 "this cluster"));
     if (!topics.isEmpty()) {
       List<TopicPartition> partitions =
-          topics.stream()
-              .flatMap(
-                  name ->
-                      view.existing(name).partitions().stream()
-                          .map(it -> new TopicPartition(name, it.index())))
-              .toList();
+          topics.stream().flatMap(name -> view.existing(name).topicPartitions().stream()).toList();
       Map<TopicPartition, Long> ends =
           new OffsetLookup(cluster).findAvailable(view, partitions, OffsetSpec.LATEST);
       admin.run(link, new MirrorCommand.Failback(choice.isAll() ? List.of() : topics));

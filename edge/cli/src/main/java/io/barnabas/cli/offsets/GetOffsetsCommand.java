@@ -10,6 +10,7 @@ import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.Outcome;
+import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.concurrent.Callable;
@@ -60,10 +61,13 @@ public final class GetOffsetsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     OffsetSpec spec = OffsetTime.parse(time);
-    PartitionChoice choice = partitions.choice();
+    List<PartitionPattern> patterns = partitions.patterns();
     try (Cluster cluster = connection.cluster()) {
       Map<TopicPartition, OffsetSpec> specs =
-          choice.of(cluster.describeAllTopics().allTopics()).stream()
+          cluster.describeAllTopics().allTopics().stream()
+              .filter(topic -> !(partitions.excludeInternal && topic.internal()))
+              .flatMap(topic -> topic.topicPartitions().stream())
+              .filter(it -> patterns.stream().anyMatch(pattern -> pattern.matches(it)))
               .collect(Collectors.toMap(Function.identity(), _ -> spec));
       if (specs.isEmpty()) {
         throw new ClientException(

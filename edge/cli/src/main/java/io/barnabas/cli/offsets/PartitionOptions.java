@@ -30,23 +30,21 @@ final class PartitionOptions {
   private @Nullable String patterns;
 
   @Option(names = "--exclude-internal-topics", description = "Leave out the brokers' own topics.")
-  private boolean excludeInternal;
+  boolean excludeInternal;
 
   /**
    * What the options say.
    *
    * @throws UsageException if they do not go together or can't be read
    */
-  PartitionChoice choice() {
+  List<PartitionPattern> patterns() {
     if (patterns == null) {
       TopicFilter topics = TopicFilter.of(topic == null ? ".*" : topic);
-      return new PartitionChoice(
-          List.of(PartitionPattern.of(topics, partitions == null ? "" : partitions)),
-          excludeInternal);
+      return List.of(PartitionPattern.of(topics, partitions == null ? "" : partitions));
     }
     if (topic != null || partitions != null) {
       throw new UsageException("--topic-partitions cannot be used with --topic or --partitions");
     }
-    return new PartitionChoice(PartitionPattern.parseList(patterns), excludeInternal);
+    return PartitionPattern.parseList(patterns);
   }
 }

@@ -6,7 +6,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.admin.PartitionMove;
 import io.barnabas.client.admin.ReassignmentAdmin;
-import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.protocol.ErrorCode;
 import java.io.PrintStream;
@@ -147,11 +146,8 @@ final class Moves {
 
   private SortedMap<TopicPartition, List<Integer>> allOf(Collection<String> topics) {
     SortedMap<TopicPartition, List<Integer>> found = new TreeMap<>();
-    for (TopicView topic : cluster.describeTopics(topics, false).allTopics()) {
-      for (PartitionView partition : topic.partitions()) {
-        found.put(new TopicPartition(topic.name(), partition.index()), partition.replicas());
-      }
-    }
+    var partitions = cluster.describeTopics(topics, false).partitions();
+    partitions.forEach((name, it) -> found.put(name, it.replicas()));
     return found;
   }
 

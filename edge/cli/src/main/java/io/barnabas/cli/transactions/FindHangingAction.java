@@ -5,10 +5,9 @@ import static io.barnabas.cli.OptionChecks.refuse;
 import io.barnabas.cli.TextTable;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.PartitionView;
-import io.barnabas.client.metadata.TopicView;
 import java.io.PrintStream;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -67,18 +66,11 @@ final class FindHangingAction extends TransactionAction {
   }
 
   private List<TopicPartition> partitions(Cluster cluster) {
-    Collection<TopicView> topics =
-        topic == null
-            ? cluster.describeAllTopics().allTopics()
-            : cluster.describeTopics(List.of(topic), false).allTopics();
-    return topics.stream()
-        .flatMap(
-            view ->
-                view.partitions().stream()
-                    .filter(this::isWanted)
-                    .map(one -> new TopicPartition(view.name(), one.index())))
-        .sorted()
-        .toList();
+    ClusterView view =
+        topic == null ? cluster.describeAllTopics() : cluster.describeTopics(List.of(topic), false);
+    var wanted = view.partitions();
+    wanted.values().removeIf(it -> !isWanted(it));
+    return wanted.keySet().stream().sorted().toList();
   }
 
   private boolean isWanted(PartitionView view) {

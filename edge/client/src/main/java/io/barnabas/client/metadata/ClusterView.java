@@ -2,8 +2,11 @@ package io.barnabas.client.metadata;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
@@ -60,5 +63,15 @@ public record ClusterView(
     }
     ServerErrorException.check(topic.error().code(), null);
     return topic;
+  }
+
+  /** The partitions of all described topics, by name. */
+  @Internal
+  public SequencedMap<TopicPartition, PartitionView> partitions() {
+    SequencedMap<TopicPartition, PartitionView> all = new LinkedHashMap<>();
+    for (TopicView topic : allTopics()) {
+      topic.partitions().forEach(it -> all.put(new TopicPartition(topic.name(), it.index()), it));
+    }
+    return all;
   }
 }

@@ -2,6 +2,8 @@ package io.barnabas.client.metadata;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
@@ -46,5 +48,11 @@ public record TopicView(
           name + "-" + index + " has no leader at the moment");
     }
     return partition.leaderId();
+  }
+
+  /** The names of all its partitions, in order. */
+  @Internal
+  public List<TopicPartition> topicPartitions() {
+    return partitions.stream().map(it -> new TopicPartition(name, it.index())).toList();
   }
 }

@@ -182,17 +182,9 @@ final class MoveSteps {
 
   private boolean isKnown(Map<TopicPartition, List<Integer>> expected) {
     List<String> topics = expected.keySet().stream().map(TopicPartition::topic).distinct().toList();
-    return cluster.describeTopics(topics, false).allTopics().stream()
-        .allMatch(
-            topic ->
-                topic.partitions().stream()
-                    .allMatch(
-                        it ->
-                            it.replicas()
-                                .equals(
-                                    expected.getOrDefault(
-                                        new TopicPartition(topic.name(), it.index()),
-                                        it.replicas()))));
+    return cluster.describeTopics(topics, false).partitions().entrySet().stream()
+        .filter(it -> expected.containsKey(it.getKey()))
+        .allMatch(it -> it.getValue().replicas().equals(expected.get(it.getKey())));
   }
 
   private void say(String line) {

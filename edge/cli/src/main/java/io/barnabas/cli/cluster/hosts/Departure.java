@@ -81,8 +81,7 @@ record Departure(Cluster cluster, int broker, PrintStream out) {
   /** The broker is asked too, since the metadata lack topics that this user may not describe. */
   long replicasLeft() {
     long assigned =
-        cluster.describeAllTopics().allTopics().stream()
-            .flatMap(topic -> topic.partitions().stream())
+        cluster.describeAllTopics().partitions().values().stream()
             .filter(it -> it.replicas().contains(broker))
             .count();
     return assigned > 0 || !isInService()
