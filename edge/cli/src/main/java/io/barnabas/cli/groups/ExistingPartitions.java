@@ -2,15 +2,12 @@ package io.barnabas.cli.groups;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.metadata.TopicView;
 import java.util.Collection;
 import java.util.List;
-import java.util.Map;
-import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.SortedMap;
 
 /** Finds the partitions there are, and their offsets; what is not there is left out. */
 record ExistingPartitions(Cluster cluster) {
@@ -21,16 +18,9 @@ record ExistingPartitions(Cluster cluster) {
   }
 
   /** An offset of each partition that is there and has a leader. */
-  Map<TopicPartition, ListedOffset> find(
+  SortedMap<TopicPartition, Long> find(
       Collection<TopicPartition> partitions, OffsetSpec specification) {
-    List<TopicPartition> readable = readable(partitions);
-    return readable.isEmpty()
-        ? Map.of()
-        : new OffsetLookup(cluster)
-            .find(
-                readable.stream()
-                    .collect(Collectors.toMap(Function.identity(), _ -> specification)),
-                false);
+    return new OffsetLookup(cluster).findAll(readable(partitions), specification);
   }
 
   private List<TopicPartition> readable(Collection<TopicPartition> partitions) {

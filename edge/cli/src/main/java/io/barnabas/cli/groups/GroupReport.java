@@ -34,7 +34,7 @@ record GroupReport(Cluster cluster, ViewOptions options, Console console) {
   }
 
   private TextTable<PartitionLag> offsets(GroupDescription group) {
-    List<PartitionLag> found = new PartitionLags(cluster).of(group);
+    List<PartitionLag> found = PartitionLag.of(cluster, group);
     UnreadAges ages = new UnreadAges(cluster, InstantSource.system());
     Map<TopicPartition, Duration> unread =
         options.withLagTime() ? ages.of(unread(found)) : Map.of();

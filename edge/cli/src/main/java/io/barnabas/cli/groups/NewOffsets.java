@@ -2,14 +2,12 @@ package io.barnabas.cli.groups;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.ListedOffset;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.group.CommittedOffset;
 import java.io.PrintStream;
 import java.util.Collection;
 import java.util.Map;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
 /** Works out the offsets that a rule means for partitions, none outside of what is there. */
@@ -44,10 +42,7 @@ record NewOffsets(ExistingPartitions existing, PrintStream warnings) {
 
   private SortedMap<TopicPartition, Long> found(
       Collection<TopicPartition> partitions, OffsetSpec specification) {
-    SortedMap<TopicPartition, Long> offsets = new TreeMap<>();
-    existing
-        .find(partitions, specification)
-        .forEach((partition, offset) -> offsets.put(partition, offset.offset()));
+    SortedMap<TopicPartition, Long> offsets = existing.find(partitions, specification);
     for (TopicPartition partition : partitions) {
       if (!offsets.containsKey(partition)) {
         throw new ClientException(partition + " is not there, or has no leader at the moment");
@@ -59,11 +54,7 @@ record NewOffsets(ExistingPartitions existing, PrintStream warnings) {
   private SortedMap<TopicPartition, Long> current(
       Collection<TopicPartition> partitions, Map<TopicPartition, CommittedOffset> committed) {
     SortedMap<TopicPartition, Long> offsets = found(partitions, OffsetSpec.LATEST);
-    offsets.replaceAll(
-        (partition, latest) -> {
-          CommittedOffset current = committed.get(partition);
-          return current == null ? latest : current.offset();
-        });
+    committed.forEach((partition, it) -> offsets.replace(partition, it.offset()));
     return offsets;
   }
 
@@ -84,43 +75,31 @@ record NewOffsets(ExistingPartitions existing, PrintStream warnings) {
     Map<TopicPartition, Long> earliest = found(partitions, OffsetSpec.EARLIEST);
     SortedMap<TopicPartition, Long> offsets = found(partitions, OffsetSpec.LATEST);
     offsets.replaceAll(
-        (partition, latest) ->
-            bounded(
-                partition,
-                wish.applyAsLong(partition),
-                earliest.getOrDefault(partition, 0L),
-                latest));
+        (partition, latest) -> {
+          long wanted = wish.applyAsLong(partition);
+          long bound =
+              wanted > latest ? latest : Math.max(wanted, earliest.getOrDefault(partition, 0L));
+          if (bound != wanted) {
+            String how = wanted > latest ? "higher than latest" : "lower than earliest";
+            warnings.printf(
+                "New offset (%d) is %s offset for topic partition %s. Value will be set to %d%n",
+                wanted, how, partition, bound);
+          }
+          return bound;
+        });
     return offsets;
-  }
-
-  private long bounded(TopicPartition partition, long wish, long earliest, long latest) {
-    if (wish > latest) {
-      warnBound(partition, wish, "higher than latest", latest);
-      return latest;
-    }
-    if (wish < earliest) {
-      warnBound(partition, wish, "lower than earliest", earliest);
-      return earliest;
-    }
-    return wish;
-  }
-
-  private void warnBound(TopicPartition partition, long wish, String how, long bound) {
-    warnings.println(
-        "New offset (%d) is %s offset for topic partition %s. Value will be set to %d"
-            .formatted(wish, how, partition, bound));
   }
 
   private SortedMap<TopicPartition, Long> atTime(
       Collection<TopicPartition> partitions, long timestampMs) {
     SortedMap<TopicPartition, Long> offsets = found(partitions, OffsetSpec.LATEST);
-    Map<TopicPartition, ListedOffset> found =
+    Map<TopicPartition, Long> found =
         existing.find(partitions, OffsetSpec.ofTime(Math.max(0, timestampMs)));
     offsets.replaceAll(
         (partition, latest) -> {
-          ListedOffset offset = found.get(partition);
-          if (offset != null && offset.isFound()) {
-            return offset.offset();
+          long offset = found.getOrDefault(partition, -1L);
+          if (offset >= 0) {
+            return offset;
           }
           warnings.println(
               "Partition %d of topic %s has no record of that time or later. Falling back to the latest offset."

@@ -8,10 +8,7 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.cli.groups.GroupActions.Action;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -138,20 +135,17 @@ final class ViewOptions {
     if (names == null || names.isBlank()) {
       return List.of();
     }
-    Map<String, String> byLowerCase = new TreeMap<>();
-    known.forEach(name -> byLowerCase.put(name.toLowerCase(Locale.ROOT), name));
-    return Arrays.stream(names.split(","))
-        .map(name -> spelled(name.strip(), byLowerCase, what))
-        .toList();
+
+    return Arrays.stream(names.split(",")).map(name -> spelled(name.strip(), known, what)).toList();
   }
 
-  private static String spelled(String name, Map<String, String> byLowerCase, String what) {
-    String spelled = byLowerCase.get(name.toLowerCase(Locale.ROOT));
-    if (spelled == null) {
-      throw new UsageException(
-          "'%s' is no %s of a group; there are %s"
-              .formatted(name, what, String.join(", ", byLowerCase.values())));
+  private static String spelled(String name, List<String> known, String what) {
+    for (String spelled : known) {
+      if (spelled.equalsIgnoreCase(name)) {
+        return spelled;
+      }
     }
-    return spelled;
+    String all = String.join(", ", known.stream().sorted().toList());
+    throw new UsageException("'%s' is no %s of a group; there are %s".formatted(name, what, all));
   }
 }
