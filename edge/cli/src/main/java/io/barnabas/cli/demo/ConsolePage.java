@@ -41,12 +41,8 @@ final class ConsolePage {
 
   /** The port that a broker's console was to have; -1 for none. */
   private static int portOf(Cluster cluster, int broker) {
-    return new ConfigAdmin(cluster)
-        .describe(ConfigResource.broker(broker)).stream()
-            .filter(config -> config.name().equals("console.port") && config.value() != null)
-            .map(config -> Integer.parseInt(config.value()))
-            .findFirst()
-            .orElse(-1);
+    var configs = new ConfigAdmin(cluster).describe(ConfigResource.broker(broker));
+    return Integer.parseInt(ConfigAdmin.values(configs).getOrDefault("console.port", "-1"));
   }
 
   private static String answerOf(HttpClient client, String address)

@@ -6,7 +6,6 @@ import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.ConfigResource;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,20 +25,13 @@ record Settings(Map<String, String> values, int brokers) {
       // The addresses are looked at elsewhere.
       return List.of();
     }
-    String node = String.valueOf(first.get());
-    Map<String, String> values = new HashMap<>();
+    List<ConfigEntry> configs;
     try {
-      for (ConfigEntry config :
-          new ConfigAdmin(cluster).describe(new ConfigResource(ConfigResource.Type.BROKER, node))) {
-        String value = config.value();
-        if (value != null) {
-          values.put(config.name(), value);
-        }
-      }
+      configs = new ConfigAdmin(cluster).describe(ConfigResource.broker(first.get()));
     } catch (ClientException e) {
       return List.of(Finding.warning("The settings were not checked: " + e.getMessage()));
     }
-    return new Settings(values, faults.brokers(cluster)).findings();
+    return new Settings(ConfigAdmin.values(configs), faults.brokers(cluster)).findings();
   }
 
   private List<Finding> findings() {

@@ -12,7 +12,6 @@ import java.util.Map;
 
 /** Describes topics: all their partitions, or those that need attention. */
 record TopicDescription(Cluster cluster, DescribeOptions options, TopicTable table) {
-  private static final String MIN_ISR = "min.insync.replicas";
 
   void print(List<String> names) {
     List<TopicView> topics =
@@ -34,7 +33,7 @@ record TopicDescription(Cluster cluster, DescribeOptions options, TopicTable tab
     if (!options.asksForSomePartitionsOnly()) {
       table.printTopic(topic, configs);
     }
-    int minIsr = minIsr(configs);
+    int minIsr = ConfigAdmin.minIsr(configs);
     topic.partitions().stream()
         .filter(partition -> isAskedFor(partition, minIsr))
         .forEach(partition -> table.printPartition(topic, partition));
@@ -47,14 +46,5 @@ record TopicDescription(Cluster cluster, DescribeOptions options, TopicTable tab
         || (options.unavailable && !partition.hasLeader())
         || (options.underMinIsr && inSync < minIsr)
         || (options.atMinIsr && inSync == minIsr);
-  }
-
-  private static int minIsr(List<ConfigEntry> configs) {
-    return configs.stream()
-        .filter(config -> config.name().equals(MIN_ISR))
-        .map(ConfigEntry::value)
-        .mapToInt(value -> value == null ? 1 : Integer.parseInt(value))
-        .findFirst()
-        .orElse(1);
   }
 }

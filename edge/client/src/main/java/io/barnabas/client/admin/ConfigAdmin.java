@@ -2,6 +2,7 @@ package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
@@ -54,6 +55,24 @@ public final class ConfigAdmin {
                       config.name(), Objects.requireNonNullElse(config.documentation(), "")));
     }
     return meanings;
+  }
+
+  /** The values by name, without those that are unset or hidden. */
+  @Internal
+  public static Map<String, String> values(List<ConfigEntry> configs) {
+    Map<String, String> values = new HashMap<>();
+    for (ConfigEntry config : configs) {
+      if (config.value() != null) {
+        values.put(config.name(), config.value());
+      }
+    }
+    return values;
+  }
+
+  /** The min.insync.replicas among a topic's configs. */
+  @Internal
+  public static int minIsr(List<ConfigEntry> configs) {
+    return Integer.parseInt(values(configs).getOrDefault("min.insync.replicas", "1"));
   }
 
   private static DescribeConfigsRequest request(List<ConfigResource> resources) {

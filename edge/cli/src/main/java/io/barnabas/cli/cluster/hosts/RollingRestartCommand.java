@@ -111,7 +111,7 @@ public final class RollingRestartCommand implements Callable<Integer> {
         health
             .redundancy(0)
             .topicsThatNeed(
-                node.id(), topic -> minInsyncReplicas(configs.getOrDefault(topic, List.of())));
+                node.id(), topic -> ConfigAdmin.minIsr(configs.getOrDefault(topic, List.of())));
     if (!paused.isEmpty()) {
       watch
           .fleet()
@@ -119,14 +119,5 @@ public final class RollingRestartCommand implements Callable<Integer> {
               node.host(),
               "these topics have no replica to spare, and pause: " + String.join(", ", paused));
     }
-  }
-
-  private static int minInsyncReplicas(List<ConfigEntry> configs) {
-    return configs.stream()
-        .filter(it -> it.name().equals("min.insync.replicas"))
-        .map(ConfigEntry::value)
-        .findFirst()
-        .map(Integer::valueOf)
-        .orElse(1);
   }
 }

@@ -16,7 +16,6 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -68,14 +67,10 @@ record Voters(
                 () ->
                     ServerErrorException.of(
                         ErrorCode.LEADER_NOT_AVAILABLE.code(), "no broker is in service"));
-    List<String> set =
-        new ConfigAdmin(cluster)
-            .describe(ConfigResource.broker(broker)).stream()
-                .filter(it -> !Objects.requireNonNullElse(it.value(), "").isEmpty())
-                .map(it -> it.name())
-                .toList();
+    var set = ConfigAdmin.values(new ConfigAdmin(cluster).describe(ConfigResource.broker(broker)));
+    set.values().removeIf(String::isEmpty);
     // process.roles has a default, which a broker with ZooKeeper reports too.
-    return set.contains("process.roles") && !set.contains("zookeeper.connect");
+    return set.containsKey("process.roles") && !set.containsKey("zookeeper.connect");
   }
 
   /** A ZooKeeper server tells its mode only while it is in step with a leader. */
