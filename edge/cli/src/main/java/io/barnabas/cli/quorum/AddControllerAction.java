@@ -38,7 +38,7 @@ final class AddControllerAction implements Runnable {
 
   @Override
   public void run() {
-    Path file = quorum.config();
+    Path file = quorum.config;
     if (file == null) {
       throw new UsageException(
           "--command-config is missing: the server.properties of the controller to be added");
@@ -89,13 +89,11 @@ final class AddControllerAction implements Runnable {
             .voterDirectoryId(directoryId)
             .listeners(listeners);
     AddRaftVoterResponse answer =
-        quorum
-            .connection()
-            .ask(
-                request,
-                AddRaftVoterResponse.class,
-                it -> it.errorCode() != ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
-                null);
+        quorum.connection.ask(
+            request,
+            AddRaftVoterResponse.class,
+            it -> it.errorCode() != ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
+            null);
     ServerErrorException.check(answer.errorCode(), answer.errorMessage());
   }
 }

@@ -5,8 +5,6 @@ import io.barnabas.cli.TextTable;
 import io.barnabas.cli.UsageException;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.DescribeClusterRequest;
-import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse.ReplicaState;
@@ -22,8 +20,6 @@ import picocli.CommandLine.Option;
     name = "describe",
     description = "Show the state of the quorum, or how far each node has come.")
 public final class DescribeAction implements Runnable {
-  private static final byte BROKERS = 1;
-  private static final byte CONTROLLERS = 2;
 
   private final Console console;
   private final MetadataQuorumCommand quorum;
@@ -51,13 +47,8 @@ public final class DescribeAction implements Runnable {
       throw new UsageException("--human-readable is for --replication");
     }
     DescribeQuorumResponse answer =
-        quorum
-            .connection()
-            .ask(
-                question(),
-                DescribeQuorumResponse.class,
-                DescribeAction::isOfLeader,
-                quorum.config());
+        quorum.connection.ask(
+            question(), DescribeQuorumResponse.class, DescribeAction::isOfLeader, quorum.config);
     if (status) {
       printStatus(answer);
     } else {
@@ -111,14 +102,9 @@ public final class DescribeAction implements Runnable {
   }
 
   private String clusterId() {
-    byte type = quorum.connection().isToBrokers() ? BROKERS : CONTROLLERS;
     return quorum
-        .connection()
-        .ask(
-            new DescribeClusterRequest().endpointType(type),
-            DescribeClusterResponse.class,
-            it -> it.errorCode() == ErrorCode.NONE.code(),
-            quorum.config())
+        .connection
+        .describeCluster(it -> it.errorCode() == ErrorCode.NONE.code(), quorum.config)
         .clusterId();
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.cli.quorum;
 
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.metadata.controller.node.FeatureUpdate;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.protocol.ErrorCode;
@@ -51,9 +52,7 @@ abstract sealed class FeatureChange implements Runnable {
       throw new UsageException("name at least one feature to " + verb);
     }
     UpdateFeaturesResponse answer = tool.update(request(levels));
-    ErrorCode error =
-        Objects.requireNonNullElse(
-            ErrorCode.forCode(answer.errorCode()), ErrorCode.UNKNOWN_SERVER_ERROR);
+    ErrorCode error = ServerErrorException.codeOf(answer.errorCode());
     PrintStream out = tool.console().out();
     if (error != ErrorCode.NONE) {
       String why = Objects.requireNonNullElse(answer.errorMessage(), error.message());

@@ -5,7 +5,6 @@ import io.barnabas.cli.Tool;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
@@ -25,8 +24,6 @@ import picocli.CommandLine.Option;
     description = "Tells a cluster's id, and forgets brokers that are gone for good.",
     footer = {"", "Example:", "  kafka-cluster.sh cluster-id --bootstrap-server localhost:9092"})
 public final class KafkaClusterCommand implements Callable<Integer> {
-  private static final byte BROKERS = 1;
-  private static final byte CONTROLLERS = 2;
 
   private KafkaClusterCommand() {}
 
@@ -68,13 +65,7 @@ public final class KafkaClusterCommand implements Callable<Integer> {
 
     @Override
     public void run() {
-      byte type = connection.isToBrokers() ? BROKERS : CONTROLLERS;
-      DescribeClusterResponse answer =
-          connection.ask(
-              new DescribeClusterRequest().endpointType(type),
-              DescribeClusterResponse.class,
-              _ -> true,
-              config);
+      DescribeClusterResponse answer = connection.describeCluster(_ -> true, config);
       ServerErrorException.check(answer.errorCode(), answer.errorMessage());
       console.out().println("Cluster ID: " + answer.clusterId());
     }

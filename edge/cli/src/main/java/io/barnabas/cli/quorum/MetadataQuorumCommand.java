@@ -23,7 +23,7 @@ import picocli.CommandLine.Option;
       "  kafka-metadata-quorum.sh --bootstrap-server localhost:9092 describe --status"
     })
 public final class MetadataQuorumCommand implements Callable<Integer> {
-  @Mixin private final NodeConnection connection = new NodeConnection();
+  @Mixin final NodeConnection connection = new NodeConnection();
 
   @Option(
       names = "--command-config",
@@ -31,7 +31,7 @@ public final class MetadataQuorumCommand implements Callable<Integer> {
       description =
           "A properties file with settings for the client; for add-controller, the"
               + " server.properties of the controller.")
-  private @Nullable Path config;
+  @Nullable Path config;
 
   private MetadataQuorumCommand() {}
 
@@ -47,14 +47,6 @@ public final class MetadataQuorumCommand implements Callable<Integer> {
   /** Runs the tool. */
   public static void main(String[] arguments) {
     Tool.main(MetadataQuorumCommand::create, arguments);
-  }
-
-  NodeConnection connection() {
-    return connection;
-  }
-
-  @Nullable Path config() {
-    return config;
   }
 
   @Override

@@ -5,6 +5,8 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.nio.file.Path;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -12,6 +14,9 @@ import picocli.CommandLine.Option;
 
 /** Parses the options that say how to reach brokers or, past them, controllers. */
 final class NodeConnection {
+  private static final byte BROKERS = 1;
+  private static final byte CONTROLLERS = 2;
+
   @Option(
       names = {"--bootstrap-server", "-b"},
       paramLabel = "HOST:PORT",
@@ -47,8 +52,12 @@ final class NodeConnection {
     throw failure;
   }
 
-  boolean isToBrokers() {
-    return brokers != null;
+  /** Describes the cluster by the kind of nodes that are named. */
+  DescribeClusterResponse describeCluster(
+      Predicate<DescribeClusterResponse> isAnswer, @Nullable Path config) {
+    var request =
+        new DescribeClusterRequest().endpointType(brokers == null ? CONTROLLERS : BROKERS);
+    return ask(request, DescribeClusterResponse.class, isAnswer, config);
   }
 
   private String addresses() {

@@ -43,16 +43,14 @@ final class RemoveControllerAction implements Runnable {
     Uuid directoryId = directoryId();
     if (!dryRun) {
       RemoveRaftVoterResponse answer =
-          quorum
-              .connection()
-              .ask(
-                  new RemoveRaftVoterRequest()
-                      .clusterId(null)
-                      .voterId(nodeId)
-                      .voterDirectoryId(directoryId),
-                  RemoveRaftVoterResponse.class,
-                  it -> it.errorCode() != ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
-                  quorum.config());
+          quorum.connection.ask(
+              new RemoveRaftVoterRequest()
+                  .clusterId(null)
+                  .voterId(nodeId)
+                  .voterDirectoryId(directoryId),
+              RemoveRaftVoterResponse.class,
+              it -> it.errorCode() != ErrorCode.NOT_LEADER_OR_FOLLOWER.code(),
+              quorum.config);
       ServerErrorException.check(answer.errorCode(), answer.errorMessage());
     }
     console
