@@ -1,18 +1,14 @@
 package io.barnabas.cli.consumer;
 
 import io.barnabas.cli.UsageException;
-import java.nio.BufferUnderflowException;
+import io.barnabas.client.Serializer;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.function.Function;
 
 /** Turns bytes into what is printed, by the name of one of Kafka's deserializers. */
-enum TextDecoder {
-  BYTES,
-  SHORT,
-  INTEGER,
-  LONG,
-  FLOAT,
-  DOUBLE;
+interface TextDecoder {
+  TextDecoder BYTES = Serializer.buffers()::serialize;
 
   /**
    * The decoder that does what the class does.
@@ -23,11 +19,11 @@ enum TextDecoder {
     return switch (className.substring(className.lastIndexOf('.') + 1)) {
       case "StringDeserializer", "ByteArrayDeserializer", "BytesDeserializer", "UUIDDeserializer" ->
           BYTES;
-      case "ShortDeserializer" -> SHORT;
-      case "IntegerDeserializer" -> INTEGER;
-      case "LongDeserializer" -> LONG;
-      case "FloatDeserializer" -> FLOAT;
-      case "DoubleDeserializer" -> DOUBLE;
+      case "ShortDeserializer" -> number("SHORT", Short.BYTES, ByteBuffer::getShort);
+      case "IntegerDeserializer" -> number("INTEGER", Integer.BYTES, ByteBuffer::getInt);
+      case "LongDeserializer" -> number("LONG", Long.BYTES, ByteBuffer::getLong);
+      case "FloatDeserializer" -> number("FLOAT", Float.BYTES, ByteBuffer::getFloat);
+      case "DoubleDeserializer" -> number("DOUBLE", Double.BYTES, ByteBuffer::getDouble);
       default ->
           throw new UsageException(
               className
@@ -40,41 +36,15 @@ enum TextDecoder {
    *
    * @throws IllegalArgumentException if there are not as many bytes as the type has
    */
-  byte[] decode(ByteBuffer bytes) {
-    ByteBuffer in = bytes.duplicate();
-    try {
-      byte[] text = read(in);
-      if (!in.hasRemaining()) {
-        return text;
+  byte[] decode(ByteBuffer bytes);
+
+  private static TextDecoder number(String type, int size, Function<ByteBuffer, Number> reader) {
+    return bytes -> {
+      if (bytes.remaining() != size) {
+        throw new IllegalArgumentException(
+            bytes.remaining() + " bytes are not a value of type " + type);
       }
-    } catch (BufferUnderflowException e) {
-      throw new IllegalArgumentException(wrongSize(bytes), e);
-    }
-    throw new IllegalArgumentException(wrongSize(bytes));
-  }
-
-  private byte[] read(ByteBuffer in) {
-    return switch (this) {
-      case BYTES -> copy(in);
-      case SHORT -> text(in.getShort());
-      case INTEGER -> text(in.getInt());
-      case LONG -> text(in.getLong());
-      case FLOAT -> text(in.getFloat());
-      case DOUBLE -> text(in.getDouble());
+      return reader.apply(bytes.duplicate()).toString().getBytes(StandardCharsets.US_ASCII);
     };
-  }
-
-  private String wrongSize(ByteBuffer bytes) {
-    return bytes.remaining() + " bytes are not a value of type " + name();
-  }
-
-  private static byte[] copy(ByteBuffer bytes) {
-    byte[] copy = new byte[bytes.remaining()];
-    bytes.get(copy);
-    return copy;
-  }
-
-  private static byte[] text(Object value) {
-    return value.toString().getBytes(StandardCharsets.US_ASCII);
   }
 }
