@@ -3,6 +3,7 @@ package io.barnabas.cli.cluster;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.RandomUuid;
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.real.NioVolume;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.io.IOException;
@@ -13,14 +14,12 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Runs a cluster as processes on this machine. Each node is a broker and a controller, so that any
@@ -167,19 +166,11 @@ final class LocalCluster {
           node.destroyForcibly().waitFor();
         }
       }
-      delete();
+      new NioVolume().deleteRecursively(folder);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
     } catch (IOException e) {
       throw new UncheckedIOException("The data of the brokers is left in " + folder, e);
-    }
-  }
-
-  private void delete() throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-        Files.delete(file);
-      }
     }
   }
 }

@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.barnabas.client.Serializer;
 import io.barnabas.protocol.Described;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
-import java.util.Base64;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Pattern;
@@ -54,7 +54,7 @@ public final class MessageJson {
       case Uuid id -> NODES.textNode(id.toString());
       case Double number -> NODES.numberNode(number);
       case Number number -> NODES.numberNode(number.longValue());
-      case ByteBuffer bytes -> NODES.textNode(base64(bytes));
+      case ByteBuffer bytes -> NODES.binaryNode(Serializer.buffers().serialize(bytes));
       case List<?> elements -> {
         ArrayNode array = NODES.arrayNode();
         elements.forEach(element -> array.add(value(element, version)));
@@ -63,11 +63,5 @@ public final class MessageJson {
       case Described part -> described(part, version);
       default -> throw new IllegalStateException("no way to show " + value.getClass());
     };
-  }
-
-  private static String base64(ByteBuffer bytes) {
-    byte[] copy = new byte[bytes.remaining()];
-    bytes.get(bytes.position(), copy);
-    return Base64.getEncoder().encodeToString(copy);
   }
 }

@@ -8,6 +8,7 @@ import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.protocol.message.ListTransactionsRequest;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,9 +27,7 @@ record HangingTransactions(Cluster cluster, @Nullable Integer brokerId) {
   List<Hanging> olderThan(long ageMs, List<TopicPartition> partitions) {
     long latestMs = System.currentTimeMillis() - ageMs;
     List<Hanging> hanging = new ArrayList<>();
-    for (int from = 0; from < partitions.size(); from += BATCH) {
-      List<TopicPartition> batch =
-          partitions.subList(from, Math.min(from + BATCH, partitions.size()));
+    for (var batch : partitions.stream().gather(Gatherers.windowFixed(BATCH)).toList()) {
       DescribeProducersAction.describe(cluster, brokerId, batch)
           .forEach(
               (partition, found) ->

@@ -35,9 +35,7 @@ final class ShareMembership {
             cluster.brokers().connections().fresh(),
             Coordinator.Kind.GROUP,
             groupId);
-    UUID random = UUID.randomUUID();
-    this.memberId =
-        new Uuid(random.getMostSignificantBits(), random.getLeastSignificantBits()).toString();
+    this.memberId = Uuid.of(UUID.randomUUID()).toString();
   }
 
   String groupId() {

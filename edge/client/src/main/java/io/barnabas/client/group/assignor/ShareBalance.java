@@ -8,6 +8,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
@@ -63,11 +64,7 @@ final class ShareBalance {
   }
 
   private SortedSet<TopicPartition> share(String member) {
-    SortedSet<TopicPartition> share = shares.get(member);
-    if (share == null) {
-      throw new IllegalStateException("not a member: " + member);
-    }
-    return share;
+    return Objects.requireNonNull(shares.get(member), member);
   }
 
   /** The shortest chain moves least. */
@@ -109,10 +106,7 @@ final class ShareBalance {
   private void move(String start, String receiver, Map<String, Step> reachedBy) {
     String to = receiver;
     while (!to.equals(start)) {
-      Step step = reachedBy.get(to);
-      if (step == null) {
-        throw new IllegalStateException("no way to " + to);
-      }
+      Step step = Objects.requireNonNull(reachedBy.get(to), to);
       share(step.from()).remove(step.partition());
       share(to).add(step.partition());
       to = step.from();
