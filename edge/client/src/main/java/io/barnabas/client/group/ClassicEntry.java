@@ -23,15 +23,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.function.Consumer;
 
-/** Gets a member into the next generation of a classic group: JoinGroup, then SyncGroup. */
-final class ClassicEntry {
+/**
+ * Gets a member into the next generation of a classic group: JoinGroup, then SyncGroup.
+ *
+ * @param onName is told the member's id as soon as the broker has named it: from then on the group
+ *     waits for it
+ */
+record ClassicEntry(
+    GroupConfig config,
+    Coordinator coordinator,
+    ClassicShares shares,
+    int requestTimeoutMs,
+    Consumer<String> onName) {
   private static final String PROTOCOL_TYPE = "consumer";
-
-  private final GroupConfig config;
-  private final Coordinator coordinator;
-  private final ClassicShares shares;
-  private final int requestTimeoutMs;
-  private final Consumer<String> onName;
 
   /**
    * What came of it.
@@ -44,23 +48,6 @@ final class ClassicEntry {
       Assignor assignor,
       boolean isLeader,
       List<TopicPartition> assignment) {}
-
-  /**
-   * @param onName is told the member's id as soon as the broker has named it: from then on the
-   *     group waits for it
-   */
-  ClassicEntry(
-      GroupConfig config,
-      Coordinator coordinator,
-      ClassicShares shares,
-      int requestTimeoutMs,
-      Consumer<String> onName) {
-    this.config = config;
-    this.coordinator = coordinator;
-    this.shares = shares;
-    this.requestTimeoutMs = requestTimeoutMs;
-    this.onName = onName;
-  }
 
   /**
    * Completes when all members have joined, and the leader has shared out the partitions. Fails

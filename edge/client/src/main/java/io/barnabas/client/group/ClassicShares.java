@@ -6,8 +6,6 @@ import io.barnabas.client.group.assignor.Assignor;
 import io.barnabas.client.group.assignor.MemberSubscription;
 import io.barnabas.client.group.assignor.StandardAssignor;
 import io.barnabas.client.group.assignor.WireAssignor;
-import io.barnabas.client.metadata.TopicView;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.JoinGroupResponse.JoinGroupResponseMember;
 import io.barnabas.protocol.message.SyncGroupRequest.SyncGroupRequestAssignment;
 import java.util.List;
@@ -16,7 +14,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 /** Does the work of a classic group's leader: shares out the partitions among all members. */
 final class ClassicShares {
@@ -76,11 +73,7 @@ final class ClassicShares {
         .describe(topicsWanted)
         .thenApply(
             cluster -> {
-              countsAssigned =
-                  cluster.allTopics().stream()
-                      .filter(topic -> topic.error() == ErrorCode.NONE)
-                      .collect(
-                          Collectors.toMap(TopicView::name, topic -> topic.partitions().size()));
+              countsAssigned = TopicCounts.countsIn(cluster, true);
               return ask(() -> assignor.assignEncoded(cluster, members)).entrySet().stream()
                   .map(
                       share ->

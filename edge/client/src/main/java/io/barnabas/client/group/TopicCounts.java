@@ -60,16 +60,18 @@ record TopicCounts(Brokers brokers, Subscription subscription, boolean autoCreat
     boolean ofAll = request.topics() == null;
     return brokers
         .askAny(request, MetadataResponse.class)
-        .thenApply(
-            response -> {
-              Map<String, Integer> counts = new TreeMap<>();
-              for (TopicView topic : MetadataReading.clusterOf(response).allTopics()) {
-                if (topic.error() == ErrorCode.NONE && !(ofAll && topic.internal())) {
-                  counts.put(topic.name(), topic.partitions().size());
-                }
-              }
-              return counts;
-            });
+        .thenApply(response -> countsIn(MetadataReading.clusterOf(response), !ofAll));
+  }
+
+  /** The partition counts of the topics that exist. */
+  static Map<String, Integer> countsIn(ClusterView view, boolean withInternal) {
+    Map<String, Integer> counts = new TreeMap<>();
+    for (TopicView topic : view.allTopics()) {
+      if (topic.error() == ErrorCode.NONE && (withInternal || !topic.internal())) {
+        counts.put(topic.name(), topic.partitions().size());
+      }
+    }
+    return counts;
   }
 
   CompletionStage<ClusterView> describe(Collection<String> topics) {
