@@ -1,5 +1,7 @@
 package io.barnabas.cli.mirrors;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -61,9 +63,7 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
   }
 
   void alter(Map<String, String> settings, List<String> deleted) {
-    if (settings.isEmpty() && deleted.isEmpty()) {
-      throw new UsageException("--alter needs a setting to change");
-    }
+    refuse(settings.isEmpty() && deleted.isEmpty(), "--alter needs a setting to change");
     admin.run(link, new MirrorCommand.Alter(settings, deleted));
     out.println("Changed link " + link + ".");
     awaitContact();
@@ -79,9 +79,7 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
   }
 
   void start(TopicChoice choice) {
-    if (choice.isAll()) {
-      throw new UsageException("--start needs --topics");
-    }
+    refuse(choice.isAll(), "--start needs --topics");
     admin.run(link, new MirrorCommand.Start(choice.included()));
     awaitContact();
     awaitCopying(choice.filter());

@@ -1,8 +1,9 @@
 package io.barnabas.cli.quorum;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.Console;
 import io.barnabas.cli.TextTable;
-import io.barnabas.cli.UsageException;
 import io.barnabas.console.cluster.QuorumProbe;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
@@ -40,12 +41,8 @@ public final class DescribeAction implements Runnable {
 
   @Override
   public void run() {
-    if (status == replication) {
-      throw new UsageException("choose one of --status and --replication");
-    }
-    if (status && humanReadable) {
-      throw new UsageException("--human-readable is for --replication");
-    }
+    refuse(status == replication, "choose one of --status and --replication");
+    refuse(status && humanReadable, "--human-readable is for --replication");
     DescribeQuorumResponse answer =
         quorum.connection.ask(
             question(), DescribeQuorumResponse.class, DescribeAction::isOfLeader, quorum.config);

@@ -1,10 +1,10 @@
 package io.barnabas.cli.cluster.hosts;
 
+import static io.barnabas.cli.OptionChecks.refuse;
 import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
-import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
@@ -74,12 +74,10 @@ public final class DrainCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws InterruptedException {
-    if (Stream.of(brokers != null, kept != null, cancel).filter(it -> it).count() != 1) {
-      throw new UsageException("give one of --broker, --keep and --cancel");
-    }
-    if (timeoutSeconds < 0) {
-      throw new UsageException("--timeout must be 0 or more");
-    }
+    refuse(
+        Stream.of(brokers != null, kept != null, cancel).filter(it -> it).count() != 1,
+        "give one of --broker, --keep and --cancel");
+    refuse(timeoutSeconds < 0, "--timeout must be 0 or more");
     try (Cluster cluster = connection.cluster()) {
       cluster.refresh();
       Set<Integer> before = patiently(cluster, () -> draining(cluster));
