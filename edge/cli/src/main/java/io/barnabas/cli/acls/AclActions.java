@@ -33,7 +33,7 @@ record AclActions(Console console, AclAdmin admin) {
   void add(Map<Target, Set<Entry>> wanted) {
     wanted.forEach(
         (target, entries) -> {
-          Set<Entry> known = find(target).getOrDefault(target, Set.of());
+          Set<Entry> known = byTarget(find(target)).getOrDefault(target, Set.of());
           List<Entry> missing = new ArrayList<>();
           for (Entry entry : entries) {
             if (known.contains(entry)) {
@@ -86,16 +86,11 @@ record AclActions(Console console, AclAdmin admin) {
    * @param principals whose; none for everybody's
    */
   void list(List<Target> targets, List<String> principals) {
-    SortedMap<Target, Set<Entry>> found = new TreeMap<>();
-    if (targets.isEmpty()) {
-      found.putAll(find(null));
-    }
-    for (Target target : targets) {
-      find(target)
-          .forEach(
-              (at, entries) ->
-                  found.computeIfAbsent(at, _ -> new LinkedHashSet<>()).addAll(entries));
-    }
+    SortedMap<Target, Set<Entry>> found =
+        byTarget(
+            targets.isEmpty()
+                ? admin.listAll()
+                : targets.stream().flatMap(it -> find(it).stream()).toList());
     if (principals.isEmpty()) {
       print(found, null);
     }
@@ -127,26 +122,25 @@ record AclActions(Console console, AclAdmin admin) {
         + NEW_LINE;
   }
 
-  private SortedMap<Target, Set<Entry>> find(@Nullable Target target) {
-    DescribeAclsRequest wanted =
+  private List<DescribeAclsResource> find(Target target) {
+    return admin.list(
         new DescribeAclsRequest()
-            .resourceTypeFilter(target == null ? AclFilter.ANY : target.type().id())
-            .resourceNameFilter(target == null ? null : target.name())
-            .patternTypeFilter(target == null ? AclFilter.ANY : target.kind().id())
+            .resourceTypeFilter(target.type().id())
+            .resourceNameFilter(target.name())
+            .patternTypeFilter(target.kind().id())
             .principalFilter(null)
             .hostFilter(null)
             .operation(AclFilter.ANY)
-            .permissionType(AclFilter.ANY);
+            .permissionType(AclFilter.ANY));
+  }
+
+  private static SortedMap<Target, Set<Entry>> byTarget(List<DescribeAclsResource> resources) {
     SortedMap<Target, Set<Entry>> found = new TreeMap<>();
-    for (DescribeAclsResource resource : admin.list(wanted)) {
-      found.put(
-          new Target(
-              Objects.requireNonNull(ResourceType.forId(resource.resourceType())),
-              resource.resourceName(),
-              PatternKind.of(resource.patternType())),
-          resource.acls().stream()
-              .map(AclActions::entry)
-              .collect(Collectors.toCollection(LinkedHashSet::new)));
+    for (DescribeAclsResource it : resources) {
+      ResourceType type = Objects.requireNonNull(ResourceType.forId(it.resourceType()));
+      Target target = new Target(type, it.resourceName(), PatternKind.of(it.patternType()));
+      Set<Entry> entries = found.computeIfAbsent(target, _ -> new LinkedHashSet<>());
+      it.acls().forEach(acl -> entries.add(entry(acl)));
     }
     return found;
   }
