@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 
 /**
@@ -19,33 +20,18 @@ final class RangeAssignment {
       Map<String, Integer> partitionCounts, Collection<MemberSubscription> members) {
     Map<String, List<TopicPartition>> assignment = new HashMap<>();
     members.forEach(member -> assignment.put(member.memberId(), new ArrayList<>()));
-    new TreeMap<>(partitionCounts)
-        .forEach(
-            (topic, count) -> {
-              List<String> subscribers =
-                  members.stream()
-                      .filter(member -> member.topics().contains(topic))
-                      .sorted(MemberSubscription.ORDER)
-                      .map(MemberSubscription::memberId)
-                      .toList();
-              share(topic, count, subscribers, assignment);
-            });
-    return assignment;
-  }
-
-  private static void share(
-      String topic,
-      int count,
-      List<String> subscribers,
-      Map<String, List<TopicPartition>> assignment) {
-    int next = 0;
-    for (int i = 0; i < subscribers.size(); i++) {
-      int share = count / subscribers.size() + (i < count % subscribers.size() ? 1 : 0);
-      for (int taken = 0; taken < share; taken++) {
-        assignment
-            .computeIfAbsent(subscribers.get(i), ignored -> new ArrayList<>())
-            .add(new TopicPartition(topic, next++));
+    List<MemberSubscription> ordered = members.stream().sorted(MemberSubscription.ORDER).toList();
+    for (Map.Entry<String, Integer> topic : new TreeMap<>(partitionCounts).entrySet()) {
+      var takers = ordered.stream().filter(it -> it.topics().contains(topic.getKey())).toList();
+      int next = 0;
+      for (int i = 0; i < takers.size(); i++) {
+        var share = Objects.requireNonNull(assignment.get(takers.get(i).memberId()));
+        int left = topic.getValue() - next;
+        for (int count = Math.ceilDiv(left, takers.size() - i); count > 0; count--) {
+          share.add(new TopicPartition(topic.getKey(), next++));
+        }
       }
     }
+    return assignment;
   }
 }
