@@ -2,13 +2,12 @@ package io.barnabas.cli.transactions;
 
 import static io.barnabas.cli.OptionChecks.refuse;
 
-import io.barnabas.cli.TabTable;
+import io.barnabas.cli.TextTable;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.PartitionView;
-import io.barnabas.client.metadata.TopicView;
 import java.io.PrintStream;
-import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -51,52 +50,31 @@ final class FindHangingAction extends TransactionAction {
     List<HangingTransactions.Hanging> found =
         new HangingTransactions(cluster, brokerId)
             .olderThan(TimeUnit.MINUTES.toMillis(maxTimeoutMinutes), partitions(cluster));
-    print(found, out);
+    long nowMs = System.currentTimeMillis();
+    new TextTable<>(found)
+        .column("Topic", it -> it.partition().topic())
+        .column("Partition", it -> it.partition().partition())
+        .column("ProducerId", it -> it.producer().producerId())
+        .column("ProducerEpoch", it -> it.producer().producerEpoch())
+        .column("CoordinatorEpoch", it -> it.producer().coordinatorEpoch())
+        .column("StartOffset", it -> it.producer().transactionStartOffset())
+        .column("LastTimestamp", it -> it.producer().lastTimestampMs())
+        .column(
+            "Duration(min)",
+            it -> TimeUnit.MILLISECONDS.toMinutes(nowMs - it.producer().lastTimestampMs()))
+        .printTabbed(out);
   }
 
   private List<TopicPartition> partitions(Cluster cluster) {
-    Collection<TopicView> topics =
-        topic == null
-            ? cluster.describeAllTopics().allTopics()
-            : cluster.describeTopics(List.of(topic), false).allTopics();
-    return topics.stream()
-        .flatMap(
-            view ->
-                view.partitions().stream()
-                    .filter(this::isWanted)
-                    .map(one -> new TopicPartition(view.name(), one.index())))
-        .sorted()
-        .toList();
+    ClusterView view =
+        topic == null ? cluster.describeAllTopics() : cluster.describeTopics(List.of(topic), false);
+    var wanted = view.partitions();
+    wanted.values().removeIf(it -> !isWanted(it));
+    return wanted.keySet().stream().sorted().toList();
   }
 
   private boolean isWanted(PartitionView view) {
     return (partition == null || view.index() == partition)
         && (brokerId == null || view.replicas().contains(brokerId));
-  }
-
-  private void print(List<HangingTransactions.Hanging> found, PrintStream out) {
-    TabTable table =
-        new TabTable(
-            "Topic",
-            "Partition",
-            "ProducerId",
-            "ProducerEpoch",
-            "CoordinatorEpoch",
-            "StartOffset",
-            "LastTimestamp",
-            "Duration(min)");
-    long nowMs = System.currentTimeMillis();
-    found.forEach(
-        hanging ->
-            table.add(
-                hanging.partition().topic(),
-                hanging.partition().partition(),
-                hanging.producer().producerId(),
-                hanging.producer().producerEpoch(),
-                hanging.producer().coordinatorEpoch(),
-                hanging.producer().transactionStartOffset(),
-                hanging.producer().lastTimestampMs(),
-                TimeUnit.MILLISECONDS.toMinutes(nowMs - hanging.producer().lastTimestampMs())));
-    table.print(out);
   }
 }
