@@ -118,11 +118,7 @@ public final class ConsumerGroup extends EpochGroup<ConsumerMember, Assignment> 
   public List<CoordinatorRecord> tombstones() {
     ConsumerRecords write = records();
     List<CoordinatorRecord> tombstones = new ArrayList<>();
-    for (String memberId : new TreeSet<>(members.keys())) {
-      tombstones.add(write.noCurrent(memberId));
-      tombstones.add(write.noTarget(memberId));
-      tombstones.add(write.noMember(memberId));
-    }
+    new TreeSet<>(members.keys()).forEach(id -> tombstones.addAll(write.tombstonesOf(id)));
     tombstones.add(write.noTargetEpoch());
     new TreeSet<>(subscriptions.resolved().keySet())
         .forEach(pattern -> tombstones.add(write.noPattern(pattern)));

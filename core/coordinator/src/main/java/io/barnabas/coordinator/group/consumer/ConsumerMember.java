@@ -3,8 +3,10 @@ package io.barnabas.coordinator.group.consumer;
 import org.jspecify.annotations.Nullable;
 
 /** A member of a consumer group. Immutable. */
-public record ConsumerMember(String memberId, MemberMetadata metadata, CurrentAssignment current) {
+public record ConsumerMember(String memberId, MemberMetadata metadata, CurrentAssignment current)
+    implements EpochMember {
 
+  @Override
   public int epoch() {
     return current.memberEpoch();
   }

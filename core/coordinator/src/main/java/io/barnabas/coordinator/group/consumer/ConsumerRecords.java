@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentKey;
 import io.barnabas.protocol.coordinator.ConsumerGroupCurrentMemberAssignmentValue;
 import io.barnabas.protocol.coordinator.ConsumerGroupMemberMetadataKey;
@@ -18,7 +19,8 @@ import io.barnabas.protocol.coordinator.ConsumerGroupTargetAssignmentMetadataVal
 import java.util.List;
 
 /** Kafka's records of one consumer group, as they are written. */
-public record ConsumerRecords(String groupId) {
+public record ConsumerRecords(String groupId)
+    implements EpochChange.Records<ConsumerMember, Assignment> {
 
   public CoordinatorRecord groupEpoch(int epoch, long metadataHash) {
     return CoordinatorRecord.of(
@@ -35,6 +37,7 @@ public record ConsumerRecords(String groupId) {
     return CoordinatorRecord.tombstone(new ConsumerGroupPartitionMetadataKey().groupId(groupId));
   }
 
+  @Override
   public CoordinatorRecord member(ConsumerMember member) {
     return CoordinatorRecord.of(memberKey(member.memberId()), RecordValues.of(member.metadata()));
   }
@@ -43,10 +46,17 @@ public record ConsumerRecords(String groupId) {
     return CoordinatorRecord.tombstone(memberKey(memberId));
   }
 
+  @Override
+  @Internal
+  public List<CoordinatorRecord> tombstonesOf(String memberId) {
+    return List.of(noCurrent(memberId), noTarget(memberId), noMember(memberId));
+  }
+
   private ConsumerGroupMemberMetadataKey memberKey(String memberId) {
     return new ConsumerGroupMemberMetadataKey().groupId(groupId).memberId(memberId);
   }
 
+  @Override
   public CoordinatorRecord targetEpoch(TargetEpoch target) {
     return CoordinatorRecord.of(
         new ConsumerGroupTargetAssignmentMetadataKey().groupId(groupId),
@@ -60,6 +70,7 @@ public record ConsumerRecords(String groupId) {
         new ConsumerGroupTargetAssignmentMetadataKey().groupId(groupId));
   }
 
+  @Override
   public CoordinatorRecord target(String memberId, Assignment target) {
     List<TopicPartition> topics =
         target.map((id, all) -> new TopicPartition().topicId(id).partitions(all));
@@ -76,6 +87,7 @@ public record ConsumerRecords(String groupId) {
     return new ConsumerGroupTargetAssignmentMemberKey().groupId(groupId).memberId(memberId);
   }
 
+  @Override
   public CoordinatorRecord current(ConsumerMember member) {
     CurrentAssignment current = member.current();
     return CoordinatorRecord.of(

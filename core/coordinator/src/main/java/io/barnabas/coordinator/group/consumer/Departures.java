@@ -118,7 +118,7 @@ record Departures(
     change.advance(true, catalog.get());
     if (change.memberCount() == 0) {
       // Whoever joins next need not wait for the assignment interval.
-      change.putTargetEpoch(new TargetEpoch(change.epoch(), 0));
+      change.putTargetEpoch(0);
     }
     String groupId = change.group().groupId();
     members.forEach(member -> timers.cancelAllOf(groupId, member.memberId()));

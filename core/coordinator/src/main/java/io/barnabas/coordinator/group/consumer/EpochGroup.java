@@ -30,7 +30,7 @@ public abstract class EpochGroup<M, T> implements Group {
   private final HeapAccount heap = new HeapAccount();
   private final TrackedValue<TargetEpoch> targetEpoch;
   private final TrackedMap<String, T> targets;
-  private final T noTarget;
+  final T noTarget;
   private long checkedCatalog = NEVER_CHECKED;
 
   protected EpochGroup(

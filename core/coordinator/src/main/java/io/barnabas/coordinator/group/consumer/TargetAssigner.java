@@ -2,7 +2,6 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
-import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.assignor.GroupAssignment;
 import io.barnabas.coordinator.group.assignor.GroupSpec;
 import io.barnabas.coordinator.group.assignor.MemberSpec;
@@ -53,15 +52,8 @@ final class TargetAssigner {
   void assign(GroupChange change, TopicCatalog catalog, long nowMs) {
     GroupSpec spec = spec(change, catalog);
     GroupAssignment assignment = assignorFor(change.preferredAssignor()).assign(spec, catalog);
-    spec.members()
-        .forEach(
-            (memberId, member) -> {
-              Assignment target = assignment.of(memberId);
-              if (!target.equals(member.current())) {
-                change.putTarget(memberId, target);
-              }
-            });
-    change.putTargetEpoch(new TargetEpoch(change.epoch(), nowMs));
+    spec.members().keySet().forEach(id -> change.putTarget(id, assignment.of(id)));
+    change.putTargetEpoch(nowMs);
   }
 
   /** One that is not configured any more may still be wished for by members of old. */

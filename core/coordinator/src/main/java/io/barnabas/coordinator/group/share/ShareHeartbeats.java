@@ -221,7 +221,7 @@ final class ShareHeartbeats {
 
   private ShareChange remove(ShareGroup group, ShareMember member) {
     ShareChange change = new ShareChange(group, host.catalog().get());
-    change.remove(member.memberId());
+    change.remove(member);
     change.advance();
     if (group.members().size() == 1) {
       change.putTargetEpoch(0);

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.share;
 
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.assignor.Assignment;
+import io.barnabas.coordinator.group.consumer.EpochMember;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import java.util.Collections;
@@ -16,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param previousEpoch what it may still send when the response with its epoch was lost
  */
 record ShareMember(
-    String memberId, Metadata metadata, int epoch, int previousEpoch, Assignment assigned) {
+    String memberId, Metadata metadata, int epoch, int previousEpoch, Assignment assigned)
+    implements EpochMember {
   /** What it says of itself. */
   record Metadata(
       @Nullable String rackId, String clientId, String clientHost, SortedSet<String> topics) {}

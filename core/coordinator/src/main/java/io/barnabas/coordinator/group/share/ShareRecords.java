@@ -1,7 +1,9 @@
 package io.barnabas.coordinator.group.share;
 
 import io.barnabas.coordinator.group.assignor.Assignment;
+import io.barnabas.coordinator.group.consumer.EpochChange;
 import io.barnabas.coordinator.group.consumer.MemberState;
+import io.barnabas.coordinator.group.consumer.TargetEpoch;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.coordinator.ShareGroupCurrentMemberAssignmentKey;
@@ -26,14 +28,15 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Kafka's records of one share group, as they are written. */
-record ShareRecords(String groupId) {
+record ShareRecords(String groupId) implements EpochChange.Records<ShareMember, Assignment> {
   CoordinatorRecord groupEpoch(int epoch, long metadataHash) {
     return CoordinatorRecord.of(
         new ShareGroupMetadataKey().groupId(groupId),
         new ShareGroupMetadataValue().epoch(epoch).metadataHash(metadataHash));
   }
 
-  CoordinatorRecord member(ShareMember member) {
+  @Override
+  public CoordinatorRecord member(ShareMember member) {
     ShareMember.Metadata metadata = member.metadata();
     return CoordinatorRecord.of(
         memberKey(member.memberId()),
@@ -44,15 +47,17 @@ record ShareRecords(String groupId) {
             .subscribedTopicNames(List.copyOf(metadata.topics())));
   }
 
-  CoordinatorRecord targetEpoch(int epoch, long computedMs) {
+  @Override
+  public CoordinatorRecord targetEpoch(TargetEpoch target) {
     return CoordinatorRecord.of(
         new ShareGroupTargetAssignmentMetadataKey().groupId(groupId),
         new ShareGroupTargetAssignmentMetadataValue()
-            .assignmentEpoch(epoch)
-            .assignmentTimestamp(computedMs));
+            .assignmentEpoch(target.epoch())
+            .assignmentTimestamp(target.computedMs()));
   }
 
-  CoordinatorRecord target(String memberId, Assignment target) {
+  @Override
+  public CoordinatorRecord target(String memberId, Assignment target) {
     return CoordinatorRecord.of(
         targetKey(memberId),
         new ShareGroupTargetAssignmentMemberValue()
@@ -60,7 +65,8 @@ record ShareRecords(String groupId) {
                 target.map((id, all) -> new TopicPartition().topicId(id).partitions(all))));
   }
 
-  CoordinatorRecord current(ShareMember member) {
+  @Override
+  public CoordinatorRecord current(ShareMember member) {
     return CoordinatorRecord.of(
         currentKey(member.memberId()),
         new ShareGroupCurrentMemberAssignmentValue()
@@ -89,7 +95,8 @@ record ShareRecords(String groupId) {
   }
 
   /** Kafka loads tombstones only in this order. */
-  List<CoordinatorRecord> noMember(String memberId) {
+  @Override
+  public List<CoordinatorRecord> tombstonesOf(String memberId) {
     return Stream.of(currentKey(memberId), targetKey(memberId), memberKey(memberId))
         .map(CoordinatorRecord::tombstone)
         .toList();

@@ -62,7 +62,8 @@ final class StreamsAssignments {
       IntStream.range(0, plan.taskCounts().getOrDefault(id, 0))
           .forEach(it -> tasks.add(new TaskId(id, it)));
     }
-    List<Candidate> members = change.members().stream().map(it -> candidate(change, it)).toList();
+    List<Candidate> members =
+        change.members().values().stream().map(it -> candidate(change, it)).toList();
     Map<String, Tasks> targets =
         StickyAssignor.assign(
             members, stateful, stateless, settings.apply(change.group().groupId()).rules());

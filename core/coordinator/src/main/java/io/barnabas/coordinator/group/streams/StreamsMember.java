@@ -1,14 +1,17 @@
 package io.barnabas.coordinator.group.streams;
 
+import io.barnabas.coordinator.group.consumer.EpochMember;
 import io.barnabas.coordinator.runtime.HeapAccount;
 
 /** A member of a streams group: one stream thread. Immutable. */
-record StreamsMember(String memberId, StreamsMetadata metadata, CurrentTasks current) {
+record StreamsMember(String memberId, StreamsMetadata metadata, CurrentTasks current)
+    implements EpochMember {
   static StreamsMember joining(String memberId) {
     return new StreamsMember(memberId, StreamsMetadata.NONE, CurrentTasks.JOINING);
   }
 
-  int epoch() {
+  @Override
+  public int epoch() {
     return current.epoch();
   }
 

@@ -4,6 +4,8 @@ import static io.barnabas.coordinator.group.streams.task.TaskRole.ACTIVE;
 import static io.barnabas.coordinator.group.streams.task.TaskRole.STANDBY;
 import static io.barnabas.coordinator.group.streams.task.TaskRole.WARMUP;
 
+import io.barnabas.coordinator.group.consumer.EpochChange;
+import io.barnabas.coordinator.group.consumer.TargetEpoch;
 import io.barnabas.coordinator.group.streams.task.TaskId;
 import io.barnabas.coordinator.group.streams.task.Tasks;
 import io.barnabas.coordinator.group.streams.topology.Topology;
@@ -29,7 +31,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
 /** Kafka's records of one streams group, as they are written. */
-record StreamsRecords(String groupId) {
+record StreamsRecords(String groupId) implements EpochChange.Records<StreamsMember, Tasks> {
   CoordinatorRecord groupEpoch(StreamsEpoch epoch) {
     return CoordinatorRecord.of(
         new StreamsGroupMetadataKey().groupId(groupId),
@@ -48,7 +50,8 @@ record StreamsRecords(String groupId) {
         new StreamsGroupTopologyKey().groupId(groupId), topology.toRecord());
   }
 
-  CoordinatorRecord member(StreamsMember member) {
+  @Override
+  public CoordinatorRecord member(StreamsMember member) {
     StreamsMetadata metadata = member.metadata();
     StreamsMetadata.Endpoint endpoint = metadata.endpoint();
     return CoordinatorRecord.of(
@@ -71,15 +74,17 @@ record StreamsRecords(String groupId) {
                     .toList()));
   }
 
-  CoordinatorRecord targetEpoch(int epoch, long computedMs) {
+  @Override
+  public CoordinatorRecord targetEpoch(TargetEpoch target) {
     return CoordinatorRecord.of(
         new StreamsGroupTargetAssignmentMetadataKey().groupId(groupId),
         new StreamsGroupTargetAssignmentMetadataValue()
-            .assignmentEpoch(epoch)
-            .assignmentTimestamp(computedMs));
+            .assignmentEpoch(target.epoch())
+            .assignmentTimestamp(target.computedMs()));
   }
 
-  CoordinatorRecord target(String memberId, Tasks target) {
+  @Override
+  public CoordinatorRecord target(String memberId, Tasks target) {
     BiFunction<String, List<Integer>, StreamsGroupTargetAssignmentMemberValue.TaskIds> ids =
         (id, partitions) ->
             new StreamsGroupTargetAssignmentMemberValue.TaskIds()
@@ -93,7 +98,8 @@ record StreamsRecords(String groupId) {
             .warmupTasks(target.map(WARMUP, ids)));
   }
 
-  CoordinatorRecord current(StreamsMember member) {
+  @Override
+  public CoordinatorRecord current(StreamsMember member) {
     CurrentTasks current = member.current();
     BiFunction<String, List<Integer>, TaskIds> ids =
         (id, partitions) -> new TaskIds().subtopologyId(id).partitions(partitions);
@@ -119,7 +125,8 @@ record StreamsRecords(String groupId) {
   }
 
   /** Kafka loads tombstones only in this order. */
-  List<CoordinatorRecord> noMember(String memberId) {
+  @Override
+  public List<CoordinatorRecord> tombstonesOf(String memberId) {
     return Stream.of(currentKey(memberId), targetKey(memberId), memberKey(memberId))
         .map(CoordinatorRecord::tombstone)
         .toList();

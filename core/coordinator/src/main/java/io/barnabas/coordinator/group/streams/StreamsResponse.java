@@ -137,7 +137,7 @@ record StreamsResponse(
   /** Who answers interactive queries for which partitions. */
   private List<EndpointToPartitions> endpoints() {
     List<EndpointToPartitions> all = new ArrayList<>();
-    for (StreamsMember it : change.members()) {
+    for (StreamsMember it : change.members().values()) {
       StreamsMetadata.Endpoint endpoint = it.metadata().endpoint();
       if (endpoint != null) {
         Tasks tasks = it.current().assigned();

@@ -78,7 +78,7 @@ final class StreamsSessions {
   private void remove(StreamsChange change, StreamsMember member) {
     StreamsGroup group = change.group();
     StreamsEpoch last = group.epoch();
-    change.remove(member.memberId());
+    change.remove(member);
     change.advance(
         last.group().metadataHash(), last.validatedTopologyEpoch(), last.assignmentConfigs());
     if (group.members().size() == 1) {
