@@ -1,9 +1,7 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.GroupType;
-import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.OffsetsUnused;
-import io.barnabas.coordinator.group.PartitionCommitCheck;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.member.Tally;
@@ -84,13 +82,14 @@ public final class ConsumerGroup extends EpochGroup<ConsumerMember, Assignment> 
   }
 
   @Override
-  public PartitionCommitCheck validateOffsetCommit(OffsetCommitter committer) {
-    return new ConsumerOffsetRules(this, catalog.get()).commit(committer);
-  }
-
-  @Override
-  public void validateOffsetFetch(@Nullable String memberId, int memberEpoch) {
-    new ConsumerOffsetRules(this, catalog.get()).fetch(memberId, memberEpoch);
+  protected @Nullable Integer ownedSince(ConsumerMember member, String name, int partition) {
+    TopicCatalog.Topic topic = catalog.get().find(name);
+    if (topic == null) {
+      return null;
+    }
+    CurrentAssignment current = member.current();
+    Integer since = current.assigned().epochOf(topic.id(), partition);
+    return since != null ? since : current.pendingRevocation().epochOf(topic.id(), partition);
   }
 
   @Override

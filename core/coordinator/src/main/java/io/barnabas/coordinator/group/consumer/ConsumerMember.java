@@ -16,6 +16,7 @@ public record ConsumerMember(String memberId, MemberMetadata metadata, CurrentAs
   }
 
   /** Whether it speaks the classic protocol, and is served as a member of a classic group is. */
+  @Override
   public boolean usesClassicProtocol() {
     return metadata.classic() != null;
   }

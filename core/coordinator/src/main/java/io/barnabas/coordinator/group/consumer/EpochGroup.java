@@ -1,6 +1,8 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Group;
+import io.barnabas.coordinator.group.OffsetCommitter;
+import io.barnabas.coordinator.group.PartitionCommitCheck;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.runtime.HeapAccount;
@@ -8,6 +10,7 @@ import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.TrackedValue;
 import io.barnabas.coordinator.runtime.UndoLog;
 import io.barnabas.environment.Internal;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
 import java.util.Objects;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param <T> what a member is to own
  */
 @Internal
-public abstract class EpochGroup<M, T> implements Group {
+public abstract class EpochGroup<M extends EpochMember, T> implements Group {
   private static final long NEVER_CHECKED = Long.MIN_VALUE;
 
   protected final TrackedMap<String, M> members;
@@ -70,6 +73,58 @@ public abstract class EpochGroup<M, T> implements Group {
         .protocolType(type)
         .groupState(stateName())
         .groupType(type);
+  }
+
+  @Override
+  public PartitionCommitCheck validateOffsetCommit(OffsetCommitter committer) {
+    if (committer.isFromOutside(this)) {
+      return PartitionCommitCheck.PASS;
+    }
+    M member = requireMember(committer.memberId());
+    if (!member.usesClassicProtocol()) {
+      committer.requireMemberEpochVersion();
+    }
+    int epoch = committer.generationOrEpoch();
+    if (epoch > member.epoch()) {
+      throw stale(member, "epoch " + epoch + " is newer than the member's " + member.epoch());
+    }
+    return epoch == member.epoch()
+        ? PartitionCommitCheck.PASS
+        : (topic, partition) -> checkOwned(member, epoch, topic, partition);
+  }
+
+  /** An older epoch will do for what the member has owned ever since (KIP-1251). */
+  private void checkOwned(M member, int epoch, String topic, int partition) {
+    Integer since = ownedSince(member, topic, partition);
+    String name = topic + "-" + partition;
+    if (since == null) {
+      throw stale(member, name + " is not the member's");
+    }
+    if (epoch < since) {
+      throw stale(member, name + " is the member's since epoch " + since + ", not " + epoch);
+    }
+  }
+
+  /** The epoch in which a member got a partition for itself; null if it does not own it. */
+  protected @Nullable Integer ownedSince(M member, String topic, int partition) {
+    return null;
+  }
+
+  @Override
+  public void validateOffsetFetch(@Nullable String memberId, int memberEpoch) {
+    if (memberId == null && memberEpoch < 0) {
+      return;
+    }
+    M member = requireMember(memberId == null ? "" : memberId);
+    if (memberEpoch != member.epoch()) {
+      throw stale(member, "epoch " + memberEpoch + " is not the member's " + member.epoch());
+    }
+  }
+
+  private static RefusedException stale(EpochMember member, String why) {
+    return new RefusedException(
+        member.usesClassicProtocol() ? ErrorCode.ILLEGAL_GENERATION : ErrorCode.STALE_MEMBER_EPOCH,
+        why);
   }
 
   public TargetEpoch targetEpoch() {

@@ -8,4 +8,8 @@ public interface EpochMember {
   String memberId();
 
   int epoch();
+
+  default boolean usesClassicProtocol() {
+    return false;
+  }
 }

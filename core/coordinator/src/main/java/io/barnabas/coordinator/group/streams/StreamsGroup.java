@@ -1,9 +1,7 @@
 package io.barnabas.coordinator.group.streams;
 
 import io.barnabas.coordinator.group.GroupType;
-import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.OffsetsUnused;
-import io.barnabas.coordinator.group.PartitionCommitCheck;
 import io.barnabas.coordinator.group.consumer.EpochGroup;
 import io.barnabas.coordinator.group.streams.task.TaskId;
 import io.barnabas.coordinator.group.streams.task.Tasks;
@@ -75,13 +73,11 @@ final class StreamsGroup extends EpochGroup<StreamsMember, Tasks> {
   }
 
   @Override
-  public PartitionCommitCheck validateOffsetCommit(OffsetCommitter committer) {
-    return new StreamsOffsetRules(this).commit(committer);
-  }
-
-  @Override
-  public void validateOffsetFetch(@Nullable String memberId, int memberEpoch) {
-    new StreamsOffsetRules(this).fetch(memberId, memberEpoch);
+  protected @Nullable Integer ownedSince(StreamsMember member, String topic, int partition) {
+    String subtopologyId = topology().readerOf(topic);
+    return subtopologyId == null
+        ? null
+        : member.current().activeSince().get(new TaskId(subtopologyId, partition));
   }
 
   @Override
