@@ -1,19 +1,32 @@
 package io.barnabas.coordinator.group.offset;
 
-import io.barnabas.coordinator.runtime.RecordOrigin;
+import io.barnabas.protocol.coordinator.LegacyOffsetCommitKey;
+import io.barnabas.protocol.coordinator.LegacyOffsetCommitValue;
+import io.barnabas.protocol.coordinator.OffsetCommitKey;
+import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import org.jspecify.annotations.Nullable;
 
 /** Applies records and the ends of transactions to the offsets. */
 record OffsetReplay(CommittedOffsets offsets, PendingOffsets pending) {
+  void replay(OffsetCommitKey key, @Nullable OffsetCommitValue value, long producerId) {
+    CommittedOffset offset = value == null ? null : CommittedOffset.of(value);
+    replay(key.group(), key.topic(), key.partition(), offset, producerId);
+  }
+
+  void replay(LegacyOffsetCommitKey key, @Nullable LegacyOffsetCommitValue value, long producerId) {
+    CommittedOffset offset = value == null ? null : CommittedOffset.of(value);
+    replay(key.group(), key.topic(), key.partition(), offset, producerId);
+  }
+
   /** An offset, or null for a tombstone, which is of no transaction. */
-  void replay(
+  private void replay(
       String groupId,
       String topic,
       int partition,
       @Nullable CommittedOffset offset,
-      RecordOrigin origin) {
-    if (offset != null && origin.producerId() >= 0) {
-      pending.put(origin.producerId(), new OffsetPlace(groupId, topic, partition), offset);
+      long producerId) {
+    if (offset != null && producerId >= 0) {
+      pending.put(producerId, new OffsetPlace(groupId, topic, partition), offset);
       return;
     }
     if (!pending.isEmpty()) {

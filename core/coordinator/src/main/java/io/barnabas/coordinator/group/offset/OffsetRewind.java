@@ -2,21 +2,19 @@ package io.barnabas.coordinator.group.offset;
 
 import io.barnabas.coordinator.group.GroupRecordTypes;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
+import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.RecordTypes;
 import io.barnabas.coordinator.runtime.Rewind;
+import io.barnabas.coordinator.runtime.UndoLog;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitKey;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitValue;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.function.ToLongBiFunction;
-import org.jspecify.annotations.Nullable;
 
 /** Moves committed offsets back to the restored ends, or groups would skip the next records. */
 @Internal
@@ -25,8 +23,10 @@ public final class OffsetRewind implements Rewind {
   private static final int RECORD_BYTES = 80;
 
   private final ToLongBiFunction<String, Integer> ends;
-  private final Map<OffsetPlace, CommittedOffset> offsets = new LinkedHashMap<>();
-  private final Map<Long, Map<OffsetPlace, CommittedOffset>> pending = new HashMap<>();
+
+  private final CommittedOffsets offsets = new CommittedOffsets(new UndoLog(), new HeapAccount());
+  private final OffsetReplay replay =
+      new OffsetReplay(offsets, new PendingOffsets(new UndoLog(), new HeapAccount()));
 
   /**
    * @param ends by topic and partition; 0 for one that is not restored
@@ -43,50 +43,20 @@ public final class OffsetRewind implements Rewind {
   @Override
   public void replay(CoordinatorRecord record, long producerId) {
     if (record.key() instanceof OffsetCommitKey key) {
-      replay(
-          new OffsetPlace(key.group(), key.topic(), key.partition()),
-          record.value() instanceof OffsetCommitValue value ? CommittedOffset.of(value) : null,
-          producerId);
+      replay.replay(key, (OffsetCommitValue) record.value(), producerId);
     } else if (record.key() instanceof LegacyOffsetCommitKey key) {
-      replay(
-          new OffsetPlace(key.group(), key.topic(), key.partition()),
-          record.value() instanceof LegacyOffsetCommitValue value
-              ? CommittedOffset.of(value)
-              : null,
-          producerId);
-    }
-  }
-
-  private void replay(OffsetPlace place, @Nullable CommittedOffset offset, long producerId) {
-    if (offset != null && producerId >= 0) {
-      pending.computeIfAbsent(producerId, _ -> new LinkedHashMap<>()).put(place, offset);
-    } else {
-      pending.values().forEach(it -> it.remove(place));
-      offsets.compute(place, (_, _) -> offset);
+      replay.replay(key, (LegacyOffsetCommitValue) record.value(), producerId);
     }
   }
 
   @Override
   public void replayTransactionEnd(long producerId, boolean committed) {
-    Map<OffsetPlace, CommittedOffset> ended = pending.remove(producerId);
-    if (committed && ended != null) {
-      offsets.putAll(ended);
-    }
+    replay.replayTransactionEnd(producerId, committed);
   }
 
   @Override
   public List<CoordinatorRecord> corrections() {
-    List<CoordinatorRecord> records = new ArrayList<>();
-    offsets.forEach(
-        (place, old) -> {
-          long end = ends.applyAsLong(place.topic(), place.partition());
-          if (old.offset() > end) {
-            records.add(
-                OffsetRecords.commit(
-                    place.groupId(), place.topic(), place.partition(), at(end, old)));
-          }
-        });
-    return records;
+    return rewound(offsets, ends, Long.MAX_VALUE);
   }
 
   private static CommittedOffset at(long end, CommittedOffset old) {
@@ -97,12 +67,17 @@ public final class OffsetRewind implements Rewind {
   /** The first corrections of a running coordinator. */
   static List<CoordinatorRecord> batchOf(
       CommittedOffsets offsets, ToLongBiFunction<String, Integer> ends) {
+    return rewound(offsets, ends, BATCH_BYTES);
+  }
+
+  private static List<CoordinatorRecord> rewound(
+      CommittedOffsets offsets, ToLongBiFunction<String, Integer> ends, long maxBytes) {
     List<CoordinatorRecord> records = new ArrayList<>();
     long bytes = 0;
     for (String groupId : offsets.groupIds()) {
       for (GroupOffsets.OfTopic topic : Objects.requireNonNull(offsets.find(groupId)).topics()) {
         PartitionOffsets partitions = topic.partitions();
-        for (int place = 0; place < partitions.size() && bytes < BATCH_BYTES; place++) {
+        for (int place = 0; place < partitions.size() && bytes < maxBytes; place++) {
           int partition = partitions.partitionAt(place);
           long end = ends.applyAsLong(topic.topic(), partition);
           CommittedOffset old = partitions.offsetAt(place);

@@ -151,14 +151,12 @@ public final class Offsets {
   }
 
   public void replay(OffsetCommitKey key, @Nullable OffsetCommitValue value, RecordOrigin origin) {
-    CommittedOffset offset = value == null ? null : CommittedOffset.of(value);
-    replay.replay(key.group(), key.topic(), key.partition(), offset, origin);
+    replay.replay(key, value, origin.producerId());
   }
 
   public void replay(
       LegacyOffsetCommitKey key, @Nullable LegacyOffsetCommitValue value, RecordOrigin origin) {
-    CommittedOffset offset = value == null ? null : CommittedOffset.of(value);
-    replay.replay(key.group(), key.topic(), key.partition(), offset, origin);
+    replay.replay(key, value, origin.producerId());
   }
 
   public void replayTransactionEnd(long producerId, boolean committed) {
