@@ -17,7 +17,9 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -52,19 +54,10 @@ public final class Elections {
   }
 
   private List<Message> withoutBroker(int broker, int forgetful) {
-    List<Message> changes = new ArrayList<>();
-    for (TopicImage topic : image.topics().all()) {
-      ElectionRules rules = null;
-      for (int number = 0; number < topic.partitions().size(); number++) {
-        PartitionImage partition = topic.partitions().get(number);
-        if (partition.replicas().size() > 1 && counts(partition, broker, forgetful)) {
-          rules = rules == null ? rules(topic, allBut(broker), forgetful) : rules;
-          List<Integer> rest = PartitionElection.without(partition.isr(), broker);
-          add(changes, PartitionElection.decide(topic.id(), number, partition, rest, rules));
-        }
-      }
-    }
-    return changes;
+    return electAll(
+        it -> it.replicas().size() > 1 && counts(it, broker, forgetful),
+        it -> PartitionElection.without(it.isr(), broker),
+        topic -> rules(topic, allBut(broker), forgetful));
   }
 
   /**
@@ -146,24 +139,10 @@ public final class Elections {
 
   /** What has no leader and may get one now that a broker works. */
   public List<Message> withBroker(int broker) {
-    List<Message> changes = new ArrayList<>();
-    for (TopicImage topic : image.topics().all()) {
-      ElectionRules rules = null;
-      for (int number = 0; number < topic.partitions().size(); number++) {
-        PartitionImage partition = topic.partitions().get(number);
-        boolean isLeaderless = partition.leader() == PartitionImage.NO_LEADER;
-        if (isLeaderless && partition.replicas().contains(broker)) {
-          rules =
-              rules == null
-                  ? rules(topic, id -> id == broker || isInService(id), ElectionRules.NOBODY)
-                  : rules;
-          add(
-              changes,
-              PartitionElection.decide(topic.id(), number, partition, partition.isr(), rules));
-        }
-      }
-    }
-    return changes;
+    return electAll(
+        it -> it.leader() == PartitionImage.NO_LEADER && it.replicas().contains(broker),
+        PartitionImage::isr,
+        topic -> rules(topic, id -> id == broker || isInService(id), ElectionRules.NOBODY));
   }
 
   /**
@@ -171,13 +150,27 @@ public final class Elections {
    * commits without the eligible replicas, so they must not lead any more.
    */
   public List<Message> underNewRules() {
+    return electAll(
+        it ->
+            it.leader() == PartitionImage.NO_LEADER || !it.replicaSet().eligibleLeaders().isEmpty(),
+        PartitionImage::isr,
+        this::rules);
+  }
+
+  /** Resolves the rules only of topics that are affected, and once for each. */
+  private List<Message> electAll(
+      Predicate<PartitionImage> isAffected,
+      Function<PartitionImage, List<Integer>> inSync,
+      Function<TopicImage, ElectionRules> rulesOf) {
     List<Message> changes = new ArrayList<>();
     for (TopicImage topic : image.topics().all()) {
+      ElectionRules rules = null;
       for (int number = 0; number < topic.partitions().size(); number++) {
         PartitionImage partition = topic.partitions().get(number);
-        if (partition.leader() == PartitionImage.NO_LEADER
-            || !partition.replicaSet().eligibleLeaders().isEmpty()) {
-          add(changes, elect(topic, number, rules(topic)));
+        if (isAffected.test(partition)) {
+          rules = rules == null ? rulesOf.apply(topic) : rules;
+          PartitionElection.decide(topic.id(), number, partition, inSync.apply(partition), rules)
+              .ifPresent(changes::add);
         }
       }
     }
@@ -239,10 +232,6 @@ public final class Elections {
       TopicImage topic, int number, ElectionRules rules) {
     PartitionImage partition = topic.partitions().get(number);
     return PartitionElection.decide(topic.id(), number, partition, partition.isr(), rules);
-  }
-
-  private static void add(List<Message> changes, Optional<PartitionChangeRecord> change) {
-    change.ifPresent(changes::add);
   }
 
   /** Whether a broker can lead now. */
