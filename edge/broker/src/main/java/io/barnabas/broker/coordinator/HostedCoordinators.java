@@ -15,9 +15,7 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.record.TransactionMarker;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -147,14 +145,9 @@ public final class HostedCoordinators<S extends StateMachine> {
    * last has answered, and fails if one fails.
    */
   public <T> CompletionStage<List<T>> askAll(Shard asker, Function<S, Decision<T>> question) {
-    List<CompletableFuture<List<T>>> answers = new ArrayList<>();
-    for (ShardCoordinators<S> coordinators : shards) {
-      answers.add(
-          ShardQuestion.ask(asker, coordinators.shard(), () -> coordinators.askAll(question))
-              .toCompletableFuture());
-    }
-    return Stages.all(answers)
-        .thenApply(_ -> answers.stream().flatMap(answer -> answer.join().stream()).toList());
+    return Stages.gather(
+            shards, it -> ShardQuestion.ask(asker, it.shard(), () -> it.askAll(question)))
+        .thenApply(answers -> answers.stream().flatMap(List::stream).toList());
   }
 
   /** Tells all coordinators something that no record says, loading ones as soon as they can. */

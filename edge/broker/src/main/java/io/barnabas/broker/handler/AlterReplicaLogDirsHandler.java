@@ -5,6 +5,7 @@ import static io.barnabas.metadata.acl.Operation.ALTER;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
@@ -15,6 +16,7 @@ import io.barnabas.protocol.message.AlterReplicaLogDirsResponse;
 import io.barnabas.protocol.message.AlterReplicaLogDirsResponse.AlterReplicaLogDirPartitionResult;
 import io.barnabas.protocol.message.AlterReplicaLogDirsResponse.AlterReplicaLogDirTopicResult;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,23 +65,16 @@ public final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplica
   }
 
   private static AlterReplicaLogDirsResponse response(Map<TopicPartition, ErrorCode> errors) {
-    Map<String, List<AlterReplicaLogDirPartitionResult>> byTopic =
-        errors.entrySet().stream()
-            .collect(
-                Collectors.groupingBy(
-                    entry -> entry.getKey().topic(),
-                    TreeMap::new,
-                    Collectors.mapping(
-                        entry -> result(entry.getKey(), entry.getValue()), Collectors.toList())));
+    Map<String, List<AlterReplicaLogDirPartitionResult>> byTopic = new TreeMap<>();
+    errors.forEach(
+        (it, error) ->
+            byTopic.computeIfAbsent(it.topic(), _ -> new ArrayList<>()).add(result(it, error)));
     return new AlterReplicaLogDirsResponse()
         .results(
-            byTopic.entrySet().stream()
-                .map(
-                    topic ->
-                        new AlterReplicaLogDirTopicResult()
-                            .topicName(topic.getKey())
-                            .partitions(topic.getValue()))
-                .toList());
+            ByTopic.topics(
+                byTopic,
+                (name, all) ->
+                    new AlterReplicaLogDirTopicResult().topicName(name).partitions(all)));
   }
 
   private static AlterReplicaLogDirPartitionResult result(

@@ -7,6 +7,7 @@ import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.console.figures.RemoteStatus;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
@@ -85,10 +86,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
         .isCordoned(logDirs.isCordoned(dir.path()))
         .totalBytes(dir.totalBytes())
         .usableBytes(dir.usableBytes())
-        .topics(
-            byTopic.entrySet().stream()
-                .map(topic -> topic(topic.getKey(), topic.getValue()))
-                .toList());
+        .topics(ByTopic.topics(byTopic, DescribeLogDirsHandler::topic));
   }
 
   private static DescribeLogDirsTopic topic(String name, List<LogSize> logs) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.transaction;
 
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -68,13 +69,9 @@ final class MarkerBatch {
         .transactionVersion(
             marker.raisesEpoch() ? VERSION_THAT_RAISES_EPOCH : VERSION_THAT_KEEPS_EPOCH)
         .topics(
-            partitions.entrySet().stream()
-                .map(
-                    topic ->
-                        new WritableTxnMarkerTopic()
-                            .name(topic.getKey())
-                            .partitionIndexes(topic.getValue()))
-                .toList());
+            ByTopic.topics(
+                partitions,
+                (name, all) -> new WritableTxnMarkerTopic().name(name).partitionIndexes(all)));
   }
 
   void onAnswer(@Nullable WriteTxnMarkersResponse answer, @Nullable Throwable failure) {

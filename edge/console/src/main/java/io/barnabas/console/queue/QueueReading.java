@@ -8,6 +8,7 @@ import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.ListedGroup;
 import io.barnabas.client.cluster.Coordinator;
+import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.figures.ShareDeliveries;
@@ -150,11 +151,11 @@ final class QueueReading {
       String group,
       Map<String, List<Integer>> led,
       Map<TopicPartition, ShareDeliveries> found) {
-    List<DescribeShareGroupOffsetsRequestTopic> topics = new ArrayList<>();
-    led.forEach(
-        (name, indexes) ->
-            topics.add(
-                new DescribeShareGroupOffsetsRequestTopic().topicName(name).partitions(indexes)));
+    var topics =
+        ByTopic.topics(
+            led,
+            (name, all) ->
+                new DescribeShareGroupOffsetsRequestTopic().topicName(name).partitions(all));
     var request = offsetsRequest(group, topics);
     try {
       byPartition(cluster.ask(leader, request, DescribeShareGroupOffsetsResponse.class))
