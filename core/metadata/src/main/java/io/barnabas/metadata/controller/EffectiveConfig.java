@@ -1,6 +1,8 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.Map;
@@ -18,5 +20,12 @@ public final class EffectiveConfig {
     Map<String, String> own = image.configs(ConfigResource.ofBroker(statics.nodeId()));
     Map<String, String> all = image.configs(ConfigResource.ALL_BROKERS);
     return own.isEmpty() && all.isEmpty() ? statics : statics.withDynamic(own, all);
+  }
+
+  /** A topic's configs, above those of the broker. */
+  @Internal
+  public static TopicConfig ofTopic(BrokerConfig statics, ClusterImage image, String topic) {
+    return TopicConfig.resolve(
+        of(statics, image).layers(), image.configs(ConfigResource.ofTopic(topic)));
   }
 }

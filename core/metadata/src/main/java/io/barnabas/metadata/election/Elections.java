@@ -6,7 +6,6 @@ import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
@@ -245,10 +244,7 @@ public final class Elections {
   }
 
   private ElectionRules rules(TopicImage topic, IntPredicate inService, int forgetful) {
-    TopicConfig configs =
-        TopicConfig.resolve(
-            EffectiveConfig.of(statics, image).layers(),
-            image.configs(ConfigResource.ofTopic(topic.name())));
+    TopicConfig configs = EffectiveConfig.ofTopic(statics, image, topic.name());
     return new ElectionRules(
         inService,
         forgetful,

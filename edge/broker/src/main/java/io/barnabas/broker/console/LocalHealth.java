@@ -11,11 +11,9 @@ import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ClusterHealth.Quorum;
 import io.barnabas.console.figures.PartitionFaults;
 import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.quorum.QuorumStore;
@@ -83,9 +81,6 @@ record LocalHealth(
   }
 
   private int minIsr(ClusterImage image, String topic) {
-    return TopicConfig.resolve(
-            EffectiveConfig.of(config, image).layers(),
-            image.configs(ConfigResource.ofTopic(topic)))
-        .minInsyncReplicas();
+    return EffectiveConfig.ofTopic(config, image, topic).minInsyncReplicas();
   }
 }

@@ -13,6 +13,7 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -69,7 +70,7 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
     if (InternalTopics.contains(topic)) {
       return ErrorCode.INVALID_TOPIC_EXCEPTION;
     }
-    TopicConfig topicConfig = new CurrentConfig(config, image.get()).topic(topic);
+    TopicConfig topicConfig = EffectiveConfig.ofTopic(config, image.get(), topic);
     return topicConfig.isCompacted() && !topicConfig.isDeleted()
         ? ErrorCode.POLICY_VIOLATION
         : ErrorCode.NONE;

@@ -10,6 +10,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClientMetricsRules;
 import io.barnabas.metadata.config.ConfigDescription;
 import io.barnabas.metadata.config.ConfigEntry;
+import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
@@ -59,7 +60,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     }
     ConfigDescription description =
         new ConfigDescription(
-            new CurrentConfig(config, current).broker(),
+            EffectiveConfig.of(config, current),
             current.configs(ConfigResource.ofBroker(config.nodeId())),
             ClusterState.withConfigs(current, ConfigResource.ALL_BROKERS));
     DescribedConfigs form = new DescribedConfigs(call);
