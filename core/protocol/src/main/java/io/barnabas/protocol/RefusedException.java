@@ -1,5 +1,6 @@
 package io.barnabas.protocol;
 
+import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,6 +27,12 @@ public class RefusedException extends RuntimeException {
   protected RefusedException(ErrorCode error, String message, @Nullable Throwable cause) {
     super(message, cause);
     this.error = error;
+  }
+
+  /** Refuses with INVALID_REQUEST. */
+  @Internal
+  public static RefusedException invalidRequest(String message) {
+    return new RefusedException(ErrorCode.INVALID_REQUEST, message);
   }
 
   /** Cuts a message that quotes names of a client so that a response can carry it. */

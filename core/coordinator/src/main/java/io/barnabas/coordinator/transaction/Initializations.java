@@ -33,7 +33,7 @@ record Initializations(
   Decision<ProducerIdentity> initialize(InitializationRequest request) {
     String transactionalId = request.transactionalId();
     if (transactionalId.isEmpty()) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "The transactional id is empty");
+      throw RefusedException.invalidRequest("The transactional id is empty");
     }
     if (request.timeoutMs() <= 0 || request.timeoutMs() > maxTimeoutMs) {
       throw new RefusedException(

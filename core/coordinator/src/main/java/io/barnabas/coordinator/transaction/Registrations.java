@@ -85,7 +85,7 @@ final class Registrations {
    */
   Registration require(String transactionalId) {
     if (transactionalId.isEmpty()) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "The transactional id is empty");
+      throw RefusedException.invalidRequest("The transactional id is empty");
     }
     Registration found = byId.get(transactionalId);
     if (found == null) {

@@ -46,7 +46,7 @@ public final class TransactionReports {
    */
   public Decision<DescribeTransactionsResponse.TransactionState> describe(String transactionalId) {
     if (transactionalId.isEmpty()) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "The transactional id is empty");
+      throw RefusedException.invalidRequest("The transactional id is empty");
     }
     Registration found = registrations.find(transactionalId);
     if (found == null) {

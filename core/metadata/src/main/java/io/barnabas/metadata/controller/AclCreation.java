@@ -1,5 +1,7 @@
 package io.barnabas.metadata.controller;
 
+import static io.barnabas.protocol.RefusedException.invalidRequest;
+
 import io.barnabas.environment.Randomness;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Acls;
@@ -59,10 +61,10 @@ record AclCreation(Randomness randomness) {
   private static Acl checked(CreateAclsRequest.AclCreation wanted) {
     Operation operation = Operation.forId(wanted.operation());
     if (operation == null) {
-      throw refused("Invalid operation " + wanted.operation());
+      throw invalidRequest("Invalid operation " + wanted.operation());
     }
     if (wanted.permissionType() != Acl.ALLOW_ID && wanted.permissionType() != Acl.DENY_ID) {
-      throw refused("Invalid permissionType " + wanted.permissionType());
+      throw invalidRequest("Invalid permissionType " + wanted.permissionType());
     }
     checkHost(wanted.host());
     return new Acl(
@@ -78,23 +80,24 @@ record AclCreation(Randomness randomness) {
     byte kind = wanted.resourcePatternType();
     String name = wanted.resourceName();
     if (type == null) {
-      throw refused("Invalid resourceType " + wanted.resourceType());
+      throw invalidRequest("Invalid resourceType " + wanted.resourceType());
     }
     if (kind != ResourcePattern.LITERAL_ID && kind != ResourcePattern.PREFIXED_ID) {
-      throw refused("Invalid patternType " + kind);
+      throw invalidRequest("Invalid patternType " + kind);
     }
     if (type == ResourceType.CLUSTER && !name.equals(ResourceType.CLUSTER_NAME)) {
-      throw refused("The only valid name for the CLUSTER resource is " + ResourceType.CLUSTER_NAME);
+      throw invalidRequest(
+          "The only valid name for the CLUSTER resource is " + ResourceType.CLUSTER_NAME);
     }
     if (name.isEmpty()) {
-      throw refused("Invalid empty resource name");
+      throw invalidRequest("Invalid empty resource name");
     }
     return new ResourcePattern(type, name, kind == ResourcePattern.PREFIXED_ID);
   }
 
   private static Principal principal(String text) {
     if (!text.contains(":")) {
-      throw refused(
+      throw invalidRequest(
           "Could not parse principal from `%s` (no colon is present separating the principal type from the principal name)"
               .formatted(text));
     }
@@ -103,18 +106,14 @@ record AclCreation(Randomness randomness) {
 
   private static void checkHost(String host) {
     if (host.isEmpty()) {
-      throw refused("Host pattern cannot be null or empty");
+      throw invalidRequest("Host pattern cannot be null or empty");
     }
     if (host.contains("/")) {
       try {
         HostPattern.Network.parse(host);
       } catch (IllegalArgumentException e) {
-        throw refused("Invalid CIDR notation '%s': %s".formatted(host, e.getMessage()));
+        throw invalidRequest("Invalid CIDR notation '%s': %s".formatted(host, e.getMessage()));
       }
     }
-  }
-
-  private static RefusedException refused(String message) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, message);
   }
 }

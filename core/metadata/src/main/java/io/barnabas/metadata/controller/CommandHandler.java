@@ -159,8 +159,7 @@ record CommandHandler(
           increment()
               .configure(image, topics.following(c.topic()).name(), c, configLimit(image), review);
       case MirrorCommand.Failback _, MirrorCommand.Recover _, MirrorCommand.Rewind _ ->
-          throw new RefusedException(
-              ErrorCode.INVALID_REQUEST,
+          throw RefusedException.invalidRequest(
               "Send a failback or recovery to a broker, alone in its request and without validateOnly.");
     };
   }

@@ -1,5 +1,7 @@
 package io.barnabas.metadata.controller;
 
+import static io.barnabas.protocol.RefusedException.invalidRequest;
+
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClientMetricsRules;
 import io.barnabas.metadata.config.ConfigRules;
@@ -72,12 +74,12 @@ record ConfigAlteration(BrokerConfig broker) {
     for (AlterConfigsResource asked : resources) {
       try {
         if (repeated.contains(key(asked))) {
-          throw invalid("Each resource must appear at most once.");
+          throw invalidRequest("Each resource must appear at most once.");
         }
         ConfigResource known = resource(image, asked.resourceType(), asked.resourceName());
         List<String> named = asked.configs().stream().map(AlterableConfig::name).toList();
         if (!Repetition.in(named).isEmpty()) {
-          throw invalid("Error due to duplicate config keys");
+          throw invalidRequest("Error due to duplicate config keys");
         }
         Map<String, String> before = ClusterState.withConfigs(image, known);
         Map<String, String> wanted = base.apply(image, known);
@@ -156,8 +158,8 @@ record ConfigAlteration(BrokerConfig broker) {
       case BROKER -> checkBroker(image, name);
       case GROUP -> requireName(name, "Default group resources are not allowed.");
       case CLIENT_METRICS -> requireName(name, "A client metrics subscription needs a name.");
-      case BROKER_LOGGER -> throw invalid("Unexpected resource type " + known + ".");
-      case null -> throw invalid("Unexpected resource type " + type + ".");
+      case BROKER_LOGGER -> throw invalidRequest("Unexpected resource type " + known + ".");
+      case null -> throw invalidRequest("Unexpected resource type " + type + ".");
     }
     return new ConfigResource(known, name);
   }
@@ -172,12 +174,8 @@ record ConfigAlteration(BrokerConfig broker) {
 
   private static void requireName(String name, String otherwise) {
     if (name.isEmpty()) {
-      throw invalid(otherwise);
+      throw invalidRequest(otherwise);
     }
-  }
-
-  private static RefusedException invalid(String why) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, why);
   }
 
   private static void checkBroker(ClusterImage image, String name) {
@@ -188,10 +186,10 @@ record ConfigAlteration(BrokerConfig broker) {
     try {
       id = Integer.parseInt(name);
     } catch (NumberFormatException e) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "Invalid broker name " + name);
+      throw invalidRequest("Invalid broker name " + name);
     }
     if (!image.brokers().containsKey(id) && !image.controllers().containsKey(id)) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "No broker with id " + id + " found.");
+      throw invalidRequest("No broker with id " + id + " found.");
     }
   }
 
@@ -214,7 +212,7 @@ record ConfigAlteration(BrokerConfig broker) {
       } else if (resource.type() == ConfigResource.Type.CLIENT_METRICS) {
         Optional<String> fault = ClientMetricsRules.check(wanted);
         if (fault.isPresent()) {
-          throw invalid(fault.get());
+          throw invalidRequest(fault.get());
         }
       } else {
         TieringRules.checkClaim(resource, before, wanted);
@@ -235,7 +233,7 @@ record ConfigAlteration(BrokerConfig broker) {
     }
     for (String name : wanted.keySet()) {
       if (ClusterState.isReserved(name)) {
-        throw invalid(name + " is part of the cluster's state, and no config.");
+        throw invalidRequest(name + " is part of the cluster's state, and no config.");
       }
     }
     return resource.changes(before, wanted);

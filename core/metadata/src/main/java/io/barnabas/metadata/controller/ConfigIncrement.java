@@ -106,16 +106,15 @@ record ConfigIncrement(ConfigAlteration alteration) {
     }
     String value = change.value();
     if (value == null) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST, "Null value not supported for : " + change.name());
+      throw RefusedException.invalidRequest("Null value not supported for : " + change.name());
     }
     switch (change.configOperation()) {
       case SET -> wanted.put(change.name(), value);
       case APPEND, SUBTRACT ->
           wanted.put(change.name(), changedList(resource, change, value, wanted));
       default ->
-          throw new RefusedException(
-              ErrorCode.INVALID_REQUEST, "Unknown operation type " + change.configOperation());
+          throw RefusedException.invalidRequest(
+              "Unknown operation type " + change.configOperation());
     }
   }
 

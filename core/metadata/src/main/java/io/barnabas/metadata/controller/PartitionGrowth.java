@@ -34,7 +34,7 @@ record PartitionGrowth(ReplicaPlacer placer) {
       CreatePartitionsTopicResult result = new CreatePartitionsTopicResult().name(topic.name());
       try {
         if (repeated.contains(topic.name())) {
-          throw new RefusedException(ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
+          throw RefusedException.invalidRequest("Duplicate topic name.");
         }
         if (MirrorTopic.isReadOnly(image, topic.name())) {
           throw new RefusedException(

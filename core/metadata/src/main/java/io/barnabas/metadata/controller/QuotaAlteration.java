@@ -1,11 +1,12 @@
 package io.barnabas.metadata.controller;
 
+import static io.barnabas.protocol.RefusedException.invalidRequest;
+
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.quota.QuotaKey;
 import io.barnabas.metadata.quota.Quotas;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.AlterClientQuotasRequest;
@@ -65,10 +66,11 @@ final class QuotaAlteration {
     for (EntityData part : parts) {
       String name = part.entityName();
       if (name != null && name.isEmpty()) {
-        throw refused("Empty " + part.entityType() + " not supported");
+        throw invalidRequest("Empty " + part.entityType() + " not supported");
       }
       if (names.put(part.entityType(), name == null ? QuotaEntity.DEFAULT : name) != null) {
-        throw refused("Invalid client quota entity, duplicate entity entry " + part.entityType());
+        throw invalidRequest(
+            "Invalid client quota entity, duplicate entity entry " + part.entityType());
       }
     }
     QuotaEntity entity =
@@ -77,13 +79,14 @@ final class QuotaAlteration {
             names.remove(QuotaEntity.CLIENT_ID_TYPE),
             names.remove(QuotaEntity.ADDRESS_TYPE));
     if (!names.isEmpty()) {
-      throw refused("Unhandled client quota entity type: " + names.keySet().iterator().next());
+      throw invalidRequest(
+          "Unhandled client quota entity type: " + names.keySet().iterator().next());
     }
     if (parts.isEmpty()) {
-      throw refused("Invalid empty client quota entity");
+      throw invalidRequest("Invalid empty client quota entity");
     }
     if (entity.address() != null && parts.size() > 1) {
-      throw refused(
+      throw invalidRequest(
           "Invalid quota entity combination, IP entity should not be combined with User or ClientId");
     }
     return entity;
@@ -91,7 +94,7 @@ final class QuotaAlteration {
 
   private static List<Message> change(Quotas quotas, QuotaEntity entity, List<OpData> changes) {
     if (!Repetition.in(changes.stream().map(OpData::key).toList()).isEmpty()) {
-      throw refused("Duplicate quota key");
+      throw invalidRequest("Duplicate quota key");
     }
     List<Message> records = new ArrayList<>();
     for (OpData change : changes) {
@@ -113,15 +116,11 @@ final class QuotaAlteration {
   private static void check(QuotaEntity entity, OpData change) {
     QuotaKey key = QuotaKey.forName(change.key());
     if (key == null || key.isOfAddress() != (entity.address() != null)) {
-      throw refused("Invalid configuration key " + change.key());
+      throw invalidRequest("Invalid configuration key " + change.key());
     }
     @Nullable String objection = key.objection(change.value());
     if (objection != null) {
-      throw refused(objection);
+      throw invalidRequest(objection);
     }
-  }
-
-  private static RefusedException refused(String message) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, message);
   }
 }

@@ -2,7 +2,6 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.metadata.PartitionRecord;
@@ -46,8 +45,7 @@ public record RestoredTopic(Uuid id, int epoch) {
         return topic;
       }
     }
-    throw new RefusedException(
-        ErrorCode.INVALID_REQUEST, "A restored topic needs an unused id and a valid epoch.");
+    throw RefusedException.invalidRequest("A restored topic needs an unused id and a valid epoch.");
   }
 
   public CreatableTopic addTo(CreatableTopic topic) {

@@ -44,8 +44,7 @@ record TopicAssignment(BrokerConfig broker, ReplicaPlacer placer) {
 
   private static List<List<Integer>> manualAssignment(ClusterImage image, CreatableTopic topic) {
     if (topic.numPartitions() != DEFAULT || topic.replicationFactor() != DEFAULT) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST,
+      throw RefusedException.invalidRequest(
           "A manual partition assignment was specified, but the number of partitions and the"
               + " replication factor were not both set to -1.");
     }

@@ -92,7 +92,7 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
               + MAX_PARTITIONS_PER_REQUEST);
     }
     if (isRepeated) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "Duplicate topic name.");
+      throw RefusedException.invalidRequest("Duplicate topic name.");
     }
   }
 

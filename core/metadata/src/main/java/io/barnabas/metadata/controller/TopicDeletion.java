@@ -41,7 +41,7 @@ record TopicDeletion(boolean isEnabled) {
           new DeletableTopicResult().name(state.name()).topicId(state.topicId());
       try {
         if (repeated.contains(identity)) {
-          throw new RefusedException(ErrorCode.INVALID_REQUEST, "Duplicate topic name or id.");
+          throw RefusedException.invalidRequest("Duplicate topic name or id.");
         }
         TopicImage topic = find(image, state);
         records.addAll(mirrors.note(topic.name()));
@@ -72,8 +72,7 @@ record TopicDeletion(boolean isEnabled) {
     String name = state.name();
     boolean hasId = !state.topicId().equals(Uuid.ZERO);
     if (hasId == (name != null)) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST,
+      throw RefusedException.invalidRequest(
           hasId
               ? "You may not specify both topic name and topic id."
               : "Neither topic name nor id were specified.");

@@ -32,8 +32,8 @@ public final class TopicNameRules {
 
   private static void checkForm(String name) {
     if (name.equals(METADATA_LOG)) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST, "The topic " + METADATA_LOG + " is the controller's own.");
+      throw RefusedException.invalidRequest(
+          "The topic " + METADATA_LOG + " is the controller's own.");
     }
     String fault = fault(name);
     if (fault != null) {

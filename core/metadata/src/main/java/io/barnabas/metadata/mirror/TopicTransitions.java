@@ -322,7 +322,7 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
 
   private static void check(boolean holds, String otherwise) {
     if (!holds) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, otherwise);
+      throw RefusedException.invalidRequest(otherwise);
     }
   }
 }

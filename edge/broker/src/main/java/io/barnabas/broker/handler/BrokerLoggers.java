@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.protocol.RefusedException.invalidRequest;
+
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.observability.logging.LogLevel;
 import io.barnabas.observability.logging.LogLevels;
@@ -120,10 +122,6 @@ record BrokerLoggers(int nodeId, Optional<LogLevels> ofProcess) {
     }
     return ofProcess.orElseThrow(
         () -> invalidRequest("This broker is embedded: its application sets the log levels"));
-  }
-
-  private static RefusedException invalidRequest(String message) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, message);
   }
 
   private static RefusedException invalidConfig(String message) {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.handler;
 
 import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
+import static io.barnabas.protocol.RefusedException.invalidRequest;
 
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.request.ApiHandler;
@@ -139,8 +140,10 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
       case GROUP -> groupEntries(current, description, name);
       case CLIENT_METRICS -> subscriptionEntries(current, name);
       case BROKER_LOGGER ->
-          throw refused("Resources of type " + resource.resourceType() + " have no configs here.");
-      case null -> throw refused("Unexpected resource type " + resource.resourceType() + ".");
+          throw invalidRequest(
+              "Resources of type " + resource.resourceType() + " have no configs here.");
+      case null ->
+          throw invalidRequest("Unexpected resource type " + resource.resourceType() + ".");
     };
   }
 
@@ -160,14 +163,14 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
   private static List<ConfigEntry> groupEntries(
       ClusterImage current, ConfigDescription description, String name) {
     if (name.isEmpty()) {
-      throw refused("Group name must not be empty");
+      throw invalidRequest("Group name must not be empty");
     }
     return description.ofGroup(current.configs(ConfigResource.ofGroup(name)));
   }
 
   private static List<ConfigEntry> subscriptionEntries(ClusterImage current, String name) {
     if (name.isEmpty()) {
-      throw refused("A client metrics subscription needs a name");
+      throw invalidRequest("A client metrics subscription needs a name");
     }
     return ClientMetricsRules.describe(
         current.configs(new ConfigResource(ConfigResource.Type.CLIENT_METRICS, name)));
@@ -179,16 +182,12 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
       return description.ofAllBrokers();
     }
     if (!name.equals(Integer.toString(config.nodeId()))) {
-      throw refused(
+      throw invalidRequest(
           "Unexpected broker id, expected "
               + config.nodeId()
               + " or empty string, but received "
               + name);
     }
     return description.ofBroker();
-  }
-
-  private static RefusedException refused(String message) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, message);
   }
 }

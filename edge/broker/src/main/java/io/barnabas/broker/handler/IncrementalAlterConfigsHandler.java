@@ -13,7 +13,6 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.broker.security.SecurityValidator;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.controller.Command;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
@@ -137,8 +136,7 @@ public final class IncrementalAlterConfigsHandler
       boolean isRepeated) {
     try {
       if (isRepeated) {
-        throw new RefusedException(
-            ErrorCode.INVALID_REQUEST, "Each resource must appear at most once.");
+        throw RefusedException.invalidRequest("Each resource must appear at most once.");
       }
       loggers.alter(resource, call.request().validateOnly(), call.principal());
       return success(resource);

@@ -9,7 +9,7 @@ public final class MemberErrors {
   private MemberErrors() {}
 
   public static RefusedException invalid(String why) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, why);
+    return RefusedException.invalidRequest(why);
   }
 
   /** Lets null through: it stands for no id, or an unchanged one. */

@@ -1,6 +1,5 @@
 package io.barnabas.coordinator.share.delivery;
 
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,8 +60,7 @@ public record AckRange(long firstOffset, long lastOffset, Type type) {
 
   private static void require(boolean condition, String complaint) {
     if (!condition) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST, "An acknowledgement batch " + complaint);
+      throw RefusedException.invalidRequest("An acknowledgement batch " + complaint);
     }
   }
 }

@@ -162,8 +162,7 @@ public final class ShareCoordinator implements StateMachine {
     requireNotNegative(leaderEpoch, "leader epoch");
     StoredState stored = states.get(key);
     if (stored == null) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST, "The share partition " + key + " is not initialized");
+      throw RefusedException.invalidRequest("The share partition " + key + " is not initialized");
     }
     requireEpoch(leaderEpoch, stored.state().leaderEpoch(), ErrorCode.FENCED_LEADER_EPOCH);
     return stored;
@@ -183,7 +182,7 @@ public final class ShareCoordinator implements StateMachine {
 
   private static void requireNotNegative(int value, String what) {
     if (value < 0) {
-      throw new RefusedException(ErrorCode.INVALID_REQUEST, "The " + what + " is negative");
+      throw RefusedException.invalidRequest("The " + what + " is negative");
     }
   }
 

@@ -99,8 +99,8 @@ public record Drains(Set<Integer> brokers) {
   }
 
   private RefusedException refusal(String why) {
-    return new RefusedException(
-        ErrorCode.INVALID_REQUEST, "Brokers %s can't be drained: %s.".formatted(brokers, why));
+    return RefusedException.invalidRequest(
+        "Brokers %s can't be drained: %s.".formatted(brokers, why));
   }
 
   /** The records by which an unregistered id counts as new if it returns. */

@@ -5,7 +5,6 @@ import io.barnabas.environment.Shard;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
@@ -45,8 +44,7 @@ public record MirrorRequests(
           List::of,
           (_, _, _) ->
               CompletableFuture.failedStage(
-                  new RefusedException(
-                      ErrorCode.INVALID_REQUEST, "Send a failback or recovery to a broker.")));
+                  RefusedException.invalidRequest("Send a failback or recovery to a broker.")));
 
   /** Carries out a failback or a recovery. */
   @FunctionalInterface

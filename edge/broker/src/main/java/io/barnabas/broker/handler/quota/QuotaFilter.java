@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler.quota;
 
+import static io.barnabas.protocol.RefusedException.invalidRequest;
+
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -35,14 +37,14 @@ record QuotaFilter(List<ComponentData> components, boolean isStrict) {
     for (ComponentData component : request.components()) {
       check(component);
       if (!types.add(component.entityType())) {
-        throw refused(
+        throw invalidRequest(
             "Entity type "
                 + component.entityType()
                 + " cannot appear more than once in the filter.");
       }
     }
     if (types.contains(QuotaEntity.ADDRESS_TYPE) && types.size() > 1) {
-      throw refused(
+      throw invalidRequest(
           "Invalid entity filter component combination. IP filter component should not be used with"
               + " user or clientId filter component.");
     }
@@ -52,24 +54,20 @@ record QuotaFilter(List<ComponentData> components, boolean isStrict) {
   private static void check(ComponentData component) {
     String type = component.entityType();
     if (type.isEmpty()) {
-      throw refused("Invalid empty entity type.");
+      throw invalidRequest("Invalid empty entity type.");
     }
     if (!TYPES.contains(type)) {
       throw new RefusedException(ErrorCode.UNSUPPORTED_VERSION, "Unsupported entity type " + type);
     }
     if (component.matchType() < EXACT || component.matchType() > ANY) {
-      throw refused("Unknown match type " + component.matchType());
+      throw invalidRequest("Unknown match type " + component.matchType());
     }
     if ((component.matchType() == EXACT) == (component.match() == null)) {
-      throw refused(
+      throw invalidRequest(
           component.match() == null
               ? "Request specified MATCH_TYPE_EXACT, but set match string to null."
               : "Request specified a match string, but no MATCH_TYPE_EXACT.");
     }
-  }
-
-  private static RefusedException refused(String message) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, message);
   }
 
   boolean matches(List<EntityData> parts) {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.handler.share;
 
 import static io.barnabas.environment.task.Stages.outcome;
+import static io.barnabas.protocol.RefusedException.invalidRequest;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.group.ProtocolGate;
@@ -42,7 +43,7 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
       @Nullable String memberId,
       Function<ShareCall, CompletionStage<T>> action) {
     if (groupId == null) {
-      return CompletableFuture.failedStage(invalid("The group id is missing"));
+      return CompletableFuture.failedStage(invalidRequest("The group id is missing"));
     }
     return gate.ifAllowed(
         call,
@@ -50,15 +51,11 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
         groupId,
         () -> {
           if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH) {
-            throw invalid("A member id has 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
+            throw invalidRequest("A member id has 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
           }
           return action.apply(
               new ShareCall(call, partitions, new ShareSessions.Member(groupId, memberId)));
         });
-  }
-
-  static RefusedException invalid(String why) {
-    return new RefusedException(ErrorCode.INVALID_REQUEST, why);
   }
 
   int lockDurationMs() {

@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler.share;
 
+import static io.barnabas.protocol.RefusedException.invalidRequest;
+
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.handler.ListenerView;
@@ -98,14 +100,14 @@ public record ShareFetchHandler(
             || request.minBytes() != 0
             || request.maxRecords() != 0
             || request.maxWaitMs() != 0)) {
-      throw ShareCall.invalid("A ShareFetch that renews must not ask for records");
+      throw invalidRequest("A ShareFetch that renews must not ask for records");
     }
     if (acknowledges && request.shareSessionEpoch() == ShareSessions.OPENING_EPOCH) {
-      throw ShareCall.invalid("A ShareFetch that opens a session has nothing to acknowledge");
+      throw invalidRequest("A ShareFetch that opens a session has nothing to acknowledge");
     }
     if (request.shareAcquireMode() != BATCH_OPTIMIZED
         && request.shareAcquireMode() != RECORD_LIMIT) {
-      throw ShareCall.invalid("There is no acquire mode " + request.shareAcquireMode());
+      throw invalidRequest("There is no acquire mode " + request.shareAcquireMode());
     }
   }
 

@@ -86,8 +86,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
 
   private static void validate(Subtopology subtopology) {
     if (!subtopology.sourceTopicRegex().isEmpty()) {
-      throw new RefusedException(
-          ErrorCode.INVALID_REQUEST,
+      throw RefusedException.invalidRequest(
           "source topics can't be given as patterns with group.protocol=streams");
     }
     for (TopicInfo changelog : subtopology.stateChangelogTopics()) {
