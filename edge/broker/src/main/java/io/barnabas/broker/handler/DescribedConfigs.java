@@ -2,26 +2,30 @@ package io.barnabas.broker.handler;
 
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.config.ConfigEntry;
+import io.barnabas.metadata.config.ConfigKey;
+import io.barnabas.metadata.config.ConfigSource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
+import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsSynonym;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 
-/** Keeps the entries of one DescribeConfigs response within the heap. Equal ones are shared. */
+/** Writes the entries of one DescribeConfigs response within the heap. Equal ones are shared. */
 final class DescribedConfigs {
   private static final int HEAP_BYTES_PER_RESPONSE_BYTE = 6;
 
-  private final ConfigEntryAnswer form;
+  private final DescribeConfigsRequest request;
   private final short version;
   private final Map<ConfigEntry, Sized> known = new HashMap<>();
   private long freeBytes;
 
   DescribedConfigs(Call<DescribeConfigsRequest> call) {
     version = call.version();
-    form = ConfigEntryAnswer.of(call.request(), version);
+    request = call.request();
     freeBytes = call.shard().budget().heapBytes() / HEAP_BYTES_PER_RESPONSE_BYTE;
   }
 
@@ -42,9 +46,40 @@ final class DescribedConfigs {
   }
 
   private Sized measure(ConfigEntry entry) {
-    DescribeConfigsResourceResult result = form.of(entry);
+    DescribeConfigsResourceResult result = resultOf(entry);
     MessageWriter out = new MessageWriter();
     result.write(out, version);
     return new Sized(result, out.toOutbound().sizeBytes());
+  }
+
+  private DescribeConfigsResourceResult resultOf(ConfigEntry entry) {
+    return new DescribeConfigsResourceResult()
+        .name(entry.name())
+        .value(entry.value())
+        .readOnly(entry.readOnly())
+        // The later versions' source says this, and more.
+        .isDefault(version == 0 && entry.source() == ConfigSource.DEFAULT_CONFIG)
+        .configSource(entry.source().id())
+        .isSensitive(entry.key().isSensitive())
+        .synonyms(request.includeSynonyms() ? synonyms(entry) : List.of())
+        .configType(entry.key().type().id())
+        .documentation(request.includeDocumentation() ? documentation(entry.key()) : null);
+  }
+
+  private static String documentation(ConfigKey key) {
+    return key.used()
+        ? key.documentation()
+        : key.documentation() + " In Barnabas " + key.support() + ".";
+  }
+
+  private static List<DescribeConfigsSynonym> synonyms(ConfigEntry entry) {
+    return entry.synonyms().stream()
+        .map(
+            synonym ->
+                new DescribeConfigsSynonym()
+                    .name(synonym.name())
+                    .value(synonym.value())
+                    .source(synonym.source().id()))
+        .toList();
   }
 }
