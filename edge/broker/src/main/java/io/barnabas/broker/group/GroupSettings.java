@@ -1,44 +1,28 @@
 package io.barnabas.broker.group;
 
 import io.barnabas.coordinator.group.GroupConfig;
-import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.GroupMetrics;
-import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.assignor.PartitionAssignor;
 import io.barnabas.coordinator.group.assignor.RangeAssignor;
 import io.barnabas.coordinator.group.assignor.UniformAssignor;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
 import io.barnabas.coordinator.group.consumer.ConsumerProtocol;
 import io.barnabas.coordinator.group.offset.OffsetConfig;
-import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.metadata.config.CoordinatorConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
-import io.barnabas.metadata.image.ClusterImage;
-import java.util.List;
-import java.util.function.Function;
-import java.util.function.Supplier;
 
-/** Holds the settings of a broker's group coordinators. Immutable; any shard. */
-record GroupSettings(GroupConfig config, Supplier<ClusterImage> image, GroupMetrics metrics) {
+/** Reads the settings of a broker's group coordinators. */
+final class GroupSettings {
+  private GroupSettings() {}
+
   /**
    * Reads the broker's configs.
    *
    * @throws InvalidConfigException where they name an assignor that there is not
    */
-  static GroupSettings of(
-      CoordinatorConfig broker,
-      ConsumerSettings consumer,
-      Supplier<ClusterImage> image,
-      GroupMetrics metrics) {
-    return new GroupSettings(
-        new GroupConfig(
-            classic(broker),
-            offsets(broker),
-            new ConsumerProtocol(
-                consumer,
-                broker.consumerGroupAssignors().stream().map(GroupSettings::assignor).toList())),
-        image,
-        metrics);
+  static GroupConfig of(CoordinatorConfig broker, ConsumerSettings consumer) {
+    var assignors = broker.consumerGroupAssignors().stream().map(GroupSettings::assignor).toList();
+    return new GroupConfig(
+        classic(broker), offsets(broker), new ConsumerProtocol(consumer, assignors));
   }
 
   private static ClassicConfig classic(CoordinatorConfig broker) {
@@ -67,12 +51,5 @@ record GroupSettings(GroupConfig config, Supplier<ClusterImage> image, GroupMetr
           throw new InvalidConfigException(
               "group.consumer.assignors names " + name + ": there are uniform and range");
     };
-  }
-
-  /** An empty coordinator. */
-  GroupCoordinator coordinator(
-      CoordinatorContext context, Function<GroupProtocol.Host, List<GroupProtocol>> protocols) {
-    return new GroupCoordinator(
-        context, () -> new ImageTopics(image.get()), config, metrics, protocols);
   }
 }

@@ -6,8 +6,10 @@ import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.coordinator.PartitionCoordinatorLog;
 import io.barnabas.broker.coordinator.ShardCoordinators;
 import io.barnabas.broker.metrics.GroupCounters;
+import io.barnabas.coordinator.group.GroupConfig;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupRecordTypes;
+import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
 import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
@@ -25,12 +27,14 @@ import io.barnabas.record.CompressionType;
 import io.barnabas.replication.PartitionLeader;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Has this broker coordinate groups, which go by the cluster's topics and configs. */
 public final class HostedGroups {
   private final CoordinatorConfig config;
   private final ConsumerSettings consumer;
-  private final GroupSettings settings;
+  private final GroupConfig settings;
+  private final Supplier<TopicCatalog> topics;
   private final GroupCounters counters;
   private final GroupProtocols protocols;
   private final Function<Shard, ShareStateAdmin> shareStates;
@@ -47,7 +51,8 @@ public final class HostedGroups {
     this.shareStates = shareStates;
     this.consumer = new ConsumerSettings(config, member.image());
     consumer.onBrokerConfigs(member.image().get());
-    this.settings = GroupSettings.of(this.config, consumer, member.image(), counters);
+    this.settings = GroupSettings.of(this.config, consumer);
+    this.topics = () -> new ImageTopics(member.image().get());
     this.counters = counters;
     this.protocols = new GroupProtocols(this.config, consumer);
     this.topic = CoordinatorTopic.ofGroups(this.config);
@@ -113,7 +118,12 @@ public final class HostedGroups {
             cluster),
         new GroupRecordTypes(),
         context ->
-            settings.coordinator(context, host -> protocols.on(host, shareStates.apply(shard))),
+            new GroupCoordinator(
+                context,
+                topics,
+                settings,
+                counters,
+                host -> protocols.on(host, shareStates.apply(shard))),
         counters,
         budget);
   }
