@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,7 +19,8 @@ public record MemberTerms(
     protocols = List.copyOf(protocols);
   }
 
-  static MemberTerms of(JoinGroupRequest request) {
+  @Internal
+  public static MemberTerms of(JoinGroupRequest request) {
     return new MemberTerms(
         request.rebalanceTimeoutMs(),
         request.sessionTimeoutMs(),

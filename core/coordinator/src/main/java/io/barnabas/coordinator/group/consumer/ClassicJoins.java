@@ -2,6 +2,8 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
+import io.barnabas.coordinator.group.classic.MemberIdentity;
+import io.barnabas.coordinator.group.classic.MemberTerms;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Randomness;
 import io.barnabas.protocol.ErrorCode;
@@ -11,10 +13,7 @@ import io.barnabas.protocol.message.ConsumerProtocolSubscription;
 import io.barnabas.protocol.message.JoinGroupRequest;
 import io.barnabas.protocol.message.JoinGroupRequest.JoinGroupRequestProtocol;
 import io.barnabas.protocol.message.JoinGroupResponse;
-import java.nio.ByteBuffer;
-import java.util.Collections;
 import java.util.List;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -47,7 +46,9 @@ record ClassicJoins(
     }
     String present = instanceId == null ? null : group.staticMember(instanceId);
     ConsumerMember replaced = present == null ? null : group.member(present);
-    MemberMetadata metadata = metadata(request, requester, subscription);
+    var identity =
+        new MemberIdentity(memberId, instanceId, requester.clientId(), requester.clientHost());
+    var metadata = MemberMetadata.ofClassic(identity, MemberTerms.of(request), subscription);
     if (replaced != null && isFirst && isLastOfConsumerProtocol(group, replaced)) {
       Decision<JoinGroupResponse> joined =
           departures.replaceLast(group, replaced, replaced.renamed(memberId).with(metadata));
@@ -135,27 +136,5 @@ record ClassicJoins(
     ConsumerMember after = before.renamed(memberId);
     change.replace(before, after);
     return after;
-  }
-
-  private static MemberMetadata metadata(
-      JoinGroupRequest request, Requester requester, ConsumerProtocolSubscription subscription) {
-    List<ClassicMetadata.Protocol> protocols =
-        request.protocols().stream()
-            .map(p -> new ClassicMetadata.Protocol(p.name(), copy(p.metadata())))
-            .toList();
-    return new MemberMetadata(
-        request.groupInstanceId(),
-        subscription.rackId(),
-        new MemberMetadata.Client(requester.clientId(), requester.clientHost()),
-        new MemberMetadata.Subscription(
-            Collections.unmodifiableSortedSet(new TreeSet<>(subscription.topics())), null),
-        request.rebalanceTimeoutMs(),
-        null,
-        new ClassicMetadata(request.sessionTimeoutMs(), protocols));
-  }
-
-  /** What a request carries lies in the memory of its frame, which is used again. */
-  private static ByteBuffer copy(ByteBuffer bytes) {
-    return ByteBuffer.allocate(bytes.remaining()).put(bytes.duplicate()).flip();
   }
 }

@@ -1,7 +1,13 @@
 package io.barnabas.coordinator.group.consumer;
 
+import io.barnabas.coordinator.group.classic.MemberIdentity;
+import io.barnabas.coordinator.group.classic.MemberTerms;
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.message.ConsumerProtocolSubscription;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedSet;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -49,5 +55,25 @@ public record MemberMetadata(
     public @Nullable String pattern() {
       return topicRegex == null || topicRegex.isEmpty() ? null : topicRegex;
     }
+  }
+
+  /** Of a member that speaks the classic protocol. */
+  @Internal
+  public static MemberMetadata ofClassic(
+      MemberIdentity identity, MemberTerms terms, ConsumerProtocolSubscription subscription) {
+    List<ClassicMetadata.Protocol> protocols =
+        terms.protocols().stream()
+            .map(it -> new ClassicMetadata.Protocol(it.name(), it.metadata()))
+            .toList();
+    SortedSet<String> topics =
+        Collections.unmodifiableSortedSet(new TreeSet<>(subscription.topics()));
+    return new MemberMetadata(
+        identity.instanceId(),
+        subscription.rackId(),
+        new Client(identity.clientId(), identity.clientHost()),
+        new Subscription(topics, null),
+        terms.rebalanceTimeoutMs(),
+        null,
+        new ClassicMetadata(terms.sessionTimeoutMs(), protocols));
   }
 }

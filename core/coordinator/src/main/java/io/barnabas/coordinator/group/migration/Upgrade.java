@@ -4,9 +4,6 @@ import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.classic.ClassicGroup;
 import io.barnabas.coordinator.group.classic.ClassicGroup.MemberView;
-import io.barnabas.coordinator.group.classic.MemberIdentity;
-import io.barnabas.coordinator.group.classic.MemberTerms;
-import io.barnabas.coordinator.group.consumer.ClassicMetadata;
 import io.barnabas.coordinator.group.consumer.ConsumerMember;
 import io.barnabas.coordinator.group.consumer.ConsumerRecords;
 import io.barnabas.coordinator.group.consumer.CurrentAssignment;
@@ -19,9 +16,7 @@ import io.barnabas.coordinator.group.consumer.TargetEpoch;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.message.ConsumerProtocolAssignment;
-import io.barnabas.protocol.message.ConsumerProtocolSubscription;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -80,22 +75,7 @@ record Upgrade(ClassicGroup group, TopicCatalog topics) {
   }
 
   private static MemberMetadata metadata(MemberView view) {
-    MemberIdentity identity = view.identity();
-    MemberTerms terms = view.terms();
-    ConsumerProtocolSubscription subscription =
-        EmbeddedProtocol.subscription(terms.metadata(view.protocolName()));
-    List<ClassicMetadata.Protocol> protocols =
-        terms.protocols().stream()
-            .map(protocol -> new ClassicMetadata.Protocol(protocol.name(), protocol.metadata()))
-            .toList();
-    return new MemberMetadata(
-        identity.instanceId(),
-        subscription.rackId(),
-        new MemberMetadata.Client(identity.clientId(), identity.clientHost()),
-        new MemberMetadata.Subscription(
-            Collections.unmodifiableSortedSet(new TreeSet<>(subscription.topics())), null),
-        terms.rebalanceTimeoutMs(),
-        null,
-        new ClassicMetadata(terms.sessionTimeoutMs(), protocols));
+    var subscription = EmbeddedProtocol.subscription(view.terms().metadata(view.protocolName()));
+    return MemberMetadata.ofClassic(view.identity(), view.terms(), subscription);
   }
 }
