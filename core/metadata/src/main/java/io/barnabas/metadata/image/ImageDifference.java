@@ -2,7 +2,6 @@ package io.barnabas.metadata.image;
 
 import io.barnabas.metadata.quota.QuotaEntity;
 import io.barnabas.metadata.quota.Quotas;
-import io.barnabas.metadata.token.DelegationToken;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.metadata.FeatureLevelRecord;
 import io.barnabas.protocol.metadata.ProducerIdsRecord;
@@ -18,7 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
+import java.util.function.BiFunction;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -69,16 +69,10 @@ public final class ImageDifference {
   }
 
   private void brokers() {
-    for (BrokerRegistration broker : before.brokers().values()) {
-      if (!after.brokers().containsKey(broker.id())) {
-        records.add(new UnregisterBrokerRecord().brokerId(broker.id()).brokerEpoch(broker.epoch()));
-      }
-    }
-    for (BrokerRegistration broker : after.brokers().values()) {
-      if (!broker.equals(before.brokers().get(broker.id()))) {
-        records.add(broker.toRecord());
-      }
-    }
+    compare(
+        ClusterImage::brokers,
+        (id, gone) -> new UnregisterBrokerRecord().brokerId(id).brokerEpoch(gone.epoch()),
+        (_, broker) -> broker.toRecord());
   }
 
   private void controllers() {
@@ -132,67 +126,35 @@ public final class ImageDifference {
   }
 
   private void acls() {
-    before.acls().byId().keySet().stream()
-        .filter(id -> !after.acls().byId().containsKey(id))
-        .forEach(id -> records.add(new RemoveAccessControlEntryRecord().id(id)));
-    after
-        .acls()
-        .byId()
-        .forEach(
-            (id, acl) -> {
-              if (!acl.equals(before.acls().byId().get(id))) {
-                records.add(acl.toRecord(id));
-              }
-            });
+    compare(
+        it -> it.acls().byId(),
+        (id, _) -> new RemoveAccessControlEntryRecord().id(id),
+        (id, acl) -> acl.toRecord(id));
   }
 
   private void users() {
-    before
-        .users()
-        .forEachRecord(
-            known -> {
-              if (!after.users().credentials(known.name()).containsKey(known.mechanism())) {
-                records.add(
-                    new RemoveUserScramCredentialRecord()
-                        .name(known.name())
-                        .mechanism(known.mechanism()));
-              }
-            });
-    after
-        .users()
-        .forEachRecord(
-            current -> {
-              if (!current.equals(
-                  before.users().credentials(current.name()).get(current.mechanism()))) {
-                records.add(current);
-              }
-            });
-  }
-
-  private void tokens() {
-    for (String id : union(before.tokens().keySet(), after.tokens().keySet())) {
-      DelegationToken token = after.tokens().get(id);
-      if (token == null) {
-        records.add(new RemoveDelegationTokenRecord().tokenId(id));
-      } else if (!token.equals(before.tokens().get(id))) {
-        records.add(token.toRecord());
-      }
+    for (String name : union(before.users().byName().keySet(), after.users().byName().keySet())) {
+      compare(
+          it -> it.users().credentials(name),
+          (id, _) -> new RemoveUserScramCredentialRecord().name(name).mechanism(id),
+          (_, credential) -> credential);
     }
   }
 
+  private void tokens() {
+    compare(
+        ClusterImage::tokens,
+        (id, _) -> new RemoveDelegationTokenRecord().tokenId(id),
+        (_, token) -> token.toRecord());
+  }
+
   private void quotas() {
-    Quotas old = before.quotas();
-    Quotas current = after.quotas();
-    for (QuotaEntity entity : union(old.byEntity().keySet(), current.byEntity().keySet())) {
-      for (String key :
-          new TreeSet<>(union(old.of(entity).keySet(), current.of(entity).keySet()))) {
-        Double value = current.of(entity).get(key);
-        if (value == null) {
-          records.add(Quotas.record(entity, key).remove(true));
-        } else if (!value.equals(old.of(entity).get(key))) {
-          records.add(Quotas.record(entity, key).value(value));
-        }
-      }
+    for (QuotaEntity entity :
+        union(before.quotas().byEntity().keySet(), after.quotas().byEntity().keySet())) {
+      compare(
+          it -> it.quotas().of(entity),
+          (key, _) -> Quotas.record(entity, key).remove(true),
+          (key, value) -> Quotas.record(entity, key).value(value));
     }
   }
 
@@ -200,6 +162,21 @@ public final class ImageDifference {
     if (after.nextProducerId() != before.nextProducerId()) {
       records.add(new ProducerIdsRecord().brokerId(-1).nextProducerId(after.nextProducerId()));
     }
+  }
+
+  /** Removes the entries that are gone, then writes those that are new or have changed. */
+  private <K, V> void compare(
+      Function<ClusterImage, Map<K, V>> entries,
+      BiFunction<K, V, Message> removal,
+      BiFunction<K, V, Message> update) {
+    Map<K, V> old = entries.apply(before);
+    Map<K, V> current = entries.apply(after);
+    old.entrySet().stream()
+        .filter(it -> !current.containsKey(it.getKey()))
+        .forEach(it -> records.add(removal.apply(it.getKey(), it.getValue())));
+    current.entrySet().stream()
+        .filter(it -> !it.getValue().equals(old.get(it.getKey())))
+        .forEach(it -> records.add(update.apply(it.getKey(), it.getValue())));
   }
 
   private static <T> Set<T> union(Set<T> some, Set<T> others) {
