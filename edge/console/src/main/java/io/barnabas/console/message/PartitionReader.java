@@ -28,15 +28,11 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 
 /** Reads ranges of partitions with one fetch and one decompressed record in memory at a time. */
-final class PartitionReader {
+record PartitionReader(Source source, Isolation isolation, Duration backoff) {
   static final int MAX_HEADERS = 10_000;
 
   /** A new leader's high watermark can be behind the old one's for a moment. */
   private static final int MAX_EMPTY_FETCHES = 20;
-
-  private final Source source;
-  private final Isolation isolation;
-  private final Duration backoff;
 
   /** Fetches as {@link PartitionFetcher#fetch} does. */
   interface Source {
@@ -50,12 +46,6 @@ final class PartitionReader {
 
   PartitionReader(Cluster cluster, Isolation isolation) {
     this(new PartitionFetcher(cluster)::fetch, isolation, Duration.ofMillis(250));
-  }
-
-  PartitionReader(Source source, Isolation isolation, Duration backoff) {
-    this.source = source;
-    this.isolation = isolation;
-    this.backoff = backoff;
   }
 
   /** As the other {@code read}; a message that is too large is a {@link BadRequestException}. */

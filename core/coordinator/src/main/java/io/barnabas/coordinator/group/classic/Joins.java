@@ -17,24 +17,12 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Decides who is let into a group, and what a join means for it. */
-final class Joins {
+record Joins(CoordinatorContext context, ClassicConfig config, Rebalance rebalance) {
   /**
    * How long the first join of a member may wait. Such a member sends no heartbeats, since it does
    * not know yet that it is one; if its client is gone, nothing else would tell.
    */
   private static final int NEW_MEMBER_JOIN_TIMEOUT_MS = 300_000;
-
-  private final CoordinatorContext context;
-  private final ClassicConfig config;
-  private final Rebalance rebalance;
-  private final StaticRejoins staticRejoins;
-
-  Joins(CoordinatorContext context, ClassicConfig config, Rebalance rebalance) {
-    this.context = context;
-    this.config = config;
-    this.rebalance = rebalance;
-    staticRejoins = new StaticRejoins(context, rebalance);
-  }
 
   Decision<JoinGroupResponse> join(ClassicGroup group, Joining joining) {
     if (!hasRoom(group, joining.request().memberId())) {
@@ -83,7 +71,7 @@ final class Joins {
     String memberId = newMemberId(joining);
     ClassicMember former = group.roster().findStatic(joining.request().groupInstanceId());
     if (former != null) {
-      return staticRejoins.rejoin(group, joining, former, memberId);
+      return new StaticRejoins(context, rebalance).rejoin(group, joining, former, memberId);
     }
     if (joining.requiresId() && !joining.isStatic()) {
       rebalance.expect(group, memberId, joining.request().sessionTimeoutMs());

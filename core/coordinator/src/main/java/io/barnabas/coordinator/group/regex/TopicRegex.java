@@ -7,17 +7,9 @@ import io.barnabas.protocol.ExpressionSize;
 import io.barnabas.protocol.RefusedException;
 
 /** A regular expression that whole topic names are matched with. Immutable. */
-final class TopicRegex {
+record TopicRegex(String text, Pattern pattern) {
   /** Instructions; enough for a few names written out, and matched in microseconds. */
   static final long MAX_SIZE = 5_000;
-
-  private final String text;
-  private final Pattern pattern;
-
-  private TopicRegex(String text, Pattern pattern) {
-    this.text = text;
-    this.pattern = pattern;
-  }
 
   /**
    * Reads an expression.
@@ -40,10 +32,6 @@ final class TopicRegex {
     return new RefusedException(
         ErrorCode.INVALID_REGULAR_EXPRESSION,
         "SubscribedTopicRegex `" + shown + "` is not a valid regular expression: " + why + ".");
-  }
-
-  String text() {
-    return text;
   }
 
   boolean matches(String topic) {
