@@ -3,6 +3,7 @@ package io.barnabas.network;
 import io.barnabas.environment.Disk;
 import io.barnabas.environment.FileSlice;
 import io.barnabas.environment.Outbound;
+import io.barnabas.environment.Timers;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
@@ -20,7 +21,11 @@ import org.jspecify.annotations.Nullable;
 final class ColdReads {
   static final int PIECE_BYTES = 256 * 1024;
 
+  /** Responses keep their order, so a hung read holds those of healthy disks too. */
+  private static final long MAX_PIECE_MS = 10_000;
+
   private final Disk disk;
+  private final Timers timers;
   private final int laneKey;
   private final Consumer<String> onFailure;
   private final ReadAhead readAhead = new ReadAhead();
@@ -30,11 +35,12 @@ final class ColdReads {
 
   /**
    * @param laneKey which of the cold lanes is to be used
-   * @param onFailure told when a file can't be read; the answer that names it is let go all the
-   *     same
+   * @param onFailure told when a file can't be read, or its read hangs; the answer that names it is
+   *     let go all the same
    */
-  ColdReads(Disk disk, int laneKey, Consumer<String> onFailure) {
+  ColdReads(Disk disk, Timers timers, int laneKey, Consumer<String> onFailure) {
     this.disk = disk;
+    this.timers = timers;
     this.laneKey = laneKey;
     this.onFailure = onFailure;
   }
@@ -69,7 +75,15 @@ final class ColdReads {
     FileSlice piece = nextPiece();
     if (piece != null) {
       isUnderWay = true;
-      Stages.whenDone(read(piece), (_, failure) -> onRead(piece, failure));
+      Timers.Timer deadline =
+          timers.schedule(
+              MAX_PIECE_MS, () -> onFailure.accept("a read of " + piece.file().path() + " hangs"));
+      Stages.whenDone(
+          read(piece),
+          (_, failure) -> {
+            deadline.cancel();
+            onRead(piece, failure);
+          });
     }
   }
 

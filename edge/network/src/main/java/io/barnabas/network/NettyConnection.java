@@ -66,7 +66,8 @@ final class NettyConnection extends ChannelInboundHandlerAdapter
     account = new ConnectionMemory(siblings.memory());
     reader = new FrameReader(account, listener.limits().maxFrameBytes());
     writer = new FrameWriter(channel);
-    coldReads = new ColdReads(siblings.shard().disk(), (int) id, this::close);
+    coldReads =
+        new ColdReads(siblings.shard().disk(), siblings.shard().timers(), (int) id, this::close);
     gate = new ReadGate(listener.limits(), account, this::onMemoryFreed);
   }
 

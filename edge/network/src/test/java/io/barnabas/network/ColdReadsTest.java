@@ -24,12 +24,20 @@ class ColdReadsTest {
   private final List<String> loads = new ArrayList<>();
   private final List<String> ready = new ArrayList<>();
   private final List<String> failures = new ArrayList<>();
+  private final List<Runnable> deadlines = new ArrayList<>();
   private final ColdFile file = new ColdFile("a", loads);
   private final OneLane disk = new OneLane();
   private final ColdReads reads = reader();
 
   private ColdReads reader() {
-    return new ColdReads(disk, 0, failures::add);
+    return new ColdReads(
+        disk,
+        (_, task) -> {
+          deadlines.add(task);
+          return () -> deadlines.remove(task);
+        },
+        0,
+        failures::add);
   }
 
   private void answer(ColdReads reader, String name, Outbound answer) {
@@ -43,6 +51,17 @@ class ColdReadsTest {
 
   private static String load(String name, int piece) {
     return name + " " + (long) piece * PIECE + "+" + PIECE;
+  }
+
+  @Test
+  void aHungReadEndsItsConnection() {
+    answer(reads, "one", file.answer(0, 2 * PIECE));
+    disk.perform();
+    deadlines.forEach(Runnable::run);
+    assertThat(failures).singleElement().asString().endsWith("hangs");
+    reads.close();
+    disk.perform();
+    assertThat(file.owners()).isOne();
   }
 
   @Test
