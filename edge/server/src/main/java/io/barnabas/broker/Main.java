@@ -54,6 +54,13 @@ public final class Main {
       List<String> loggingWarnings = logging.configure(config.logging());
       logging.keep(LogLevel.INFO, "Starting, process id " + ProcessHandle.current().pid());
       var _ = ConsoleStart.alertChannels(config); // refused before any log is opened
+      new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"))
+          .requireDisks(
+              Stream.concat(
+                      config.storage().logDirs().stream(),
+                      Stream.of(config.storage().metadataLogDir()))
+                  .map(Path::of)
+                  .toList());
       BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
       Stream.of(
               config.warnings().stream(),
