@@ -76,6 +76,7 @@ public final class FetchSessions {
    * @deprecated the broker also names the connection
    */
   @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public FetchContext begin(FetchSessionRequest request) {
     return begin(request, null, false);
   }
