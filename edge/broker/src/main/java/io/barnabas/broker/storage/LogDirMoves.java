@@ -146,7 +146,16 @@ public final class LogDirMoves {
 
     @Override
     public CompletionStage<Void> beforeMove(CheckpointedOffsets offsets) {
-      return ShardQuestion.askLater(owner.shard(), home, () -> checkpoints.announce(offsets));
+      return ShardQuestion.askLater(owner.shard(), home, () -> announce(offsets));
+    }
+
+    /** The offsets of a log that was deleted meanwhile would be taken for its successor's. */
+    private CompletionStage<Void> announce(CheckpointedOffsets offsets) {
+      LogIdentity moved = offsets.identity();
+      return image.get().topics().find(moved.topicId()) == null
+              || !logDirs.has(moved.topicPartition())
+          ? Stages.done()
+          : checkpoints.announce(offsets);
     }
 
     @Override

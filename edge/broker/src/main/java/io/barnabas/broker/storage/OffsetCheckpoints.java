@@ -189,6 +189,7 @@ public final class OffsetCheckpoints {
 
   /** Takes out what they say of it; completes when that is durable. */
   public CompletionStage<Void> purge(LogIdentity identity) {
+    unannounce(identity.topicPartition());
     filesIn(identity.directory()).forEach(file -> file.remove(identity.topicPartition()));
     return writeEdited(identity.directory());
   }

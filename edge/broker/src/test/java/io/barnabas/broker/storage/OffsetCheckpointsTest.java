@@ -80,4 +80,14 @@ class OffsetCheckpointsTest {
     await(files.write(List.of(at(2, 8))));
     assertThat(highWatermarks()).containsExactly("t 2 8");
   }
+
+  @Test
+  void aDeletedTopicsMoveDoesNotOverwriteItsSuccessor() throws IOException {
+    await(files.announce(at(0, 9)));
+    var successor = directory.identity(new TopicPartition("t", 0), new Uuid(3, 4));
+    await(files.purge(successor));
+    removeFirstAndUpdate(new CheckpointedOffsets(successor, 0, 0, 1, 0));
+    await(files.update(DATA, List.of(), List.of()));
+    assertThat(highWatermarks()).containsExactly("t 0 1", "t 1 6", "t 2 7");
+  }
 }
