@@ -30,6 +30,7 @@ final class ColdReads {
   private final Consumer<String> onFailure;
   private final ReadAhead readAhead = new ReadAhead();
   private final Queue<ColdAnswer> waiting = new ArrayDeque<>();
+  private Timers.@Nullable Timer deadline;
   private boolean isUnderWay;
   private boolean closed;
 
@@ -75,15 +76,21 @@ final class ColdReads {
     FileSlice piece = nextPiece();
     if (piece != null) {
       isUnderWay = true;
-      Timers.Timer deadline =
-          timers.schedule(
-              MAX_PIECE_MS, () -> onFailure.accept("a read of " + piece.file().path() + " hangs"));
-      Stages.whenDone(
-          read(piece),
-          (_, failure) -> {
-            deadline.cancel();
-            onRead(piece, failure);
-          });
+      watch(piece);
+      Stages.whenDone(read(piece), (_, failure) -> onRead(piece, failure));
+    }
+  }
+
+  private void watch(FileSlice piece) {
+    deadline = timers.schedule(MAX_PIECE_MS, () -> onOverdue(piece));
+  }
+
+  /** A slow read-ahead harms nobody until a response waits behind it. */
+  private void onOverdue(FileSlice piece) {
+    if (!waiting.isEmpty()) {
+      onFailure.accept("a read of " + piece.file().path() + " hangs");
+    } else if (!closed) {
+      watch(piece);
     }
   }
 
@@ -116,6 +123,9 @@ final class ColdReads {
 
   private void onRead(FileSlice piece, @Nullable Throwable failure) {
     isUnderWay = false;
+    if (deadline != null) {
+      deadline.cancel();
+    }
     FileSliceRegion.close(piece);
     if (closed) {
       letGo();
