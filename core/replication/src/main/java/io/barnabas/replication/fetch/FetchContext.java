@@ -97,7 +97,7 @@ public final class FetchContext {
   /** What a read of the partition is to arm; null if nobody would listen. */
   @Internal
   public @Nullable Subscription subscribe(SessionPartition partition, Shard owner) {
-    if (!isCurrent()) {
+    if (!isCurrent() || partition.isRemoved) {
       return null;
     }
     if (partition.registration == null) {

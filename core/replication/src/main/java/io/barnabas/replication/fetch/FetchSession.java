@@ -85,20 +85,25 @@ final class FetchSession {
   FetchContext beginFull(List<FetchPartition> all) {
     long before = lastTurn;
     List<SessionPartition> named = new ArrayList<>(all.size());
+    List<SessionPartition> duplicates = new ArrayList<>();
     for (FetchPartition wanted : all) {
       SessionPartition partition = findOrAdd(wanted);
+      if (partition.turn > before) {
+        // Each mention is answered, and the session keeps the last.
+        duplicates.add(partition.detachedCopy());
+        named.set((int) (partition.turn - before - 1), duplicates.getLast());
+      }
       if (!wanted.equals(partition.wanted)) {
         partition.wanted = wanted;
         markDue(partition);
       }
-      if (partition.turn <= before) {
-        moveToEnd(partition);
-        named.add(partition);
-      }
+      moveToEnd(partition);
+      named.add(partition);
     }
-    if (named.size() < partitions.size()) {
+    if (named.size() - duplicates.size() < partitions.size()) {
       remove(partitions().stream().filter(it -> it.turn <= before).toList());
     }
+    due.addAll(duplicates);
     return begin(named);
   }
 
@@ -139,6 +144,7 @@ final class FetchSession {
       current = null;
       inbox.onRequestEnded(clock.monotonicNs(), isAnswered);
       if (!isAnswered) {
+        due.removeIf(it -> it.isRemoved);
         conditions = null;
       }
     }

@@ -30,6 +30,14 @@ public final class SessionPartition {
     this.wanted = wanted;
   }
 
+  /** For one read, outside the session. */
+  SessionPartition detachedCopy() {
+    SessionPartition copy = new SessionPartition(wanted);
+    copy.turn = turn;
+    copy.isRemoved = true;
+    return copy;
+  }
+
   public FetchPartition wanted() {
     return wanted;
   }

@@ -182,7 +182,8 @@ public final class Fetch {
             permissions,
             isReplaced(),
             isolationCheck));
-    int count = context.dueCount();
+    // A fetch that gathers bytes may come to hold every partition.
+    int count = Math.max(context.dueCount(), limits.minBytes() > 1 ? context.partitionCount() : 0);
     if (count <= FetchQueue.FEW_PARTITIONS || reader.isFollower()) {
       execution(context, () -> {}).start();
     } else {

@@ -34,6 +34,12 @@ final class FetchExecution {
   private static final long POLL_MS = 10;
 
   private static final int POLLED_PER_MS = 8;
+
+  /**
+   * After so many, a consumer that gathers fetch.min.bytes polls, and no longer reads each commit.
+   */
+  private static final int MAX_WAKE_UPS = 16;
+
   private static final Comparator<FetchTarget> IN_TURN =
       Comparator.comparing(FetchTarget::entry, SessionPartition.IN_TURN);
 
@@ -46,6 +52,7 @@ final class FetchExecution {
   private final Map<SessionPartition, FetchTarget> targets = new LinkedHashMap<>();
   private long deadlineNs;
   private int readsUnderWay;
+  private int wakeUps;
 
   /** Set while it waits, and only then. */
   private @Nullable Timer timer;
@@ -89,7 +96,9 @@ final class FetchExecution {
     }
     timer.cancel();
     timer = null;
-    List<SessionPartition> due = new ArrayList<>(context.takeDue());
+    List<SessionPartition> due =
+        new ArrayList<>(context.isCurrent() ? context.takeDue() : List.of());
+    wakeUps = due.isEmpty() ? 0 : wakeUps + 1;
     for (FetchTarget target : targets.values()) {
       if (isPolled(target)) {
         due.add(target.entry());
@@ -177,6 +186,8 @@ final class FetchExecution {
       List<FetchTarget> all = new ArrayList<>(targets.values());
       all.sort(IN_TURN);
       onDone.accept(all);
+    } else if (wakeUps >= MAX_WAKE_UPS && bytes > 0 && !limits.reader().isFollower()) {
+      timer = shard.timers().schedule(Math.min(remainingMs, POLL_MS), this::wake);
     } else {
       long pollMs = polled == 0 ? remainingMs : POLL_MS + polled / POLLED_PER_MS;
       timer = shard.timers().schedule(Math.min(remainingMs, pollMs), this::wake);

@@ -126,9 +126,9 @@ final class FetchTarget {
         && wanted.fetchOffset() >= (readCommitted ? read.lastStableOffset() : read.highWatermark());
   }
 
-  /** False if a read is under way, or could bring no more. */
+  /** False if it is late, or has been read in this round. */
   boolean beginRead() {
-    boolean begins = !isBeingRead && !isLate() && readBytes() < Math.max(1, wanted.maxBytes());
+    boolean begins = !isBeingRead && !isLate();
     isBeingRead = true;
     return begins;
   }

@@ -184,4 +184,29 @@ class LongPollTest {
 
     assertThat(broker.openExchanges()).isZero();
   }
+
+  @Test
+  void manySmallCommitsAddUp() {
+    FetchRequest request = threeFromStart(40 * BATCH_BYTES);
+    sendAndWait(request);
+    for (int i = 0; i < 40; i++) {
+      topics.produce("orders", 0, Topics.batch(100));
+    }
+    broker.runForMs(20);
+    assertThat(consumer.hasAnswer()).isTrue();
+    assertThat(Fetching.offsets(Fetching.partitions(answerTo(request)).getFirst())).hasSize(40);
+  }
+
+  @Test
+  void aPartitionAtItsLimitStillTellsOfItsDeletion() {
+    topics.produce("orders", 0, Topics.batch(100));
+    FetchRequest request =
+        Fetching.of("orders", from(0, 0).partitionMaxBytes(BATCH_BYTES))
+            .maxWaitMs(MAX_WAIT_MS)
+            .minBytes(2 * BATCH_BYTES);
+    sendAndWait(request);
+    topics.delete("orders");
+    assertThat(Fetching.error(Fetching.only(answerTo(request))))
+        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER);
+  }
 }
