@@ -8,6 +8,7 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.EndQuorumEpochRequest;
 import io.barnabas.protocol.metadata.BeginTransactionRecord;
 import io.barnabas.protocol.metadata.EndTransactionRecord;
 import io.barnabas.quorum.log.DiskRaftLog;
@@ -357,7 +358,7 @@ final class RaftNode implements RaftThread.Pollable {
   }
 
   CompletionStage<ApiMessage> handle(Message request, short version) {
-    if (!guard().admits(request)) {
+    if (!guard().admits(request) || endsUnknownLeader(request)) {
       return CompletableFuture.completedStage(
           Peers.noAnswer(Objects.requireNonNull(ApiKey.forId(request.apiKey()))));
     }
@@ -373,6 +374,22 @@ final class RaftNode implements RaftThread.Pollable {
                 KafkaMessages.kafkaRequest(request, version),
                 time.milliseconds()))
         .thenApply(RaftResponse::data);
+  }
+
+  /**
+   * The library fails over a resigning leader whose address it has from nowhere, as on a new log.
+   */
+  private boolean endsUnknownLeader(Message request) {
+    LeaderAndEpoch known = client().leaderAndEpoch();
+    return request instanceof EndQuorumEpochRequest end
+        && end.leaderEndpoints().isEmpty()
+        && end.topics().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .filter(
+                it ->
+                    it.leaderEpoch() > known.epoch()
+                        || (it.leaderEpoch() == known.epoch() && known.leaderId().isEmpty()))
+            .anyMatch(it -> client().voterNode(it.leaderId(), listener()).isEmpty());
   }
 
   Optional<InetSocketAddress> leaderAddress() {
