@@ -19,7 +19,7 @@ import picocli.CommandLine.Model.CommandSpec;
 /** Finds the scripts in bin, and the commands and options behind them. */
 final class ToolCatalog {
   private static final Path BIN = Path.of("..", "..", "bin");
-  private static final Pattern OWN = Pattern.compile("launch_tool (io\\.barnabas[\\w.]+) \"\\$@\"");
+  private static final Pattern OWN = Pattern.compile("launch\\w* (io\\.barnabas[\\w.]+) \"\\$@\"");
 
   private ToolCatalog() {}
 
