@@ -37,9 +37,6 @@ import org.jspecify.annotations.Nullable;
 public final class Fetch {
   private static final byte READ_COMMITTED = 1;
 
-  /** A leader finds out that it is isolated when it is read. */
-  private static final long ISOLATION_CHECK_NS = 250_000_000;
-
   private final Call<FetchRequest> call;
   private final ClusterImage image;
   private final Partitions partitions;
@@ -170,10 +167,9 @@ public final class Fetch {
    * @param permissions equal in two requests of a requester only if they may read the same
    */
   private void read(FetchContext context, Object permissions) {
+    // A leader finds out that it is isolated only when it is read.
     long isolationCheck =
-        !isOfBroker() && partitions.isOutOfTouch(call.shard())
-            ? call.receivedNs() / ISOLATION_CHECK_NS
-            : Long.MIN_VALUE;
+        !isOfBroker() && partitions.isOutOfTouch(call.shard()) ? call.receivedNs() : Long.MIN_VALUE;
     context.assume(
         new Conditions(
             reader,
