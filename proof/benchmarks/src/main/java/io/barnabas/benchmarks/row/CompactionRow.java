@@ -4,11 +4,9 @@ import io.barnabas.benchmarks.client.Endpoint;
 import io.barnabas.benchmarks.client.Patience;
 import io.barnabas.benchmarks.report.Metric;
 import io.barnabas.benchmarks.server.BrokerProcess;
+import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -96,19 +94,16 @@ record CompactionRow() implements Row {
     return ("user-" + (KEYS + number)).getBytes(StandardCharsets.US_ASCII);
   }
 
+  /** Ends with the swap. A broker may write the cleaner's checkpoint seconds later. */
   private static void compact(BrokerProcess broker, NewTopic topic, int keys) {
+    File segment =
+        broker.folder().resolve("data/%s-0/%020d.log".formatted(topic.name(), 0)).toFile();
     Endpoint.of(broker).configure(topic.name(), "cleanup.policy", "compact");
-    Path checkpoint = broker.folder().resolve("data/cleaner-offset-checkpoint");
     Patience.await(
         "the compaction of " + topic.name(),
-        () -> hasLine(checkpoint, topic.name() + " 0 " + 2 * keys));
-  }
-
-  private static boolean hasLine(Path file, String line) {
-    try {
-      return Files.exists(file) && Files.readAllLines(file).contains(line);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+        () -> {
+          long bytes = segment.length();
+          return bytes > (long) keys * VALUE_BYTES && bytes < 3L * keys * VALUE_BYTES / 2;
+        });
   }
 }
