@@ -12,17 +12,24 @@ import io.barnabas.log.segment.Segment;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The sealed segments that a cleaning reads, batch by batch and a slice at a time. Damage ends it:
  * what can't be read must not be taken for what is not there. Blocking.
  */
 final class CleaningSource {
+  /** A longer batch is checked piece by piece first, as its length may be what is corrupt. */
+  private static final int MAX_UNCHECKED_BYTES = 2 << 20;
+
   private final List<SegmentCheck> parts;
   private final long cleanedOffset;
   private int current;
   private long position;
   private long nextOffset;
+
+  /** Of the current part; its buffer serves all slices. */
+  private @Nullable BatchScanner resumed;
 
   CleaningSource(List<SegmentCheck> parts, long cleanedOffset) {
     this.cleanedOffset = cleanedOffset;
@@ -79,17 +86,24 @@ final class CleaningSource {
       part.requireNoGap(volume, Math.max(nextOffset, part.paths().baseOffset()), cleanedOffset);
       current++;
       position = 0;
+      resumed = null;
     }
     return read;
   }
 
   private void read(VolumeFile log, SegmentCheck part, long end, Taker taker) throws IOException {
-    BatchScanner scanner = BatchScanner.streaming(log, position, part.fileBytes());
+    BatchScanner scanner =
+        resumed == null ? BatchScanner.streaming(log, position, part.fileBytes()) : resumed;
+    scanner.resume(log);
+    resumed = scanner;
     PagedIn pages = new PagedIn(log, position, part.fileBytes());
     pages.reach(scanner.readEnd());
     while (position < Math.min(end, part.fileBytes())) {
       RecordBatch header = scanner.next();
       pages.reach(scanner.readEnd());
+      if (header != null && header.sizeBytes() <= MAX_UNCHECKED_BYTES) {
+        header = scanner.whole(); // read once, for the checksum too
+      }
       if (header == null || !isInOrder(header, part) || !scanner.hasValidChecksum()) {
         throw new MalformedFileException(
             part.paths().log(), "the batch at position " + position + " is corrupt");

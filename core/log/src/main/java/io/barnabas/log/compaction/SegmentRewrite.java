@@ -23,14 +23,15 @@ import org.jspecify.annotations.Nullable;
 final class SegmentRewrite implements CleaningStep {
   private static final int WRITE_BYTES = 64 << 10;
 
-  /** A commit would wait behind the sync of a whole segment. */
-  private static final int SYNC_BYTES = 1 << 20;
+  /** Write-back runs beside the cleaning. Syncs bound its backlog, behind which commits wait. */
+  private static final int SYNC_BYTES = 4 << 20;
 
   private final CleaningSource source;
   private final BatchRetention retention;
   private final SwapFiles files;
   private final int indexIntervalBytes;
   private final SegmentIndex index;
+  private final ByteBuffer pending = ByteBuffer.allocate(WRITE_BYTES);
   private @Nullable ByteBuffer lastDropped;
   private long sizeBytes;
   private boolean begun;
@@ -68,12 +69,14 @@ final class SegmentRewrite implements CleaningStep {
 
   private long copy(Volume volume, int aboutBytes) throws IOException {
     long startBytes = sizeBytes;
-    ByteBuffer pending = ByteBuffer.allocate(Math.min(aboutBytes, WRITE_BYTES));
+    pending.clear();
     try (VolumeFile log = openLog(volume)) {
-      long read = source.read(volume, aboutBytes, batch -> retain(volume, batch, log, pending));
+      long read = source.read(volume, aboutBytes, batch -> retain(volume, batch, log));
       log.write(sizeBytes - pending.position(), pending.flip());
       if (sizeBytes / SYNC_BYTES > startBytes / SYNC_BYTES) {
         log.sync();
+      } else if (sizeBytes > startBytes) {
+        log.cache().startWriteBack(startBytes, sizeBytes - startBytes);
       }
       return read + sizeBytes - startBytes;
     }
@@ -86,8 +89,7 @@ final class SegmentRewrite implements CleaningStep {
   }
 
   /** Small batches are gathered; a large one is written from where it is. */
-  private boolean retain(Volume volume, RecordBatch batch, VolumeFile log, ByteBuffer pending)
-      throws IOException {
+  private boolean retain(Volume volume, RecordBatch batch, VolumeFile log) throws IOException {
     ByteBuffer bytes = retention.retain(volume, batch);
     if (bytes == null) {
       lastDropped = CompactedBatch.emptied(batch);

@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.MalformedFileException;
@@ -24,8 +25,8 @@ public final class BatchScanner {
   private static final int CHECKED_FROM = 21;
   private static final int LEGACY_CHECKED_FROM = 16;
 
-  private final VolumeFile file;
   private final long limit;
+  private VolumeFile file;
   private long position;
   private int sizeBytes;
   private ByteBuffer window;
@@ -63,6 +64,12 @@ public final class BatchScanner {
     this.file = file;
     this.position = position;
     this.limit = limit;
+  }
+
+  /** Goes on with the same file after it was opened again, and keeps what it has read ahead. */
+  @Internal
+  public void resume(VolumeFile reopened) {
+    file = reopened;
   }
 
   /**
