@@ -30,7 +30,7 @@ final class JournalCheckpoint {
     this.folder = folder;
   }
 
-  private Path path() {
+  Path path() {
     return folder.resolve(FILE_NAME);
   }
 
@@ -40,13 +40,17 @@ final class JournalCheckpoint {
 
   /** What is missing of the journal that the last run left. */
   DataLoss check(Volume volume, List<JournalScan.FoundFile> found) throws IOException {
+    return read(volume)
+        .map(extent -> extent.missingFrom(found))
+        .orElseGet(() -> DataLoss.possible(path() + " is missing or corrupt"));
+  }
+
+  Optional<JournalExtent> read(Volume volume) throws IOException {
     ByteBuffer content = exists(volume) ? volume.readFully(path()) : ByteBuffer.allocate(0);
     Optional<JournalExtent> synced = JournalExtent.decode(content, 0);
     return JournalExtent.decode(content, UNSYNCED_AT)
         .filter(it -> synced.isEmpty() || it.lastSequence() >= synced.get().lastSequence())
-        .or(() -> synced)
-        .map(extent -> extent.missingFrom(found))
-        .orElseGet(() -> DataLoss.possible(path() + " is missing or corrupt"));
+        .or(() -> synced);
   }
 
   void writeDurably(Volume volume, JournalExtent extent) throws IOException {
