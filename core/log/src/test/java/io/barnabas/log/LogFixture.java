@@ -5,6 +5,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.log.directory.Inventory;
 import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
@@ -134,6 +135,7 @@ public final class LogFixture {
   void shutDown(PartitionLog log) {
     await(log.close());
     await(opened.close(shard()));
+    directory.noteClosed(List.of(Inventory.Folder.of(log, false)));
     await(directory.markCleanShutdown());
     process.kill();
     process = world.start(volume, 1);

@@ -38,6 +38,7 @@ class SecondCopyTest implements LogListener {
   private LogFixture fixture;
   private PartitionLog log;
   private int epoch;
+  private boolean hasInventory = true;
 
   @Override
   public void onCorruption(PartitionLog corrupt, Corruption found) {
@@ -98,12 +99,18 @@ class SecondCopyTest implements LogListener {
   private void startOnTheCopy() throws IOException {
     fixture.volume.setFaults(FaultPlan.NONE);
     fixture.shutDown(log);
+    List<Path> last = List.copyOf(new TreeMap<>(fixture.volume.fileSizes()).keySet());
     for (Map.Entry<Path, byte[]> file : copied.entrySet()) {
       if (!fixture.volume.exists(file.getKey())) {
         fixture.volume.replace(file.getKey(), ByteBuffer.wrap(file.getValue()));
       }
     }
-    fixture.volume.replace(MARK, fixture.volume.readFully(MARK)); // it is of the last pass
+    for (Path file : last) { // they are newer than those of the first pass
+      fixture.world.runFor(1_000_000);
+      fixture.volume.replace(file, fixture.volume.readFully(file));
+    }
+    ByteBuffer mark = hasInventory ? fixture.volume.readFully(MARK) : ByteBuffer.allocate(0);
+    fixture.volume.replace(MARK, mark);
     log =
         fixture.open(
             CONFIG,
@@ -122,8 +129,11 @@ class SecondCopyTest implements LogListener {
     return batches;
   }
 
-  @Test
-  void theCopyServesWhatTheOriginalDid() throws IOException {
+  /** Kafka and earlier releases leave no inventory. */
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void theCopyServesWhatTheOriginalDid(boolean hasInventory) throws IOException {
+    this.hasInventory = hasInventory;
     for (int seed = 0; seed < Integer.getInteger("seeds", 60); seed++) {
       Random chance = new Random(31L * seed);
       open(seed);
@@ -154,8 +164,10 @@ class SecondCopyTest implements LogListener {
     }
   }
 
-  @Test
-  void aStaleTransactionIndexHidesNoCommittedRecord() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {true, false})
+  void aStaleTransactionIndexHidesNoCommittedRecord(boolean hasInventory) throws IOException {
+    this.hasInventory = hasInventory;
     open(1);
     Random chance = new Random(1);
     for (int sequence = 0; sequence < 2; sequence++) {

@@ -11,7 +11,7 @@ import java.nio.file.Path;
  * replicas. Recovery removes the evidence, so a second crash would hide the loss. Blocking.
  */
 public record DataLossMarker(Path directory) {
-  private Path file() {
+  Path file() {
     return directory.resolve("possible-data-loss");
   }
 

@@ -1,7 +1,5 @@
 package io.barnabas.log.directory;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.LogException;
@@ -24,17 +22,19 @@ import org.slf4j.LoggerFactory;
  *
  * @param lock held until it is closed
  * @param cleanShutdownMark what its last user left when all logs were closed in order; else empty
+ * @param wasCleared whether an inventory has told the files of an earlier copy
  */
 record DirectoryContent(
     Closeable lock,
-    Optional<ByteBuffer> cleanShutdownMark,
+    Optional<CleanShutdownMark> cleanShutdownMark,
+    Generations generations,
+    boolean wasCleared,
     Optional<MetaProperties> metaProperties,
     Map<CheckpointFile, Map<TopicPartition, Long>> checkpoints,
     List<PartitionFolder> folders) {
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryContent.class);
   static final String LOCK_FILE = ".lock";
   static final String CLEAN_SHUTDOWN_FILE = ".kafka_cleanshutdown";
-  private static final String CLEAN_SHUTDOWN_CONTENT = "{\"version\":0,\"brokerEpoch\":-1}";
 
   /** Takes the directory, made where there is none, for this process, and reads it. Blocking. */
   static DirectoryContent open(Volume volume, Path path) throws IOException {
@@ -60,16 +60,26 @@ record DirectoryContent(
 
   private static DirectoryContent read(Volume volume, Path path, Closeable lock)
       throws IOException {
+    List<Volume.Entry> entries = volume.list(path);
+    EarlierCopy earlier = new EarlierCopy(volume, path, entries);
+    boolean wasCleared = earlier.clear();
+
     Map<CheckpointFile, Map<TopicPartition, Long>> checkpoints =
         new EnumMap<>(CheckpointFile.class);
     for (CheckpointFile kind : CheckpointFile.values()) {
       checkpoints.put(kind, readCheckpoint(volume, path.resolve(kind.fileName())));
     }
     Optional<MetaProperties> metaProperties = MetaProperties.read(volume, path);
-    List<PartitionFolder> folders = listFolders(volume, path);
     // Last, so that the mark is still there where something else can't be read.
+    deleteMark(volume, path, earlier.mark().isPresent());
     return new DirectoryContent(
-        lock, takeCleanShutdownMark(volume, path), metaProperties, checkpoints, folders);
+        lock,
+        earlier.mark(),
+        earlier.generations(),
+        wasCleared,
+        metaProperties,
+        checkpoints,
+        foldersIn(entries));
   }
 
   /** What can't be read counts as not there, which only makes recovery longer. */
@@ -88,29 +98,15 @@ record DirectoryContent(
   }
 
   /** The mark is good once: a crash after this start must not find it. */
-  private static Optional<ByteBuffer> takeCleanShutdownMark(Volume volume, Path path)
-      throws IOException {
+  private static void deleteMark(Volume volume, Path path, boolean isCurrent) throws IOException {
     Path mark = path.resolve(CLEAN_SHUTDOWN_FILE);
-    if (!volume.exists(mark)) {
-      return Optional.empty();
+    if (volume.exists(mark)) {
+      if (!isCurrent) {
+        LOG.warn("Recovering {}: a broker has run since {}", path, CLEAN_SHUTDOWN_FILE);
+      }
+      volume.delete(mark);
+      volume.syncDirectory(path);
     }
-    ByteBuffer content = volume.readFully(mark);
-    boolean isCurrent = hasCurrentMark(volume, path);
-    if (!isCurrent) {
-      LOG.warn("Recovering {}: its journal is newer than {}", path, CLEAN_SHUTDOWN_FILE);
-    }
-    volume.delete(mark);
-    volume.syncDirectory(path);
-    return isCurrent ? Optional.of(content) : Optional.empty();
-  }
-
-  /** A copy over an earlier copy can have both the mark and a journal. The newer one counts. */
-  static boolean hasCurrentMark(Volume volume, Path path) throws IOException {
-    Path mark = path.resolve(CLEAN_SHUTDOWN_FILE);
-    Path journal = path.resolve("journal-checkpoint"); // written at each start and commit
-    return volume.exists(mark)
-        && (!volume.exists(journal)
-            || volume.lastModifiedMs(journal) <= volume.lastModifiedMs(mark));
   }
 
   boolean wasCleanShutdown() {
@@ -118,19 +114,18 @@ record DirectoryContent(
   }
 
   /** Puts the mark back as it was found, where there was one. */
-  void restoreCleanShutdownMark(Volume volume, Path path) throws IOException {
+  void restoreCleanShutdownMark(Volume volume) throws IOException {
     if (cleanShutdownMark.isPresent()) {
-      volume.replace(path.resolve(CLEAN_SHUTDOWN_FILE), cleanShutdownMark.get().duplicate());
+      cleanShutdownMark.get().write(volume);
     }
   }
 
-  static void markCleanShutdown(Volume volume, Path path) throws IOException {
-    ByteBuffer content = UTF_8.encode(CLEAN_SHUTDOWN_CONTENT);
-    volume.replace(path.resolve(CLEAN_SHUTDOWN_FILE), content);
+  static List<PartitionFolder> listFolders(Volume volume, Path path) throws IOException {
+    return foldersIn(volume.list(path));
   }
 
-  static List<PartitionFolder> listFolders(Volume volume, Path path) throws IOException {
-    return volume.list(path).stream()
+  static List<PartitionFolder> foldersIn(List<Volume.Entry> entries) {
+    return entries.stream()
         .filter(Volume.Entry::isFolder)
         .flatMap(entry -> PartitionFolder.parse(entry.name()).stream())
         .toList();

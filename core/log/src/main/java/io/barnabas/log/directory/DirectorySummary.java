@@ -35,11 +35,12 @@ public record DirectorySummary(
    */
   public static DirectorySummary read(Volume volume, Path path) throws IOException {
     requireUnlocked(volume, path);
+    List<Volume.Entry> entries = volume.list(path);
     return new DirectorySummary(
         path,
         MetaProperties.read(volume, path),
-        DirectoryContent.hasCurrentMark(volume, path),
-        DirectoryContent.listFolders(volume, path));
+        new EarlierCopy(volume, path, entries).mark().isPresent(),
+        DirectoryContent.foldersIn(entries));
   }
 
   /** Without the file nobody has locked it, and none is to be left here. */

@@ -5,6 +5,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
@@ -19,9 +20,10 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * One of {@code log.dirs}: partitions' folders, and the files that speak of them all. Locked
@@ -36,6 +38,8 @@ public final class LogDirectory {
   /** What was last written to each checkpoint file. Only work on the lane uses it. */
   private final Map<CheckpointFile, Map<TopicPartition, Long>> written =
       new EnumMap<>(CheckpointFile.class);
+
+  private List<Inventory.Folder> closed = List.of();
 
   private LogDirectory(Path path, Lane lane, DirectoryContent content) {
     this.path = path;
@@ -108,6 +112,19 @@ public final class LogDirectory {
     return new LogIdentity(path.resolve(topicPartition.toString()), topicPartition, topicId);
   }
 
+  /** Whether a partition's folder is left from an earlier copy: the last shutdown had none here. */
+  @Internal
+  public boolean isStale(TopicPartition partition) {
+    return content.wasCleared()
+        && !checkpoint(CheckpointFile.RECOVERY_POINT).containsKey(partition);
+  }
+
+  /** Notes that a broker hosts the logs from now on. Never fails for the disk's sake. */
+  @Internal
+  public CompletionStage<Void> beginRun(UUID id) {
+    return submit(volume -> content.generations().begin(volume, id));
+  }
+
   /** From where a partition's log is to be opened. */
   public StartPoint startPoint(TopicPartition topicPartition) {
     return new StartPoint(
@@ -142,7 +159,7 @@ public final class LogDirectory {
   public CompletionStage<Void> write(CheckpointFile file, Map<TopicPartition, Long> offsets) {
     return rewrite(
         file,
-        all -> {
+        (_, all) -> {
           all.clear();
           all.putAll(offsets);
         });
@@ -157,17 +174,24 @@ public final class LogDirectory {
   public CompletionStage<Void> update(CheckpointFile file, Map<TopicPartition, Long> changes) {
     return rewrite(
         file,
-        all ->
-            changes.forEach(
-                (name, offset) -> all.compute(name, (_, _) -> offset < 0 ? null : offset)));
+        (volume, all) -> {
+          // A recovery point goes back when its log is deleted, moved, truncated or replaced.
+          if (file == CheckpointFile.RECOVERY_POINT
+              && changes.entrySet().stream()
+                  .anyMatch(it -> it.getValue() < all.getOrDefault(it.getKey(), -1L))) {
+            content.generations().diverge(volume);
+          }
+          changes.forEach(
+              (name, offset) -> all.compute(name, (_, _) -> offset < 0 ? null : offset));
+        });
   }
 
   private CompletionStage<Void> rewrite(
-      CheckpointFile file, Consumer<Map<TopicPartition, Long>> edit) {
+      CheckpointFile file, BiConsumer<Volume, Map<TopicPartition, Long>> edit) {
     return submit(
         volume -> {
           var all = written.computeIfAbsent(file, _ -> OffsetCheckpoint.sorted(checkpoint(file)));
-          edit.accept(all);
+          edit.accept(volume, all);
           volume.replace(path.resolve(file.fileName()), OffsetCheckpoint.encode(all));
         });
   }
@@ -193,14 +217,21 @@ public final class LogDirectory {
     return lane.submit(volume -> volume.totalBytes(path));
   }
 
+  /** Takes the partitions' folders for the inventory of {@link #markCleanShutdown}. */
+  @Internal
+  public void noteClosed(List<Inventory.Folder> folders) {
+    closed = folders;
+  }
+
   /** Marks that all logs were closed in order and the checkpoints written; to be called last. */
   public CompletionStage<Void> markCleanShutdown() {
-    return submit(volume -> DirectoryContent.markCleanShutdown(volume, path));
+    List<Inventory.Folder> folders = closed;
+    return submit(volume -> CleanShutdownMark.prepare(volume, path, folders).write(volume));
   }
 
   /** Puts the mark of a clean shutdown back as it was found: nothing was done with the logs. */
   public CompletionStage<Void> restoreCleanShutdownMark() {
-    return submit(volume -> content.restoreCleanShutdownMark(volume, path));
+    return submit(content::restoreCleanShutdownMark);
   }
 
   /** Gives the directory back. */

@@ -5,21 +5,27 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.FileChange;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.segment.FileCopy;
 import io.barnabas.log.segment.LogFolder;
 import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Locale;
 import java.util.NavigableMap;
 import java.util.regex.Pattern;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps the folder of a log that is fetched again. Its name ends as a stray log's, so neither this
  * broker nor Kafka takes it for the partition's. Blocking.
  */
 public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements FileChange {
+  private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
   private static final int MAX_TOPIC_CHARS = 200;
 
   /** Why a log is replaced. */
@@ -34,23 +40,46 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
     return log.folder().resolveSibling(prefix() + timeMs + "-stray");
   }
 
-  /** Where the segments go that an earlier copy of a log has left. */
+  /**
+   * Durably moves the files that an earlier copy has left out of a log's folder. Producer snapshots
+   * alone are deleted, as they are made from the segments.
+   */
   @Internal
-  public static Path staleFolder(LogIdentity log) {
-    return log.folder().resolveSibling(nameOf(log) + ".stale-stray");
+  public static void setAsideStale(Volume volume, Path folder, List<String> names)
+      throws IOException {
+    if (names.stream().allMatch(it -> it.endsWith(SegmentPaths.PRODUCER_SNAPSHOT))) {
+      for (String name : names) {
+        volume.delete(folder.resolve(name));
+      }
+    } else {
+      String own = String.valueOf(folder.getFileName());
+      String name = PartitionFolder.parse(own).map(it -> nameOf(it.topicPartition())).orElse(own);
+      Path aside = folder.resolveSibling(name + ".stale-stray");
+      LOG.warn("Moving {} of {} to {}: they are left from an earlier copy", names, folder, aside);
+      volume.createDirectoriesDurably(aside);
+      for (String file : names) {
+        Path target = aside.resolve(file);
+        for (int copy = 1; volume.exists(target); copy++) {
+          target = aside.resolve(file + "." + copy);
+        }
+        volume.move(folder.resolve(file), target);
+      }
+      volume.syncDirectory(aside);
+    }
+    volume.syncDirectory(folder);
   }
 
   private String prefix() {
-    return nameOf(log) + "." + reason.name().toLowerCase(Locale.ROOT);
+    return nameOf(log.topicPartition()) + "." + reason.name().toLowerCase(Locale.ROOT);
   }
 
-  private static String nameOf(LogIdentity log) {
-    String topic = log.topicPartition().topic();
+  private static String nameOf(TopicPartition partition) {
+    String topic = partition.topic();
     String name =
         topic.length() > MAX_TOPIC_CHARS
             ? topic.substring(0, MAX_TOPIC_CHARS) + Integer.toHexString(topic.hashCode())
             : topic;
-    return name + "-" + log.topicPartition().partition();
+    return name + "-" + partition.partition();
   }
 
   /** Renames the log's folder, durably; may be repeated after a failure. */

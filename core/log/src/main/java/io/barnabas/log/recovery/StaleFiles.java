@@ -17,35 +17,27 @@ import io.barnabas.log.segment.TransactionIndex;
 import io.barnabas.log.segment.TransactionIndexChecksum;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Takes out of a log's folder what an earlier copy has left, as a second rsync without {@code
- * --delete} does. Of each name the folder has the newest file; the stale ones are those whose names
- * the log has given up. Blocking.
+ * Tells by their content which files of a log an earlier copy has left, where no {@link
+ * io.barnabas.log.directory.Inventory} has: after a crash, or a shutdown of Kafka or of an earlier
+ * release. Blocking.
  */
 final class StaleFiles {
-  private static final Logger LOG = LoggerFactory.getLogger(StaleFiles.class);
-
   private final Volume volume;
   private final LogIdentity log;
   private final StartPoint start;
   private final LeaderEpochs epochs;
-  private final boolean isOverCopy;
   private List<Volume.Entry> entries = List.of();
 
   private NavigableSet<Long> logs = new TreeSet<>();
 
-  StaleFiles(
-      Volume volume, LogIdentity log, StartPoint start, LeaderEpochs epochs, boolean isOverCopy) {
-    this.isOverCopy = isOverCopy;
+  StaleFiles(Volume volume, LogIdentity log, StartPoint start, LeaderEpochs epochs, boolean unused) {
     this.volume = volume;
     this.log = log;
     this.start = start;
@@ -57,14 +49,11 @@ final class StaleFiles {
 
   /** Returns the folder's entries afterwards. */
   List<Volume.Entry> clear(List<Volume.Entry> listed) throws IOException {
-    if (!isOverCopy && hasOneSegment(listed)) {
+    if (hasOneSegment(listed)) {
       return listed;
     }
     take(listed);
     settleSwaps();
-    if (isOverCopy && isOfDeletedTopic()) {
-      setAside(0, Long.MAX_VALUE, logs);
-    }
 
     NavigableSet<Long> aborted = bases(SegmentPaths.TRANSACTION_INDEX);
     NavigableSet<Long> known = new TreeSet<>(logs);
@@ -106,8 +95,7 @@ final class StaleFiles {
 
   /** Spares a start reading every segment: one that has replaced the next was written after it. */
   private boolean mayPrecedeStale(long base, long next) throws IOException {
-    return isOverCopy
-        || base < start.cleanedOffset()
+    return base < start.cleanedOffset()
         || next >= start.recoveryPoint()
         || !logs.contains(next)
         || volume.lastModifiedMs(paths(base).log()) >= volume.lastModifiedMs(paths(next).log());
@@ -147,22 +135,6 @@ final class StaleFiles {
       volume.syncDirectory(log.folder());
       take(volume.list(log.folder()));
     }
-  }
-
-  /** The recovery point and the leader epochs both say that the log was closed without a record. */
-  private boolean isOfDeletedTopic() throws IOException {
-    if (!start.cleanShutdown()
-        || start.recoveryPoint() > 0
-        || !entries.contains(new Volume.Entry(LeaderEpochs.FILE_NAME, false, 0))) {
-      return false;
-    }
-    for (long base : logs) {
-      RecordBatch first = firstOf(base);
-      if (first != null) {
-        return first.partitionLeaderEpoch() >= 0; // old formats have no epochs
-      }
-    }
-    return false;
   }
 
   /** The segments behind one are stale if they begin below the offset that this returns. */
@@ -277,23 +249,18 @@ final class StaleFiles {
 
   /** Snapshots in that range may be of a diverged history too. */
   private void setAside(long base, long endOffset, Set<Long> stale) throws IOException {
-    Path aside = Quarantine.staleFolder(log);
-    LOG.warn(
-        "Moving the segments {} of {} to {}: they are left from an earlier copy",
-        stale,
-        log.folder(),
-        aside);
-    volume.createDirectoriesDurably(aside);
     for (long offset : bases(SegmentPaths.PRODUCER_SNAPSHOT).subSet(base + 1, endOffset)) {
       volume.delete(paths(offset).producerSnapshot());
     }
     for (long offset : stale) {
-      if (logs.contains(offset)) {
-        volume.move(paths(offset).log(), new SegmentPaths(aside, offset).log());
-      }
       LogFolder.deleteIndexes(volume, paths(offset));
     }
-    volume.syncDirectory(log.folder());
+    List<String> names =
+        stale.stream()
+            .filter(logs::contains)
+            .map(it -> String.valueOf(paths(it).log().getFileName()))
+            .toList();
+    Quarantine.setAsideStale(volume, log.folder(), names);
     take(volume.list(log.folder()));
   }
 

@@ -282,11 +282,6 @@ public final class LogAppender {
       queue.changeInTurn(
           RecoveryMark.atEndOf(state, active, state.tail().index()::finish),
           active::indexIsInFiles);
-    } else if (state.logEndOffset() == 0) {
-      // In a copy, this empty file replaces that of a deleted topic of the same name: see
-      // StaleFiles.
-      Path epochs = state.identity().folder().resolve(LeaderEpochs.FILE_NAME);
-      queue.change(volume -> volume.open(epochs, OpenMode.WRITE).close(), () -> {});
     }
   }
 

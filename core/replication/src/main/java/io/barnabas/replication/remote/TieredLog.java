@@ -119,6 +119,11 @@ public final class TieredLog extends WholeLog {
     }
   }
 
+  /** Whether its folder has a {@link RemoteCheckpoint}, or may get one from work under way. */
+  public boolean mayHaveCheckpoint() {
+    return isTiered;
+  }
+
   /** Ends its uploads and deletions. */
   public void close() {
     if (task != null) {

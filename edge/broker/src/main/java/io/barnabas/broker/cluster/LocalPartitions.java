@@ -40,6 +40,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -152,7 +153,7 @@ public final class LocalPartitions {
 
   ImageListener host(ClusterImage loaded, Optional<RemoteStorage> remote) {
     Journals opened = logDirs.journals();
-    logDirs.directories().forEach(checkpoints.files()::add);
+    logDirs.directories().forEach(this::beginRun);
     useJournals(opened.byDirectory());
     partitions.orderAll(
         shard ->
@@ -195,6 +196,11 @@ public final class LocalPartitions {
     };
   }
 
+  private void beginRun(LogDirectory directory) {
+    Stages.watch(directory.beginRun(home.randomness().nextUuid()));
+    checkpoints.files().add(directory);
+  }
+
   private void useJournals(Map<Path, Journal> journals) {
     long tailBytes =
         config.storage().tailCacheBytes()
@@ -213,7 +219,7 @@ public final class LocalPartitions {
         Stages.watch(journal.releaseAllBut(home, keysIn(path, image.get())));
       }
       useJournals(Map.of(path, journal));
-      checkpoints.files().add(directory);
+      beginRun(directory);
       resume(found::contains);
       logDirs.losses().clearWhenSettled(partitions);
     }
@@ -316,7 +322,25 @@ public final class LocalPartitions {
     return partitions
         .askAll(home, shard -> shard.close(directories::contains))
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList())
-        .thenCompose(closed -> remember(directories, closed));
+        .thenCompose(closed -> remember(directories, closed))
+        .thenCompose(inOrder -> takeInventories(directories).thenApply(_ -> inOrder));
+  }
+
+  private CompletionStage<Void> takeInventories(List<Path> directories) {
+    return partitions
+        .askAll(home, shard -> CompletableFuture.completedStage(shard.active().closed()))
+        .thenAccept(
+            byShard -> {
+              for (LogDirectory directory : logDirs.directories()) {
+                if (directories.contains(directory.path())) {
+                  directory.noteClosed(
+                      byShard.stream()
+                          .flatMap(List::stream)
+                          .filter(it -> directory.path().equals(it.path().getParent()))
+                          .toList());
+                }
+              }
+            });
   }
 
   private CompletionStage<Predicate<LogDirectory>> remember(

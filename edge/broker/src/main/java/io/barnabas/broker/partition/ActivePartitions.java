@@ -7,6 +7,7 @@ import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.Inventory;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -42,6 +43,8 @@ public final class ActivePartitions {
 
   /** Those that the current round of {@link #activateNext} has yet to reach. */
   private final Queue<HostedPartition> round = new ArrayDeque<>();
+
+  private final List<Inventory.Folder> closed = new ArrayList<>();
 
   private long producerBytes;
   private long segmentBytes;
@@ -208,6 +211,15 @@ public final class ActivePartitions {
             });
     unwritten.remove(directory);
     return changes;
+  }
+
+  void onClosed(Inventory.Folder folder) {
+    closed.add(folder);
+  }
+
+  /** The folders of the partitions that the shutdown has closed so far. */
+  public List<Inventory.Folder> closed() {
+    return List.copyOf(closed);
   }
 
   /** Visits all partitions after each interval, with pauses in which the shard serves requests. */

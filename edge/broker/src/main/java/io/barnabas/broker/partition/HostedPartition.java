@@ -6,6 +6,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.directory.Inventory;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -15,7 +16,9 @@ import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
+import io.barnabas.replication.WholeLog;
 import io.barnabas.replication.remote.RemoteShard;
+import io.barnabas.replication.remote.TieredLog;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.ReplicaLifecycle;
 import io.barnabas.replication.repair.Standing;
@@ -201,7 +204,22 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   }
 
   CompletionStage<ClosedPartition> close() {
-    return life.close().thenApply(isClean -> new ClosedPartition(offsets(), isClean));
+    WholeLog intact =
+        hasFault || future().isPresent() ? null : life.replica().map(Replica::whole).orElse(null);
+    return life.close()
+        .thenApply(
+            isClean -> {
+              owner.active().onClosed(folderOf(intact));
+              return new ClosedPartition(offsets(), isClean);
+            });
+  }
+
+  /** A broker without a bucket does not look for the remote log's checkpoint. */
+  private Inventory.Folder folderOf(@Nullable WholeLog intact) {
+    return intact == null || hasFault
+        ? new Inventory.Folder(identity().folder(), null)
+        : Inventory.Folder.of(
+            intact.local(), !(intact instanceof TieredLog tiered) || tiered.mayHaveCheckpoint());
   }
 
   /** Moves the log to another directory, when it is open. */

@@ -21,8 +21,8 @@ import org.slf4j.LoggerFactory;
  * Settles which log is a partition's when several directories have a folder of it: after a move
  * that a crash cut short at its last step, or after a directory failed and came back. The log that
  * reaches furthest is the one that was written to last, unless its directory has missed the last
- * run; the others are put aside as strays and kept. To be used at the start, on the shard that
- * opened the directories.
+ * run or an earlier copy has left it; the others are put aside as strays and kept. To be used at
+ * the start, on the shard that opened the directories.
  */
 record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
   private static final Logger log = LoggerFactory.getLogger(DuplicateLogs.class);
@@ -51,7 +51,8 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
   }
 
   private CompletionStage<Void> keepLongest(TopicPartition partition, List<Found> found) {
-    Found longest = found.stream().reduce(this::newer).orElseThrow();
+    Found longest =
+        found.stream().reduce((first, second) -> newer(partition, first, second)).orElseThrow();
     log.warn(
         "Partition {} has logs in {}: the newest, in {}, is kept and others are put aside",
         partition,
@@ -63,9 +64,12 @@ record DuplicateLogs(Shard shard, LogDirs logDirs, GivenPartitions given) {
   }
 
   /** Of two that are equal the one in the directory that is named first. */
-  private Found newer(Found first, Found second) {
+  private Found newer(TopicPartition partition, Found first, Found second) {
     if (missedLastRun(first) != missedLastRun(second)) {
       return missedLastRun(first) ? second : first;
+    }
+    if (first.directory().isStale(partition) != second.directory().isStale(partition)) {
+      return first.directory().isStale(partition) ? second : first;
     }
     return second.end().compareTo(first.end()) > 0 ? second : first;
   }

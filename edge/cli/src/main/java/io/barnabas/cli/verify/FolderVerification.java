@@ -9,6 +9,7 @@ import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.CheckpointFile;
 import io.barnabas.log.directory.DirectorySummary;
+import io.barnabas.log.directory.EarlierCopy;
 import io.barnabas.log.directory.OffsetCheckpoint;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.journal.JournalInspection;
@@ -52,6 +53,11 @@ final class FolderVerification {
    * @param topic null for all
    */
   void run(@Nullable String topic, boolean salvages) throws IOException {
+    if (EarlierCopy.isIn(volume, directory.path())) {
+      report.problem(
+          "It was copied over an earlier copy. Start and stop the broker once, to clear that");
+      return;
+    }
     for (CheckpointFile kind : CheckpointFile.values()) {
       readCheckpoint(kind);
     }

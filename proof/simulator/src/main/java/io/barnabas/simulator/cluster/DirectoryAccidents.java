@@ -1,5 +1,7 @@
 package io.barnabas.simulator.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.simulator.cluster.Accident.Scene;
@@ -98,10 +100,24 @@ final class DirectoryAccidents {
     DiskCopy copy = DiskCopy.of(node.volume(), ClusterNode.ROOT);
     scene.pass(500, 2_500);
     scene.shutDown(node);
-    copy.files().putAll(DiskCopy.of(node.volume(), ClusterNode.ROOT).files());
+    Map<Path, byte[]> last = DiskCopy.of(node.volume(), ClusterNode.ROOT).files();
+    // After a failed shutdown a start may be refused, and the operator copies with --delete.
+    copy.files().keySet().removeIf(file -> isInUnlistedDirectory(file, last));
+    copy.files().putAll(last);
     copy.restoreTo(node.volume());
     scene.start(node);
     canary.finish();
+  }
+
+  private static boolean isInUnlistedDirectory(Path file, Map<Path, byte[]> files) {
+    Path directory = file.getParent();
+    while (directory != null && !files.containsKey(directory.resolve("generations"))) {
+      directory = directory.getParent();
+    }
+    return directory != null
+        && !new String(
+                files.getOrDefault(directory.resolve(".kafka_cleanshutdown"), new byte[0]), UTF_8)
+            .contains("inventory");
   }
 
   /** Segments lose what was not synced, as on a full thin volume. The journal has the records. */
