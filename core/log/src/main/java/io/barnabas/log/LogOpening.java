@@ -34,11 +34,7 @@ final class LogOpening {
 
   /** Opens a log with what the journal has of it, or has spilled into its folder. */
   static DiskWork<Opened> of(
-      LogIdentity identity,
-      StartPoint start,
-      LogConfig config,
-      RecoveredLog journaled,
-      boolean isOverCopy) {
+      LogIdentity identity, StartPoint start, LogConfig config, RecoveredLog journaled) {
     return disk -> {
       try (ListedFolder volume = new ListedFolder(disk, identity.folder())) {
         JournalSpill spill = new JournalSpill(volume, identity.folder());
@@ -47,9 +43,7 @@ final class LogOpening {
         LogLoader loader =
             new LogLoader(
                 identity, start.withRecoveryPoint(content.recoveryPoint()), config, content);
-        LoadedLog loaded =
-            new ReserveFile(identity.directory())
-                .retryForLog(volume, it -> loader.open(it, isOverCopy));
+        LoadedLog loaded = new ReserveFile(identity.directory()).retryForLog(volume, loader::open);
         if (spilled.isPresent()) {
           spill.delete();
         }

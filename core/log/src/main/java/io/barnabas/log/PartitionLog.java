@@ -94,9 +94,8 @@ public final class PartitionLog {
     LogLanes lanes = LogLanes.of(shard, identity);
     RecoveredLog content = ShardJournal.recovered(journal, identity, known);
     StartPoint start = known.withRecoveryPoint(content.recoveryPoint());
-    boolean isCopy = journal != null && journal.isOverCopy();
     // All logs of a shard are opened at a start; on its lane each would wait for those before it.
-    return LogOpening.load(lanes.read(), LogOpening.of(identity, start, config, content, isCopy))
+    return LogOpening.load(lanes.read(), LogOpening.of(identity, start, config, content))
         .thenApply(
             loaded -> {
               PartitionLog opened =

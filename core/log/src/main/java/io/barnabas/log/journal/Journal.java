@@ -28,7 +28,6 @@ public final class Journal {
   private final RecoveredEntries recovered;
   private final long foundSequence;
   private final DataLoss loss;
-  private final boolean isOverCopy;
 
   /** The logs that something was found of and that are still there; null while all may be. */
   private volatile @Nullable Set<JournalKey> kept;
@@ -41,7 +40,6 @@ public final class Journal {
     this.recovered = found.entries();
     this.foundSequence = found.files().lastSequence();
     this.loss = found.loss();
-    this.isOverCopy = found.isOverCopy();
     this.lane = disk.commitLane(new JournalCommits(terms, found.files()));
   }
 
@@ -94,12 +92,6 @@ public final class Journal {
   @Internal
   public boolean wasFound(JournalKey key) {
     return recovered.keys().contains(key);
-  }
-
-  /** Whether the directory was copied over a copy made while the broker ran. */
-  @Internal
-  public boolean isOverCopy() {
-    return isOverCopy;
   }
 
   /** The last file that was found, 0 if there was none. */

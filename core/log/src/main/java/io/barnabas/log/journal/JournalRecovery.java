@@ -15,8 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** What a start finds of a journal, and whether that is all that was committed. Blocking. */
-record JournalRecovery(
-    JournalFiles files, RecoveredEntries entries, DataLoss loss, boolean isOverCopy) {
+record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss loss) {
   private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
   /**
@@ -51,8 +50,7 @@ record JournalRecovery(
     if (!found.files().isEmpty()) {
       syncLastWrite(volume, folder, found.files().getLast());
     }
-    boolean isOverCopy = isStale && (checkpoint.exists(volume) || !found.files().isEmpty());
-    if (isOverCopy) {
+    if (isStale && !found.files().isEmpty()) {
       LOG.warn("The journal of {} is not replayed: it is older than the clean shutdown", folder);
     }
     if (isStale) {
@@ -66,7 +64,7 @@ record JournalRecovery(
     } catch (IOException e) {
       LOG.warn("The journal checkpoint of {} can't be written yet: {}", folder, e.toString());
     }
-    return new JournalRecovery(files, entries, loss, isOverCopy);
+    return new JournalRecovery(files, entries, loss);
   }
 
   /**

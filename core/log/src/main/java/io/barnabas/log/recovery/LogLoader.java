@@ -47,7 +47,6 @@ public final class LogLoader {
   private final StartPoint start;
   private final LogConfig config;
   private final RecoveredLog journaled;
-  private boolean isOverCopy;
   private Optional<Corruption> damage = Optional.empty();
 
   /**
@@ -81,13 +80,6 @@ public final class LogLoader {
       sync(volume, loaded.segments());
     }
     return loaded;
-  }
-
-  /** Opens a log whose folder may be known to hold files of an earlier copy. */
-  @Internal
-  public LoadedLog open(Volume volume, boolean isOverCopy) throws IOException {
-    this.isOverCopy = isOverCopy;
-    return open(volume);
   }
 
   private boolean truncateUnreadable(Volume volume) throws IOException {
@@ -193,7 +185,7 @@ public final class LogLoader {
     boolean hasEpochs = entries.stream().anyMatch(it -> it.name().equals(LeaderEpochs.FILE_NAME));
     LeaderEpochs epochs = hasEpochs ? checkpoint.read() : new LeaderEpochs();
     if (endOffset == Long.MAX_VALUE) {
-      entries = new StaleFiles(volume, identity, start, epochs, isOverCopy).clear(entries);
+      entries = new StaleFiles(volume, identity, start, epochs).clear(entries);
     }
     Optional<Corruption> missing =
         MissingSegments.locate(volume, identity.folder(), entries, start, epochs);

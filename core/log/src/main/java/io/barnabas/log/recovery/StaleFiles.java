@@ -37,7 +37,7 @@ final class StaleFiles {
 
   private NavigableSet<Long> logs = new TreeSet<>();
 
-  StaleFiles(Volume volume, LogIdentity log, StartPoint start, LeaderEpochs epochs, boolean unused) {
+  StaleFiles(Volume volume, LogIdentity log, StartPoint start, LeaderEpochs epochs) {
     this.volume = volume;
     this.log = log;
     this.start = start;

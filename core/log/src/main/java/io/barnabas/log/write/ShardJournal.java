@@ -62,12 +62,6 @@ public final class ShardJournal {
     return begun;
   }
 
-  /** See {@link Journal#isOverCopy}. */
-  @Internal
-  public boolean isOverCopy() {
-    return journal.isOverCopy();
-  }
-
   BypassedBytes bypassed() {
     return bypassed;
   }
