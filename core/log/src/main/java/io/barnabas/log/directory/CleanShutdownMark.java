@@ -22,9 +22,6 @@ import org.slf4j.LoggerFactory;
  */
 record CleanShutdownMark(Path directory, ByteBuffer content) {
   private static final Logger LOG = LoggerFactory.getLogger(CleanShutdownMark.class);
-  private static final String FORMAT =
-      "{\"version\":0,\"brokerEpoch\":-1,"
-          + "\"generation\":\"%s\",\"checkpointCrc\":\"%s\",\"inventoryCrc\":\"%s\"}";
 
   static Optional<CleanShutdownMark> read(Volume volume, Path directory) throws IOException {
     Path file = directory.resolve(DirectoryContent.CLEAN_SHUTDOWN_FILE);
@@ -47,7 +44,10 @@ record CleanShutdownMark(Path directory, ByteBuffer content) {
         throw e;
       }
       String generation = Generations.current(volume, directory);
-      text = FORMAT.formatted(generation, crcOf(volume, checkpoint(directory)), crcOf(inventory));
+      text =
+          ("{\"version\":0,\"brokerEpoch\":-1,\"generation\":\"%s\","
+                  + "\"checkpointCrc\":\"%s\",\"inventoryCrc\":\"%s\"}")
+              .formatted(generation, crcOf(volume, checkpoint(directory)), crcOf(inventory));
     } catch (IOException e) {
       LOG.warn("Can't write {}: {}", path, e.toString());
     }

@@ -233,7 +233,7 @@ class RestartTest {
   }
 
   @Test
-  void aStartAfterACrashBeginsANewEpochByWhichConsumersNoticeALostTail() {
+  void aStartAfterACrashBeginsANewEpochByWhichConsumersNoticeALostTail() throws IOException {
     topics().create("orders", 1, Map.of("durability", "pagecache"));
     for (int i = 0; i < 5; i++) {
       nextOffset("orders", 0);
@@ -246,6 +246,9 @@ class RestartTest {
       nextOffset("orders", 0);
     }
 
+    // By chance, a crash may spare all that was not synced.
+    Path segment = SimulatedBroker.LOG_DIR.resolve("orders-0/00000000000000000000.log");
+    broker.volume().shorten(segment, broker.volume().content(segment).length - 1);
     broker.crash();
     broker.start();
 
