@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Blocking access to a file system, for {@link DiskWork} only. What was written is sure to survive
@@ -63,6 +64,12 @@ public interface Volume {
   /** Size of the file system below this path, in bytes. */
   long totalBytes(Path path) throws IOException;
 
+  /** The deepest mount point above a path, which need not exist; empty if the system tells none. */
+  @Internal
+  default Optional<Mount> mountOf(Path path) {
+    return Optional.empty();
+  }
+
   /**
    * For background work, before each piece of it: waits until the commit under way has ended, but
    * only briefly.
@@ -116,6 +123,14 @@ public interface Volume {
 
   /** One name in a folder; the size is 0 for a folder. */
   record Entry(String name, boolean isFolder, long sizeBytes) {}
+
+  /**
+   * A mount point.
+   *
+   * @param isMounted false for one that only {@code /etc/fstab} names
+   */
+  @Internal
+  record Mount(Path point, boolean isMounted) {}
 
   /** How to open a file. */
   enum OpenMode {

@@ -7,9 +7,11 @@ import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
 import io.barnabas.console.metrics.KafkaBeans;
+import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.http.Site;
 import io.barnabas.log.LogException;
+import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -54,13 +56,7 @@ public final class Main {
       List<String> loggingWarnings = logging.configure(config.logging());
       logging.keep(LogLevel.INFO, "Starting, process id " + ProcessHandle.current().pid());
       var _ = ConsoleStart.alertChannels(config); // refused before any log is opened
-      new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"))
-          .requireDisks(
-              Stream.concat(
-                      config.storage().logDirs().stream(),
-                      Stream.of(config.storage().metadataLogDir()))
-                  .map(Path::of)
-                  .toList());
+      requireDisks(config);
       BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
       Stream.of(
               config.warnings().stream(),
@@ -116,6 +112,18 @@ public final class Main {
           .error("A plugin's thread {} failed", thread.getName(), failure);
     } else {
       Defects.report(failure);
+    }
+  }
+
+  /** Before the node waits for controllers, which may lack their disks too. */
+  private static void requireDisks(BrokerConfig config) {
+    List<Path> logDirs = config.storage().logDirs().stream().map(Path::of).toList();
+    Optional<Path> metadataDir = Optional.of(Path.of(config.storage().metadataLogDir()));
+    Optional<String> objection =
+        DirectorySurvey.read(new NioVolume(), DirectorySurvey.ANY_NODE, logDirs, metadataDir)
+            .objectionToBeginning();
+    if (objection.isPresent()) {
+      throw new InvalidConfigException(objection.get());
     }
   }
 

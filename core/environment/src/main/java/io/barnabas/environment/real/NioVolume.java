@@ -21,6 +21,7 @@ import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -220,6 +221,11 @@ public final class NioVolume implements Volume {
   @Override
   public long totalBytes(Path path) throws IOException {
     return onDisk(path).getTotalSpace();
+  }
+
+  @Override
+  public Optional<Mount> mountOf(Path path) {
+    return MountTable.OF_MACHINE.above(path);
   }
 
   /**

@@ -2,6 +2,7 @@ package io.barnabas.log.directory;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.Mount;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +39,8 @@ public final class DirectorySurvey {
     /** Its partitions have begun anew elsewhere. */
     GIVEN_UP,
     OWN,
+    /** Unused, and under a mount point without its disk. What is written there would be hidden. */
+    UNMOUNTED,
     /** Unused, where a directory was that is nowhere else. */
     MISSING,
     /** Unused: new if the node lacks no partition, which only the metadata can tell. */
@@ -53,7 +56,7 @@ public final class DirectorySurvey {
     ROSTER
   }
 
-  private record Folder(Optional<MetaProperties> owner, Content content) {
+  private record Folder(Optional<MetaProperties> owner, Content content, Optional<Mount> mount) {
     Optional<Uuid> id() {
       return owner.flatMap(MetaProperties::directoryId);
     }
@@ -85,15 +88,15 @@ public final class DirectorySurvey {
       DirectoryRoster its = DirectoryRoster.read(volume, path);
       if (!its.isEmpty() && owner.filter(this::isForeign).isEmpty()) {
         roster.addAll(its);
-        return new Folder(owner, Content.ROSTER);
+        return new Folder(owner, Content.ROSTER, volume.mountOf(path));
       }
       boolean hasFiles =
           volume.exists(path)
               && volume.list(path).stream()
                   .anyMatch(it -> it.name().matches(".+(-\\d+|-checkpoint|\\.journal)"));
-      return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING);
+      return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING, volume.mountOf(path));
     } catch (IOException e) {
-      return new Folder(Optional.empty(), Content.UNREADABLE);
+      return new Folder(Optional.empty(), Content.UNREADABLE, Optional.empty());
     }
   }
 
@@ -108,6 +111,8 @@ public final class DirectorySurvey {
       return Verdict.GIVEN_UP;
     } else if (isUsed(folder)) {
       return Verdict.OWN;
+    } else if (!isUnformattedMetadataDir(path) && (isInFstabOnly(path) || hasLostMount(path))) {
+      return Verdict.UNMOUNTED;
     } else if (isPlaceOfMissing(path)) {
       return Verdict.MISSING;
     } else if (hasRoster() ? !displaced().isEmpty() : isAnyUsed()) {
@@ -131,6 +136,33 @@ public final class DirectorySurvey {
     return folder.content() == Content.ROSTER
         || folder.id().filter(roster.paths()::containsKey).isPresent()
         || (folder.content() == Content.FILES && (folder.owner().isPresent() || !hasRoster()));
+  }
+
+  /** A separate {@code metadata.log.dir} is in use without being formatted. */
+  private boolean isUnformattedMetadataDir(Path path) {
+    return !logDirs.contains(path) && folder(path).content() == Content.FILES;
+  }
+
+  private boolean isInFstabOnly(Path path) {
+    return folder(path).mount().filter(it -> !it.isMounted()).isPresent();
+  }
+
+  /** Whether the directory that was at a path had a mount point that is none now. */
+  private boolean hasLostMount(Path path) {
+    Optional<Path> now = folder(path).mount().map(Mount::point);
+    return missing().entrySet().stream()
+        .filter(it -> it.getValue().equals(nameOf(path)))
+        .flatMap(it -> Stream.ofNullable(roster.mounts().get(it.getKey())))
+        .map(Path::of)
+        .anyMatch(was -> now.filter(it -> was.startsWith(it) && !was.equals(it)).isPresent());
+  }
+
+  /** Why a node without data must not begin empty: the absent disk may have all of it. */
+  public Optional<String> objectionToBeginning() {
+    return folders.keySet().stream()
+        .filter(it -> !isAnyUsed() && verdict(it) == Verdict.UNMOUNTED)
+        .findFirst()
+        .map(this::advice);
   }
 
   public boolean isAnyUsed() {
@@ -205,19 +237,24 @@ public final class DirectorySurvey {
     return hadOne && metadataDir.filter(it -> verdict(it) != Verdict.UNREADABLE).isPresent();
   }
 
-  /** The folders in use. A separate {@code metadata.log.dir} need not be formatted. */
+  /** The folders in use. */
   private List<Path> holders() {
     return folders.keySet().stream()
-        .filter(
-            it ->
-                verdict(it) == Verdict.OWN
-                    || (!logDirs.contains(it) && folder(it).content() == Content.FILES))
+        .filter(it -> verdict(it) == Verdict.OWN || isUnformattedMetadataDir(it))
         .toList();
   }
 
   /** A path as the roster has it. */
   public static String nameOf(Path path) {
     return path.toAbsolutePath().normalize().toString();
+  }
+
+  /** Tells the operator what to do about a folder that is missing or unmounted. */
+  public String advice(Path path) {
+    return isInFstabOnly(path)
+        ? "Log directory %s is missing: %s is in /etc/fstab, but not mounted. Mount it. To go on without that disk, take it out of /etc/fstab"
+            .formatted(path, folder(path).mount().orElseThrow().point())
+        : advice(nameOf(path));
   }
 
   /** Tells the operator what to do about a missing directory. */
@@ -247,6 +284,11 @@ public final class DirectorySurvey {
     boolean isNeeded = hasRoster() || folders.size() > 1 || added.size() > 1;
     roster.paths().putAll(added);
     roster.paths().keySet().removeAll(removed);
+    for (Folder it : folders.values()) {
+      it.id()
+          .ifPresent(
+              id -> it.mount().ifPresent(on -> roster.mounts().put(id, on.point().toString())));
+    }
     List<Path> holders = isNeeded ? holders() : List.of();
     int failures = 0;
     for (Path holder : holders) {

@@ -195,7 +195,7 @@ public final class AbsentDirectories {
           // Taken for a replaced disk only where a mistake loses nothing.
           case MISSING, UNDECIDED ->
               !absent().isEmpty() && absent().stream().allMatch(this::isFetchedAgain);
-          case UNREADABLE, FOREIGN, GIVEN_UP -> false;
+          case UNREADABLE, FOREIGN, GIVEN_UP, UNMOUNTED -> false;
         };
     if (!isDue || tasks.isClosed()) {
       return Stages.done();

@@ -91,6 +91,10 @@ final class LogDirsOpening {
     if (survey.verdict(path) == Verdict.GIVEN_UP) {
       throw new ForeignDirectoryException(givenUp(path));
     }
+    if (survey.verdict(path) == Verdict.UNMOUNTED) {
+      throw new ForeignDirectoryException(
+          node.hasPeers() ? survey.advice(path) : survey.metadataAdvice(false));
+    }
     if (!node.isController() || !survey.hasLostMetadataLog(volume)) {
       return;
     }
@@ -126,7 +130,7 @@ final class LogDirsOpening {
       case MISSING -> survey.isIndispensable(path) && node.hasPeers();
       case UNDECIDED ->
           survey.isIndispensable(path) && (node.hasPeers() || survey.owner(path).isPresent());
-      case FOREIGN, GIVEN_UP -> false;
+      case FOREIGN, GIVEN_UP, UNMOUNTED -> false;
     };
   }
 
@@ -304,11 +308,11 @@ final class LogDirsOpening {
           Optional.ofNullable(failures.get(path))
               .map(Throwable::getMessage)
               .orElse("Log directory " + path + " can't be read");
-      case MISSING -> DirectorySurvey.advice(DirectorySurvey.nameOf(path));
+      case MISSING, UNMOUNTED -> survey.advice(path);
       case UNDECIDED ->
           survey.hasRoster()
               ? "Log directory " + path + " is empty, and not used while another is missing"
-              : DirectorySurvey.advice(DirectorySurvey.nameOf(path));
+              : survey.advice(path);
       case FOREIGN -> "Log directory " + path + " belongs to another node or cluster";
       case GIVEN_UP -> givenUp(path);
     };

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.environment.Volume.Mount;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.log.directory.DirectorySurvey;
@@ -313,6 +314,43 @@ class MissingDiskInQuorumTest {
     start(1);
     awaitFullIsr();
     assertThat(List.of(produce("one", 0), produce("one", 1))).containsOnly(1L);
+  }
+
+  private void startWithMountPoint(Path point) {
+    start(1, 2, 3);
+    kill(1);
+    quorum.volume(1).setMount(point, new Mount(point, true));
+    start(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBareMountPointIsNoReplacedDisk(boolean isInFstab) throws IOException {
+    startWithMountPoint(B);
+    create("three", 1, 2, 3);
+    Mounts mounts = kill(1);
+    mounts.unmount(B);
+    quorum.volume(1).setMount(B, isInFstab ? new Mount(B, false) : new Mount(B.getRoot(), true));
+    start(1);
+    awaitFullIsr();
+    assertThat(quorum.volume(1).list(B)).isEmpty();
+
+    mounts.mount(B);
+    quorum.volume(1).setMount(B, new Mount(B, true));
+    runFor(5);
+    create("one", 1);
+    assertThat(quorum.volume(1).exists(B.resolve("one-0"))).isTrue();
+  }
+
+  @Test
+  void aNodeKeepsNoMetadataUnderABareMountPoint() throws IOException {
+    startWithMountPoint(A);
+    Mounts mounts = kill(1);
+    mounts.unmount(A);
+    mounts.format(A, B);
+    quorum.volume(1).setMount(A, new Mount(A.getRoot(), true));
+
+    assertThatThrownBy(() -> start(1)).hasMessageContaining("mount its disk");
   }
 
   @Test

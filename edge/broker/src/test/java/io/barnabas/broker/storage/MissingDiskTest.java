@@ -10,8 +10,10 @@ import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.Mount;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
@@ -180,6 +182,39 @@ class MissingDiskTest {
     mounts.mount(B);
     broker.start();
     assertThat(produce(1)).isEqualTo(REFUSED);
+  }
+
+  @Test
+  void aNewDiskOfFstabIsUsedOnlyOnceItIsMounted() throws IOException {
+    broker.volume().setMount(B, new Mount(B, false));
+    broker.set("log.dirs", A.toString());
+    fillAndStop();
+    broker.set("log.dirs", BOTH).start();
+    topics().create("fresh", 2);
+    assertThat(offline()).containsExactly(B);
+    assertThat(volume.exists(B)).isFalse();
+
+    broker.volume().setMount(B, new Mount(B, true));
+    broker.runForMs(2_000);
+    assertThat(offline()).isEmpty();
+  }
+
+  @Test
+  void aNodeWithoutDataWaitsForAllDisksOfFstabThoughFormatted() throws IOException {
+    broker.volume().setMount(B, new Mount(B, false));
+    assertThat(objectionToBeginning().orElseThrow()).contains("not mounted");
+    volume.createDirectories(B);
+    volume.replace(
+        B.resolve("meta.properties"),
+        new MetaProperties(Optional.empty(), 1, Optional.empty()).encode());
+    assertThat(objectionToBeginning()).isPresent();
+
+    volume.createDirectories(B.resolve("orders-1"));
+    assertThat(objectionToBeginning()).isEmpty();
+  }
+
+  private Optional<String> objectionToBeginning() {
+    return DirectorySurvey.read(volume, 1, List.of(A, B), Optional.of(A)).objectionToBeginning();
   }
 
   @Test

@@ -94,6 +94,10 @@ final class FormatCommand implements Callable<Integer> {
     BrokerConfig server = ServerConfigFile.read(config);
     LogDirectories directories = new LogDirectories(server);
     DirectorySurvey survey = LogDirectories.survey(server);
+    Optional<String> unmounted = survey.objectionToBeginning();
+    if (unmounted.isPresent()) {
+      throw new ClientException(unmounted.get());
+    }
     List<Path> unformatted = unformatted(directories);
     if (unformatted.isEmpty()) {
       console.out().println("All of the log directories are already formatted.");
@@ -137,17 +141,18 @@ final class FormatCommand implements Callable<Integer> {
   /** A missing directory is formatted only if the node needs it to rejoin its peers. */
   private static Optional<String> objection(
       BrokerConfig server, DirectorySurvey survey, Path path) {
+    Verdict verdict = survey.verdict(path);
     if (survey.isIndispensable(path) && !InitialControllers.knowsNoOther(server)) {
-      return Optional.empty();
+      return verdict == Verdict.UNMOUNTED ? Optional.of(survey.advice(path)) : Optional.empty();
     }
     if (path.equals(Path.of(server.storage().metadataLogDir()))
         && LogDirectories.hasLostMetadataLog(server)) {
       return Optional.of(survey.metadataAdvice(false));
     }
-    Verdict verdict = survey.verdict(path);
     return verdict == Verdict.MISSING
+            || verdict == Verdict.UNMOUNTED
             || (verdict == Verdict.UNDECIDED && survey.isIndispensable(path))
-        ? Optional.of(DirectorySurvey.advice(DirectorySurvey.nameOf(path)))
+        ? Optional.of(survey.advice(path))
         : Optional.empty();
   }
 

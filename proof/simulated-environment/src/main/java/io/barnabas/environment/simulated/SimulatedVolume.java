@@ -47,6 +47,7 @@ public final class SimulatedVolume implements Volume {
   private @Nullable LanePool working;
   private final Map<Path, Long> folderSyncNs = new TreeMap<>();
   private final Map<Path, List<Runnable>> hungFolders = new TreeMap<>();
+  private final Map<Path, Mount> mounts = new TreeMap<>();
   private final List<Runnable> blocked = new ArrayList<>();
 
   /** A volume for tests without a world. The root, an absolute path, is there and durable. */
@@ -383,6 +384,17 @@ public final class SimulatedVolume implements Volume {
   public long totalBytes(Path path) throws IOException {
     checkRunning();
     return capacityBytes;
+  }
+
+  /** What {@link #mountOf} says of a folder from now on. */
+  @Internal
+  public void setMount(Path folder, Mount mount) {
+    mounts.put(folder, mount);
+  }
+
+  @Override
+  public Optional<Mount> mountOf(Path path) {
+    return Optional.ofNullable(mounts.get(path));
   }
 
   /** Counts an operation and lets the plan decide; returns the faults that the caller acts out. */
