@@ -13,6 +13,7 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import java.net.InetSocketAddress;
 import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
@@ -133,9 +134,7 @@ public final class QuorumStore implements SharedStore {
         volume -> {
           thread.startPolling(node);
           // A new log in the mount point of a disk that is gone would forget all votes and records.
-          if (isReopening
-              && !volume.exists(member.folder())
-              && !volume.exists(member.folder().resolveSibling("meta.properties"))) {
+          if (isReopening && !volume.exists(member.folder()) && !volume.exists(ownerFile())) {
             throw new NoSuchFileException(member.folder().toString());
           }
 
@@ -329,11 +328,15 @@ public final class QuorumStore implements SharedStore {
     }
   }
 
+  private Path ownerFile() {
+    return member.folder().resolveSibling("meta.properties");
+  }
+
   private void tellOfForeign(InetSocketAddress other, String cluster) {
     String line =
         "%s says cluster %s, and the controller at %s belongs to %s: correct %s, or give the node that is wrong an empty folder in log.dirs"
             .formatted(
-                member.folder().resolveSibling("meta.properties"),
+                ownerFile(),
                 member.clusterId(),
                 QuorumSurvey.text(other),
                 cluster,

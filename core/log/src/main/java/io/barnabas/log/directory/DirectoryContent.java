@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -107,7 +108,8 @@ record DirectoryContent(
   /** A copy over an earlier copy can have both the mark and a journal. The newer one counts. */
   static boolean hasCurrentMark(Volume volume, Path path) throws IOException {
     Path mark = path.resolve(CLEAN_SHUTDOWN_FILE);
-    Path journal = path.resolve("journal-checkpoint"); // written at each start and commit
+    Path journal =
+        path.resolve(DirectorySurvey.JOURNAL_CHECKPOINT); // written at each start and commit
     return volume.exists(mark)
         && (!volume.exists(journal)
             || volume.lastModifiedMs(journal) <= volume.lastModifiedMs(mark));
@@ -127,6 +129,14 @@ record DirectoryContent(
   static void markCleanShutdown(Volume volume, Path path) throws IOException {
     ByteBuffer content = UTF_8.encode(CLEAN_SHUTDOWN_CONTENT);
     volume.replace(path.resolve(CLEAN_SHUTDOWN_FILE), content);
+  }
+
+  /** Whether a name in a directory shows that a broker has run on it. */
+  static boolean isBrokersFile(String name) {
+    return name.matches(".+-\\d+") // the folder of a partition or of the metadata log
+        || name.endsWith(DirectorySurvey.JOURNAL_SUFFIX)
+        || name.equals(DirectorySurvey.JOURNAL_CHECKPOINT)
+        || Arrays.stream(CheckpointFile.values()).anyMatch(it -> it.fileName().equals(name));
   }
 
   static List<PartitionFolder> listFolders(Volume volume, Path path) throws IOException {

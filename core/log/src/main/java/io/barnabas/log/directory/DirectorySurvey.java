@@ -6,6 +6,7 @@ import io.barnabas.environment.Volume.Mount;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +26,11 @@ import java.util.stream.Stream;
 public final class DirectorySurvey {
   public static final int ANY_NODE = -1;
   public static final String METADATA_FOLDER = "__cluster_metadata-0";
+  public static final String JOURNAL_SUFFIX = ".journal";
+  public static final String JOURNAL_CHECKPOINT = "journal-checkpoint";
+
+  /** The upper half of the id that stands for a directory of a node that came back with none. */
+  private static final long MAYBE_REPLACED = 0;
 
   private final int nodeId;
   private final List<Path> logDirs;
@@ -47,6 +54,21 @@ public final class DirectorySurvey {
     UNDECIDED,
     NEW
   }
+
+  /**
+   * What the metadata tell of a node that lacks some of its partitions.
+   *
+   * @param lastRun the directories of its last registration; empty if it has none
+   * @param hasPeers whether the metadata outlive its disks
+   * @param hasLogs whether a directory has a partition, or the mark of a clean shutdown
+   * @param lacksOldReplica whether it lacks one that can't have been assigned while it was down
+   */
+  public record History(
+      Optional<List<Uuid>> lastRun,
+      boolean hasPeers,
+      boolean hasLogs,
+      boolean lacksOldReplica,
+      boolean lacksOnlyReplica) {}
 
   private enum Content {
     UNREADABLE,
@@ -93,7 +115,8 @@ public final class DirectorySurvey {
       boolean hasFiles =
           volume.exists(path)
               && volume.list(path).stream()
-                  .anyMatch(it -> it.name().matches(".+(-\\d+|-checkpoint|\\.journal)"));
+                  .map(Volume.Entry::name)
+                  .anyMatch(DirectoryContent::isBrokersFile);
       return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING, volume.mountOf(path));
     } catch (IOException e) {
       return new Folder(Optional.empty(), Content.UNREADABLE, Optional.empty());
@@ -119,6 +142,52 @@ public final class DirectorySurvey {
       return Verdict.UNDECIDED;
     }
     return Verdict.NEW;
+  }
+
+  /**
+   * The directories that the node has had and no roster names. Once they are recorded, {@link
+   * #verdict} misses them.
+   *
+   * @param open the ids of the folders that were opened after this survey
+   */
+  public Map<Uuid, String> unrecorded(History past, Map<Path, Uuid> open, Supplier<Uuid> newId) {
+    ArrayDeque<Uuid> gone = new ArrayDeque<>(past.lastRun().orElse(List.of()));
+    boolean hadSharedId = Set.copyOf(gone).size() < gone.size();
+    boolean isSameMachine = gone.removeAll(open.values());
+    if (isSameMachine
+        && (hasRoster() || (gone.isEmpty() && !hadSharedId && !past.lacksOldReplica()))) {
+      return Map.of();
+    }
+    // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.
+    boolean hasRun = isSameMachine || past.hasLogs();
+    boolean isKnownToPeers = past.lastRun().isPresent() && past.hasPeers();
+    // Without one, a wiped node is repaired from its peers.
+    boolean lacksOnlyReplica = isKnownToPeers && past.lacksOnlyReplica();
+    // Restored metadata have no registrations, and Kafka leaves none in ZooKeeper.
+    boolean mayHaveRun = past.lastRun().isPresent() || metadataDir.isEmpty();
+    Map<Uuid, String> found = new LinkedHashMap<>();
+    for (Path path : hasRoster() ? List.<Path>of() : logDirs) {
+      Optional<Uuid> own = folder(path).id();
+      boolean isBare = mayHaveRun && owner(path).isEmpty();
+      if (own.isPresent() && (gone.remove(own.get()) || verdict(path) == Verdict.OWN)) {
+        found.put(own.get(), nameOf(path));
+      } else if (open.containsKey(path) ? isBare && lacksOnlyReplica : isBare || hasRun) {
+        found.put(gone.isEmpty() ? newId.get() : gone.remove(), nameOf(path));
+      } else if (isBare && !hasRun && isKnownToPeers) {
+        found.put(new Uuid(MAYBE_REPLACED, found.size() + 1L), nameOf(path));
+      }
+    }
+    if (isSameMachine || (hasRun && lacksOnlyReplica)) {
+      gone.forEach(id -> found.put(id, missing().getOrDefault(id, id.toString())));
+    }
+    return found;
+  }
+
+  /** Whether the node counts as replaced once peers have shown that they still have their disks. */
+  public boolean mayBeReplaced() {
+    Set<Uuid> missing = missing().keySet();
+    return !missing.isEmpty()
+        && missing.stream().allMatch(it -> it.mostSignificantBits() == MAYBE_REPLACED);
   }
 
   private Folder folder(Path path) {

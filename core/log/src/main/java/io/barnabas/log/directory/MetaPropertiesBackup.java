@@ -67,7 +67,7 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
   public void restoreIf(Predicate<MetaProperties> isExpected, Path metadataDir) throws IOException {
     // People delete the file to join another cluster; with a metadata log left they can't mean
     // that.
-    restore(isExpected, volume.exists(metadataDir.resolve("__cluster_metadata-0")));
+    restore(isExpected, volume.exists(metadataDir.resolve(DirectorySurvey.METADATA_FOLDER)));
   }
 
   /** The same while the owner runs. */

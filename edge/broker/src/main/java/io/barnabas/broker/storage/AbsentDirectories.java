@@ -10,15 +10,11 @@ import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.DirectorySurvey;
-import io.barnabas.log.directory.DirectorySurvey.Verdict;
 import io.barnabas.log.directory.LogDirectory;
-import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -40,12 +37,6 @@ public final class AbsentDirectories {
 
   /** Time for a late mount, and for peers that start too, before replicas are fetched again. */
   private static final int PATIENT_LOOKS = 10;
-
-  /**
-   * The upper half of the roster's id for a directory of a node that came back with none. That
-   * counts as replaced once peers have shown that they still have theirs.
-   */
-  private static final long MAYBE_REPLACED = 0;
 
   private final Shard home;
   private final LogDirs logDirs;
@@ -84,48 +75,21 @@ public final class AbsentDirectories {
         .thenRun(this::report);
   }
 
-  /** The last registration tells of the directories that no roster names. */
   private Map<Uuid, String> unrecorded(DirectorySurvey survey) {
-    BrokerRegistration lastRun = given.get().image().brokers().get(given.get().nodeId());
-    ArrayDeque<Uuid> gone = new ArrayDeque<>(lastRun == null ? List.of() : lastRun.logDirs());
-    boolean hadSharedId = Set.copyOf(gone).size() < gone.size();
-    boolean isSameMachine = gone.removeAll(logDirs.directoryIds());
-    if (isSameMachine
-        && (survey.hasRoster()
-            || (gone.isEmpty()
-                && !hadSharedId
-                && absent().stream().allMatch(given.get()::mayBeNew)))) {
-      return Map.of();
-    }
-    // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.
-    boolean hasRun =
-        isSameMachine
-            || logDirs.placement().additions() > 0
-            || logDirs.directories().stream().anyMatch(LogDirectory::wasCleanShutdown);
-    // Without one, a wiped node is repaired from its peers.
-    boolean lacksOnlyReplica =
-        lastRun != null
-            && opening.node().hasPeers()
-            && absent().stream().anyMatch(given.get()::hasOneReplica);
-    // Restored metadata have no registrations, and ZooKeeper keeps none.
-    boolean mayHaveRun = lastRun != null || opening.node().metadataDir().isEmpty();
-    Map<Uuid, String> found = new LinkedHashMap<>();
-    for (Path path : survey.hasRoster() ? List.<Path>of() : opening.node().logDirs()) {
-      Optional<Uuid> own = survey.owner(path).flatMap(MetaProperties::directoryId);
-      boolean isOpen = !opening.unopened().contains(path);
-      boolean looksUnmounted = mayHaveRun && survey.owner(path).isEmpty();
-      if (own.isPresent() && (gone.remove(own.get()) || survey.verdict(path) == Verdict.OWN)) {
-        found.put(own.get(), DirectorySurvey.nameOf(path));
-      } else if (isOpen ? looksUnmounted && lacksOnlyReplica : looksUnmounted || hasRun) {
-        found.put(gone.isEmpty() ? opening.uuid() : gone.remove(), DirectorySurvey.nameOf(path));
-      } else if (looksUnmounted && !hasRun && lastRun != null && opening.node().hasPeers()) {
-        found.put(new Uuid(MAYBE_REPLACED, found.size() + 1L), DirectorySurvey.nameOf(path));
-      }
-    }
-    if (isSameMachine || (hasRun && lacksOnlyReplica)) {
-      gone.forEach(id -> found.put(id, survey.missing().getOrDefault(id, id.toString())));
-    }
-    return found;
+    GivenPartitions node = given.get();
+    var history =
+        new DirectorySurvey.History(
+            Optional.ofNullable(node.image().brokers().get(node.nodeId()))
+                .map(BrokerRegistration::logDirs),
+            opening.node().hasPeers(),
+            logDirs.placement().additions() > 0
+                || logDirs.directories().stream().anyMatch(LogDirectory::wasCleanShutdown),
+            !absent().stream().allMatch(node::mayBeNew),
+            absent().stream().anyMatch(node::hasOneReplica));
+    Map<Path, Uuid> open =
+        logDirs.owned().stream()
+            .collect(Collectors.toMap(OwnedDirectory::path, OwnedDirectory::id));
+    return survey.unrecorded(history, open, opening::uuid);
   }
 
   private List<TopicPartition> absent() {
@@ -153,7 +117,7 @@ public final class AbsentDirectories {
   private CompletionStage<Long> look(Host host) {
     looks++;
     Set<Uuid> dispensable =
-        mayBeReplaced() ? opening.survey().missing().keySet() : opening.removed();
+        opening.survey().mayBeReplaced() ? opening.survey().missing().keySet() : opening.removed();
     return opening
         .record(Map.of(), absent().isEmpty() ? dispensable : Set.of())
         .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
@@ -166,12 +130,6 @@ public final class AbsentDirectories {
     return logDirs.offline().isEmpty() ? Task.IDLE : LOOK_EVERY_MS;
   }
 
-  private boolean mayBeReplaced() {
-    Set<Uuid> missing = opening.survey().missing().keySet();
-    return !missing.isEmpty()
-        && missing.stream().allMatch(it -> it.mostSignificantBits() == MAYBE_REPLACED);
-  }
-
   /**
    * A directory that has only failed still has its replicas. Peers that went down with this node
    * seem to have their disks until their sessions expire.
@@ -181,7 +139,7 @@ public final class AbsentDirectories {
         && !opening.hasFailures()
         && !logDirs.has(partition)
         && (given.get().isSafeElsewhere(partition)
-            || (mayBeReplaced() && given.get().isMissingOnlyHere(partition)));
+            || (opening.survey().mayBeReplaced() && given.get().isMissingOnlyHere(partition)));
   }
 
   private boolean hasStandIn() {

@@ -118,7 +118,7 @@ public final class LogDirectories {
   /** Writes the first voters into the metadata log, with what their first leader is to append. */
   void nameVoters(InitialVoters voters, List<Message> records) {
     try {
-      voters.write(new NioVolume(), metadataDir.resolve("__cluster_metadata-0"), records);
+      voters.write(new NioVolume(), metadataDir.resolve(DirectorySurvey.METADATA_FOLDER), records);
     } catch (IOException e) {
       throw new ClientException("can't write the metadata log in " + metadataDir + ": " + e, e);
     }
