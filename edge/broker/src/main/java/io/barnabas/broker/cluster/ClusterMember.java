@@ -194,9 +194,10 @@ public final class ClusterMember {
         Optional.of(Path.of(config.storage().metadataLogDir()))
             .filter(_ -> cluster.zooKeeper().isEmpty()),
         cluster.isController(),
-        cluster.isQuorum()
-            && (!cluster.isController()
-                || !QuorumMember.othersThan(door.address(), cluster.controllers()).isEmpty()));
+        cluster.zooKeeper().isPresent()
+            || (cluster.isQuorum()
+                && (!cluster.isController()
+                    || !QuorumMember.othersThan(door.address(), cluster.controllers()).isEmpty())));
   }
 
   /** A start that fails before any log is open leaves the directories as they were. */

@@ -9,7 +9,7 @@ import java.util.Optional;
  * Where a node's settings put its data, and whether other nodes may have copies.
  *
  * @param metadataDir empty with ZooKeeper
- * @param hasPeers whether other controllers keep the metadata log
+ * @param hasPeers whether other controllers or ZooKeeper keep the metadata
  */
 @Internal
 public record NodeFolders(
