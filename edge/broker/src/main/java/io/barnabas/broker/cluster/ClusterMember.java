@@ -119,7 +119,10 @@ public final class ClusterMember {
             .map(bucket -> new RemoteStorage(config, bucket, local.partitions()));
     this.absent =
         new AbsentDirectories(
-            home, logDirs, () -> new GivenPartitions(controller.image(), config.nodeId()));
+            home,
+            logDirs,
+            () -> new GivenPartitions(controller.image(), config.nodeId()),
+            new OtherBrokers(config, List.of(home), network.toBrokers(), local.image()));
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());

@@ -2,6 +2,7 @@ package io.barnabas.broker.storage;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -43,6 +44,7 @@ public final class AbsentDirectories {
   private final LogDirsOpening opening;
   private final Supplier<GivenPartitions> given;
   private final Tasks tasks;
+  private final RefetchRoom room;
   private final Set<String> logged = new HashSet<>();
   private CompletionStage<Void> attaching = Stages.done();
   private int looks;
@@ -56,12 +58,14 @@ public final class AbsentDirectories {
     void resume(Predicate<TopicPartition> isReady);
   }
 
-  public AbsentDirectories(Shard home, LogDirs logDirs, Supplier<GivenPartitions> given) {
+  public AbsentDirectories(
+      Shard home, LogDirs logDirs, Supplier<GivenPartitions> given, OtherBrokers others) {
     this.home = home;
     this.logDirs = logDirs;
     this.opening = logDirs.opening();
     this.given = given;
     this.tasks = new Tasks(home);
+    this.room = new RefetchRoom(home, tasks, logDirs, others);
   }
 
   /** Decides what needs the metadata; to be called before any partition is hosted. */
@@ -125,7 +129,7 @@ public final class AbsentDirectories {
   }
 
   private long resume(Host host) {
-    host.resume(it -> logDirs.whyOffline(it).isEmpty() || isFetchedAgain(it));
+    host.resume(it -> logDirs.whyOffline(it).isEmpty() || (isFetchedAgain(it) && room.reserve(it)));
     report();
     return logDirs.offline().isEmpty() ? Task.IDLE : LOOK_EVERY_MS;
   }

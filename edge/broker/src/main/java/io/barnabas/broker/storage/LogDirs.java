@@ -337,9 +337,12 @@ public final class LogDirs {
   private Optional<LogDirectory> wished(TopicPartition partition) {
     Path path = wishes.remove(partition);
     return directories().stream()
-        .filter(directory -> directory.path().equals(path) && !hasFailed(directory))
-        .filter(directory -> !isCordoned(directory.path()))
+        .filter(directory -> directory.path().equals(path) && takesNewLogs(directory))
         .findFirst();
+  }
+
+  boolean takesNewLogs(LogDirectory directory) {
+    return !hasFailed(directory) && !isCordoned(directory.path());
   }
 
   /** A partition's log is in another directory now. */
@@ -373,7 +376,7 @@ public final class LogDirs {
         || journals.shard().disk().of(directory.path()).isStalled();
   }
 
-  private long room(LogDirectory directory) {
+  long room(LogDirectory directory) {
     return usableBytes.apply(directory.path()).orElse(0);
   }
 

@@ -354,6 +354,41 @@ class MissingDiskInQuorumTest {
   }
 
   @Test
+  void replicasAreFetchedAgainOnlyWhereThereIsRoom() throws IOException {
+    start(1, 2, 3);
+    create("one", 1);
+    create("three", 1, 2, 3);
+    for (int i = 0; i < 4; i++) {
+      new Topics(quorum.connect(1)).produce("three", 1, Topics.batch(900_000));
+    }
+    kill(1).unmount(B);
+    start(1);
+    quorum.volume(1).setCapacity(quorum.volume(1).usedBytes() + 3_000_000);
+    runFor(40);
+    assertThat(quorum.volume(1).exists(A.resolve("three-1"))).isFalse();
+    assertThat(produce("one", 0)).isEqualTo(1);
+
+    quorum.volume(1).setCapacity(Long.MAX_VALUE);
+    awaitFullIsr();
+  }
+
+  @Test
+  void aReplacedDiskTakesAllReplicasOfTheOldOne() throws IOException {
+    start(1, 2, 3);
+    create("more", 1, 2, 3);
+    create("three", 1, 2, 3);
+    Mounts mounts = kill(1);
+    mounts.volume().move(A.resolve("more-0"), B.resolve("more-0"));
+    start(1);
+    kill(1).unmount(B);
+    start(1);
+    awaitFullIsr();
+
+    assertThat(quorum.volume(1).list(B).stream().map(it -> it.name()))
+        .contains("more-0", "more-1", "three-1");
+  }
+
+  @Test
   void replicasThatAreAllUnmountedDoNotBeginEmpty() throws IOException {
     start(1, 2, 3);
     create("three", 1, 2, 3);
