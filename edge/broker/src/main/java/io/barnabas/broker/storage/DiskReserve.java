@@ -1,5 +1,6 @@
 package io.barnabas.broker.storage;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.directory.DiskSpace;
 
 /**
@@ -13,6 +14,14 @@ public record DiskReserve(long bytes) {
 
   private static final long MAX_DEFAULT_BYTES = 1L << 30;
   private static final int DEFAULT_SHARE = 100;
+
+  /** Less than a batch may have. */
+  private static final long NEARLY_FULL_BYTES = 1 << 20;
+
+  @Internal
+  public boolean isReachedBy(DiskSpace room) {
+    return allowed(room) < NEARLY_FULL_BYTES;
+  }
 
   /** Bytes that producers may still write. */
   public long allowed(DiskSpace room) {

@@ -36,9 +36,6 @@ public final class LogDirWatch {
   private static final Logger log = LoggerFactory.getLogger(LogDirWatch.class);
   private static final long LOOK_EVERY_MS = 1_000;
 
-  /** Less than a batch may have. */
-  private static final long NEARLY_FULL_BYTES = 1 << 20;
-
   private final Shard home;
   private final LogDirs logDirs;
   private final Partitions partitions;
@@ -174,13 +171,13 @@ public final class LogDirWatch {
   }
 
   private void noteRoom(Path path, DiskSpace room) {
-    if (reserve.allowed(room) < NEARLY_FULL_BYTES && full.add(path)) {
+    if (reserve.isReachedBy(room) && full.add(path)) {
       log.warn(
           "Log directory {} is full: {} bytes are free, log.disk.reserve.bytes included. Produce requests are refused, and other in-sync replicas take over",
           path,
           room.usableBytes());
       partitions.orderAll(ShardPartitions::checkRoom);
-    } else if (reserve.allowed(room) >= NEARLY_FULL_BYTES && full.remove(path)) {
+    } else if (!reserve.isReachedBy(room) && full.remove(path)) {
       log.info("Log directory {} has free space again", path);
     }
   }

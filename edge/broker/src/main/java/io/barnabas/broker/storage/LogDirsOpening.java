@@ -294,7 +294,10 @@ final class LogDirsOpening {
     Map<Uuid, String> missing = survey.missing();
     logDirs.directoryIds().forEach(missing::remove);
     for (String name : missing.values()) {
-      String caution = "Stop the broker before you mount a disk over a folder that it uses. ";
+      boolean isInUse =
+          logDirs.owned().stream().anyMatch(it -> DirectorySurvey.nameOf(it.path()).equals(name));
+      String caution =
+          isInUse ? "Stop the broker before you mount a disk over a folder that it uses. " : "";
       all.put(name, new OfflineDirectory(Path.of(name), caution + DirectorySurvey.advice(name)));
     }
     unopened()

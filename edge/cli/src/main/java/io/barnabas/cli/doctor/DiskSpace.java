@@ -1,5 +1,6 @@
 package io.barnabas.cli.doctor;
 
+import io.barnabas.broker.storage.DiskReserve;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.LogDir;
@@ -66,14 +67,14 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
             .map(cause -> Finding.fault("Remote storage fails on broker " + node + ": " + cause));
   }
 
-  private static Finding check(int node, LogDir directory, String advice) {
+  static Finding check(int node, LogDir directory, String advice) {
     String where = "Broker " + node + " has ";
     if (directory.usableBytes() < 0 || directory.totalBytes() <= 0) {
       return Finding.fault(
           where
               + "a log directory "
               + directory.path()
-              + " that is offline. Mount or repair its disk. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir "
+              + " that is offline. Mount or repair its disk, or correct log.dirs. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir "
               + directory.path()
               + " on that broker.");
     }
@@ -84,6 +85,11 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
                 (double) directory.usableBytes() / GIB,
                 (double) directory.totalBytes() / GIB,
                 directory.path());
+    var room =
+        new io.barnabas.log.directory.DiskSpace(directory.totalBytes(), directory.usableBytes());
+    if (DiskReserve.DEFAULT.isReachedBy(room)) {
+      return Finding.fault(left + ", which is full. " + advice + ", or add room.");
+    }
     return directory.usableBytes() < directory.totalBytes() * SCARCE
         ? Finding.warning(left + ". " + advice + ", or add room.")
         : Finding.good(left + ".");
