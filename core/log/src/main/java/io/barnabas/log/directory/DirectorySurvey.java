@@ -283,6 +283,26 @@ public final class DirectorySurvey {
     return missing.keySet();
   }
 
+  /** The missing directories that need not be awaited once the node has all its partitions. */
+  public Set<Uuid> dispensable() {
+    Map<Uuid, String> missing = missing();
+    if (!mayBeReplaced()) {
+      logDirs.forEach(
+          path ->
+              missing
+                  .entrySet()
+                  .removeIf(
+                      it ->
+                          it.getValue().equals(nameOf(path)) && !isReplacedAt(path, it.getKey())));
+    }
+    return missing.keySet();
+  }
+
+  /** Where mounts are not known, its disk may yet be mounted over the folder in use. */
+  private boolean isReplacedAt(Path path, Uuid directory) {
+    return isUsed(folder(path)) && roster.mounts().containsKey(directory) && !hasLostMount(path);
+  }
+
   /** Whether the node can't start without this folder. */
   public boolean isIndispensable(Path path) {
     return metadataDir.equals(Optional.of(path))

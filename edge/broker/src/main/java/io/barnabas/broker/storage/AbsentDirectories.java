@@ -120,17 +120,22 @@ public final class AbsentDirectories {
 
   private CompletionStage<Long> look(Host host) {
     looks++;
-    Set<Uuid> dispensable =
-        opening.survey().mayBeReplaced() ? opening.survey().missing().keySet() : opening.removed();
     return opening
-        .record(Map.of(), absent().isEmpty() ? dispensable : Set.of())
+        .record(Map.of(), dispensable())
         .thenCompose(_ -> Stages.each(home, opening.unopened(), 1, it -> attachIfDue(it, host)))
         .thenApply(_ -> tasks.isClosed() ? Task.IDLE : resume(host));
   }
 
+  private Set<Uuid> dispensable() {
+    Set<Uuid> candidates = opening.survey().dispensable();
+    return candidates.isEmpty() || absent().isEmpty() ? candidates : Set.of();
+  }
+
   private long resume(Host host) {
     host.resume(it -> logDirs.whyOffline(it).isEmpty() || (isFetchedAgain(it) && room.reserve(it)));
-    report();
+    if (dispensable().isEmpty()) {
+      report();
+    }
     return logDirs.offline().isEmpty() ? Task.IDLE : LOOK_EVERY_MS;
   }
 

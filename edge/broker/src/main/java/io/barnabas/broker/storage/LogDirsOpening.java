@@ -281,13 +281,6 @@ final class LogDirsOpening {
     return node.logDirs().stream().filter(it -> !open.contains(it)).toList();
   }
 
-  /** The missing directories whose paths are not in {@code log.dirs}. */
-  Set<Uuid> removed() {
-    Map<Uuid, String> missing = survey.missing();
-    missing.values().removeAll(node.logDirs().stream().map(DirectorySurvey::nameOf).toList());
-    return missing.keySet();
-  }
-
   /** The folders that are not open, and the directories that are missing elsewhere. */
   List<OfflineDirectory> offline() {
     Map<String, OfflineDirectory> all = new LinkedHashMap<>();

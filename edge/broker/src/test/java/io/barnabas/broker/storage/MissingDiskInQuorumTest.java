@@ -343,6 +343,19 @@ class MissingDiskInQuorumTest {
   }
 
   @Test
+  void aDiskThatWasReplacedAtItsMountPointIsNoLongerMissing() throws IOException {
+    startWithMountPoint(B);
+    create("three", 1, 2, 3);
+    kill(1).unmount(B);
+    start(1);
+    awaitFullIsr();
+    runFor(3);
+
+    var survey = DirectorySurvey.read(quorum.volume(1), 1, List.of(A, B), Optional.of(A));
+    assertThat(survey.missing()).isEmpty();
+  }
+
+  @Test
   void aNodeKeepsNoMetadataUnderABareMountPoint() throws IOException {
     startWithMountPoint(A);
     Mounts mounts = kill(1);
