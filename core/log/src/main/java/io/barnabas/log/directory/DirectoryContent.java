@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -122,6 +123,14 @@ record DirectoryContent(
 
   static List<PartitionFolder> listFolders(Volume volume, Path path) throws IOException {
     return foldersIn(volume.list(path));
+  }
+
+  /** Whether a name in a directory shows that a broker has run on it. */
+  static boolean isBrokersFile(String name) {
+    return name.matches(".+-\\d+") // the folder of a partition or of the metadata log
+        || name.endsWith(DirectorySurvey.JOURNAL_SUFFIX)
+        || name.equals(DirectorySurvey.JOURNAL_CHECKPOINT)
+        || Arrays.stream(CheckpointFile.values()).anyMatch(it -> it.fileName().equals(name));
   }
 
   static List<PartitionFolder> foldersIn(List<Volume.Entry> entries) {

@@ -119,7 +119,10 @@ public final class ClusterMember {
             .map(bucket -> new RemoteStorage(config, bucket, local.partitions()));
     this.absent =
         new AbsentDirectories(
-            home, logDirs, () -> new GivenPartitions(controller.image(), config.nodeId()));
+            home,
+            logDirs,
+            () -> new GivenPartitions(controller.image(), config.nodeId()),
+            new OtherBrokers(config, List.of(home), network.toBrokers(), local.image()));
     this.directories =
         new DirectoryReports(
             home, config, controller, logDirs, local.logDirWatch(), local.partitions().faults());
@@ -194,9 +197,10 @@ public final class ClusterMember {
         Optional.of(Path.of(config.storage().metadataLogDir()))
             .filter(_ -> cluster.zooKeeper().isEmpty()),
         cluster.isController(),
-        cluster.isQuorum()
-            && (!cluster.isController()
-                || !QuorumMember.othersThan(door.address(), cluster.controllers()).isEmpty()));
+        cluster.zooKeeper().isPresent()
+            || (cluster.isQuorum()
+                && (!cluster.isController()
+                    || !QuorumMember.othersThan(door.address(), cluster.controllers()).isEmpty())));
   }
 
   /** A start that fails before any log is open leaves the directories as they were. */

@@ -91,6 +91,10 @@ final class LogDirsOpening {
     if (survey.verdict(path) == Verdict.GIVEN_UP) {
       throw new ForeignDirectoryException(givenUp(path));
     }
+    if (survey.verdict(path) == Verdict.UNMOUNTED) {
+      throw new ForeignDirectoryException(
+          node.hasPeers() ? survey.advice(path) : survey.metadataAdvice(false));
+    }
     if (!node.isController() || !survey.hasLostMetadataLog(volume)) {
       return;
     }
@@ -126,7 +130,7 @@ final class LogDirsOpening {
       case MISSING -> survey.isIndispensable(path) && node.hasPeers();
       case UNDECIDED ->
           survey.isIndispensable(path) && (node.hasPeers() || survey.owner(path).isPresent());
-      case FOREIGN, GIVEN_UP -> false;
+      case FOREIGN, GIVEN_UP, UNMOUNTED -> false;
     };
   }
 
@@ -277,20 +281,16 @@ final class LogDirsOpening {
     return node.logDirs().stream().filter(it -> !open.contains(it)).toList();
   }
 
-  /** The missing directories whose paths are not in {@code log.dirs}. */
-  Set<Uuid> removed() {
-    Map<Uuid, String> missing = survey.missing();
-    missing.values().removeAll(node.logDirs().stream().map(DirectorySurvey::nameOf).toList());
-    return missing.keySet();
-  }
-
   /** The folders that are not open, and the directories that are missing elsewhere. */
   List<OfflineDirectory> offline() {
     Map<String, OfflineDirectory> all = new LinkedHashMap<>();
     Map<Uuid, String> missing = survey.missing();
     logDirs.directoryIds().forEach(missing::remove);
     for (String name : missing.values()) {
-      String caution = "Stop the broker before you mount a disk over a folder that it uses. ";
+      boolean isInUse =
+          logDirs.owned().stream().anyMatch(it -> DirectorySurvey.nameOf(it.path()).equals(name));
+      String caution =
+          isInUse ? "Stop the broker before you mount a disk over a folder that it uses. " : "";
       all.put(name, new OfflineDirectory(Path.of(name), caution + DirectorySurvey.advice(name)));
     }
     unopened()
@@ -304,11 +304,11 @@ final class LogDirsOpening {
           Optional.ofNullable(failures.get(path))
               .map(Throwable::getMessage)
               .orElse("Log directory " + path + " can't be read");
-      case MISSING -> DirectorySurvey.advice(DirectorySurvey.nameOf(path));
+      case MISSING, UNMOUNTED -> survey.advice(path);
       case UNDECIDED ->
           survey.hasRoster()
               ? "Log directory " + path + " is empty, and not used while another is missing"
-              : DirectorySurvey.advice(DirectorySurvey.nameOf(path));
+              : survey.advice(path);
       case FOREIGN -> "Log directory " + path + " belongs to another node or cluster";
       case GIVEN_UP -> givenUp(path);
     };

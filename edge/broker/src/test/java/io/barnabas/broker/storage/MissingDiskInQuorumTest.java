@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.environment.Volume.Mount;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.log.directory.DirectorySurvey;
@@ -313,6 +314,91 @@ class MissingDiskInQuorumTest {
     start(1);
     awaitFullIsr();
     assertThat(List.of(produce("one", 0), produce("one", 1))).containsOnly(1L);
+  }
+
+  private void startWithMountPoint(Path point) {
+    start(1, 2, 3);
+    kill(1);
+    quorum.volume(1).setMount(point, new Mount(point, true));
+    start(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aBareMountPointIsNoReplacedDisk(boolean isInFstab) throws IOException {
+    startWithMountPoint(B);
+    create("three", 1, 2, 3);
+    Mounts mounts = kill(1);
+    mounts.unmount(B);
+    quorum.volume(1).setMount(B, isInFstab ? new Mount(B, false) : new Mount(B.getRoot(), true));
+    start(1);
+    awaitFullIsr();
+    assertThat(quorum.volume(1).list(B)).isEmpty();
+
+    mounts.mount(B);
+    quorum.volume(1).setMount(B, new Mount(B, true));
+    runFor(5);
+    create("one", 1);
+    assertThat(quorum.volume(1).exists(B.resolve("one-0"))).isTrue();
+  }
+
+  @Test
+  void aDiskThatWasReplacedAtItsMountPointIsNoLongerMissing() throws IOException {
+    startWithMountPoint(B);
+    create("three", 1, 2, 3);
+    kill(1).unmount(B);
+    start(1);
+    awaitFullIsr();
+    runFor(3);
+
+    var survey = DirectorySurvey.read(quorum.volume(1), 1, List.of(A, B), Optional.of(A));
+    assertThat(survey.missing()).isEmpty();
+  }
+
+  @Test
+  void aNodeKeepsNoMetadataUnderABareMountPoint() throws IOException {
+    startWithMountPoint(A);
+    Mounts mounts = kill(1);
+    mounts.unmount(A);
+    mounts.format(A, B);
+    quorum.volume(1).setMount(A, new Mount(A.getRoot(), true));
+
+    assertThatThrownBy(() -> start(1)).hasMessageContaining("mount its disk");
+  }
+
+  @Test
+  void replicasAreFetchedAgainOnlyWhereThereIsRoom() throws IOException {
+    start(1, 2, 3);
+    create("one", 1);
+    create("three", 1, 2, 3);
+    for (int i = 0; i < 4; i++) {
+      new Topics(quorum.connect(1)).produce("three", 1, Topics.batch(900_000));
+    }
+    kill(1).unmount(B);
+    start(1);
+    quorum.volume(1).setCapacity(quorum.volume(1).usedBytes() + 3_000_000);
+    runFor(40);
+    assertThat(quorum.volume(1).exists(A.resolve("three-1"))).isFalse();
+    assertThat(produce("one", 0)).isEqualTo(1);
+
+    quorum.volume(1).setCapacity(Long.MAX_VALUE);
+    awaitFullIsr();
+  }
+
+  @Test
+  void aReplacedDiskTakesAllReplicasOfTheOldOne() throws IOException {
+    start(1, 2, 3);
+    create("more", 1, 2, 3);
+    create("three", 1, 2, 3);
+    Mounts mounts = kill(1);
+    mounts.volume().move(A.resolve("more-0"), B.resolve("more-0"));
+    start(1);
+    kill(1).unmount(B);
+    start(1);
+    awaitFullIsr();
+
+    assertThat(quorum.volume(1).list(B).stream().map(it -> it.name()))
+        .contains("more-0", "more-1", "three-1");
   }
 
   @Test
