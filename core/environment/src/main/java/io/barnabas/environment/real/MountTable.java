@@ -21,33 +21,48 @@ record MountTable(Path wanted, Path mounted) {
   static final MountTable OF_MACHINE =
       new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
-  /** Touches no mount point but those above the path: another may hang. */
+  private record Entry(String device, Path point) {}
+
+  /**
+   * An absent disk counts only if the path is on the device of its bare mount point. Touches no
+   * mount point but those above the path: another may hang.
+   */
   Optional<Mount> above(Path path) {
     try {
       Path real = real(path);
-      List<Path> points = mountPoints(mounted);
-      for (Path point : Files.isReadable(wanted) ? mountPoints(wanted) : List.<Path>of()) {
+      List<Entry> mounts = entries(mounted);
+      Optional<Entry> own = holder(mounts, real);
+      for (Entry entry : Files.isReadable(wanted) ? entries(wanted) : List.<Entry>of()) {
+        Path point = entry.point();
         if ((path.toAbsolutePath().startsWith(point) || real.startsWith(point))
-            && point.getParent() != null
-            && !points.contains(real(point))) {
-          return Optional.of(new Mount(point, false));
+            && point.getParent() != null) {
+          Path place = real(point);
+          Optional<Entry> holder = holder(mounts, place);
+          if (holder.filter(it -> it.point().equals(place)).isEmpty()
+              && holder.map(Entry::device).equals(own.map(Entry::device))) {
+            return Optional.of(new Mount(point, false));
+          }
         }
       }
-      return points.stream()
-          .filter(real::startsWith)
-          .max(Comparator.comparing(Path::getNameCount))
-          .map(it -> new Mount(it, true));
+      return own.map(it -> new Mount(it.point(), true));
     } catch (IOException | InvalidPathException e) {
       return Optional.empty();
     }
   }
 
-  private static List<Path> mountPoints(Path table) throws IOException {
+  /** Of several mounts at one point the last hides the others. */
+  private static Optional<Entry> holder(List<Entry> mounts, Path real) {
+    return mounts.reversed().stream()
+        .filter(it -> real.startsWith(it.point()))
+        .max(Comparator.comparing(it -> it.point().getNameCount()));
+  }
+
+  private static List<Entry> entries(Path table) throws IOException {
     return new String(Files.readAllBytes(table), UTF_8)
         .lines()
         .map(line -> line.strip().split("\\s+", -1))
         .filter(it -> it.length > 1 && !it[0].startsWith("#") && it[1].startsWith("/"))
-        .map(it -> Path.of(it[1].replace("\\040", " ")))
+        .map(it -> new Entry(it[0], Path.of(it[1].replace("\\040", " "))))
         .toList();
   }
 

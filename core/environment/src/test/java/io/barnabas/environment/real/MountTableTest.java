@@ -36,6 +36,26 @@ class MountTableTest {
     assertThat(above("", entry(), folder)).contains(new Mount(point, true));
   }
 
+  /** Cloud images leave an entry for {@code /mnt}, whether or not the machine has that disk. */
+  @Test
+  void aDiskOfItsOwnNeedsNoneAboveIt() throws IOException {
+    Path point = Files.createDirectories(root.resolve("a disk/data")).toRealPath();
+    String inner = " " + root.toRealPath() + "/a\\040disk/data xfs\n";
+    assertThat(above(entry(), "/dev/b" + inner, "a disk/data/logs"))
+        .contains(new Mount(point, true));
+    assertThat(above(entry(), "/dev/a" + inner, "a disk/data/logs"))
+        .as("a service's sandbox binds the bare folder")
+        .contains(new Mount(root.toRealPath().resolve("a disk"), false));
+  }
+
+  @Test
+  void aLinkToAnotherDiskNeedsNoneAboveIt() throws IOException {
+    Path other = Files.createDirectory(root.resolve("other")).toRealPath();
+    Files.createSymbolicLink(Files.createDirectory(root.resolve("a disk")).resolve("link"), other);
+    assertThat(above(entry(), "/dev/b " + other + " xfs\n", "a disk/link/logs"))
+        .contains(new Mount(other, true));
+  }
+
   @Test
   void otherFoldersAreNot() throws IOException {
     Mount top = new Mount(Path.of("/"), true);
