@@ -12,7 +12,9 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.journal.StaleJournal;
 import io.barnabas.protocol.primitive.Uuid;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Path;
@@ -223,10 +225,19 @@ public final class LogDirectory {
     closed = folders;
   }
 
-  /** Marks that all logs were closed in order and the checkpoints written; to be called last. */
+  /**
+   * Marks that all logs were closed in order and the checkpoints written; to be called last. Fails
+   * if the journal is still there: beside a mark it would pass for an earlier copy's.
+   */
   public CompletionStage<Void> markCleanShutdown() {
     List<Inventory.Folder> folders = closed;
-    return submit(volume -> CleanShutdownMark.prepare(volume, path, folders).write(volume));
+    return submit(
+        volume -> {
+          if (volume.exists(StaleJournal.checkpointIn(path))) {
+            throw new IOException("its journal is left, and the next start recovers from it");
+          }
+          CleanShutdownMark.prepare(volume, path, folders).write(volume);
+        });
   }
 
   /** Puts the mark of a clean shutdown back as it was found: nothing was done with the logs. */

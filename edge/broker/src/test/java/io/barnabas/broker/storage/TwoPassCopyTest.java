@@ -10,6 +10,7 @@ import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.environment.simulated.SimulatedVolume;
+import io.barnabas.log.directory.EarlierCopy;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
@@ -364,6 +365,42 @@ class TwoPassCopyTest {
     broker.stop();
     volume.setFaults(FaultPlan.NONE);
     assertThat(volume.exists(DATA.resolve(".kafka_cleanshutdown"))).isTrue();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {".journal", "journal-checkpoint"})
+  void aJournalThatTheShutdownCouldNotDeleteIsNoEarlierCopy(String suffix) throws IOException {
+    begin(4);
+    List<String> old = served();
+    volume.setFaults(
+        it ->
+            it.kind() == Kind.DELETE && it.path().toString().endsWith(suffix)
+                ? Fault.FAIL
+                : Fault.NONE);
+    broker.stop();
+    volume.setFaults(FaultPlan.NONE);
+    assertThat(EarlierCopy.isIn(volume, DATA)).isFalse();
+    assertStartsAndServes(old);
+  }
+
+  @Test
+  void aShutdownThatFailsAtAnyStepLeavesNoEarlierCopy() throws IOException {
+    begin(1);
+    int[] left = {-1};
+    for (int steps = 0; left[0] < 0; steps++) {
+      assertThat(topics().produce("orders", 0, Topics.batch(100 + steps)).errorCode()).isZero();
+      List<String> before = served();
+      left[0] = steps;
+      volume.setFaults(_ -> left[0]-- == 0 ? Fault.FAIL : Fault.NONE);
+      broker.stop();
+      volume.setFaults(FaultPlan.NONE);
+      broker.crash();
+      volume.restart();
+      assertThat(EarlierCopy.isIn(volume, DATA)).as("step %d", steps).isFalse();
+      broker.start();
+      assertThat(served()).as("step %d", steps).isEqualTo(before);
+    }
+    assertThat(volume.fileSizes().keySet()).noneMatch(it -> it.toString().contains(".stale"));
   }
 
   @Test
