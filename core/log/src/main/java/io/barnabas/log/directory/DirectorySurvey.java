@@ -2,9 +2,11 @@ package io.barnabas.log.directory;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.Volume.Mount;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,6 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -23,6 +26,11 @@ import java.util.stream.Stream;
 public final class DirectorySurvey {
   public static final int ANY_NODE = -1;
   public static final String METADATA_FOLDER = "__cluster_metadata-0";
+  public static final String JOURNAL_SUFFIX = ".journal";
+  public static final String JOURNAL_CHECKPOINT = "journal-checkpoint";
+
+  /** The upper half of the id that stands for a directory of a node that came back with none. */
+  private static final long MAYBE_REPLACED = 0;
 
   private final int nodeId;
   private final List<Path> logDirs;
@@ -38,12 +46,29 @@ public final class DirectorySurvey {
     /** Its partitions have begun anew elsewhere. */
     GIVEN_UP,
     OWN,
+    /** Unused, and under a mount point without its disk. What is written there would be hidden. */
+    UNMOUNTED,
     /** Unused, where a directory was that is nowhere else. */
     MISSING,
     /** Unused: new if the node lacks no partition, which only the metadata can tell. */
     UNDECIDED,
     NEW
   }
+
+  /**
+   * What the metadata tell of a node that lacks some of its partitions.
+   *
+   * @param lastRun the directories of its last registration; empty if it has none
+   * @param hasPeers whether the metadata outlive its disks
+   * @param hasLogs whether a directory has a partition, or the mark of a clean shutdown
+   * @param lacksOldReplica whether it lacks one that can't have been assigned while it was down
+   */
+  public record History(
+      Optional<List<Uuid>> lastRun,
+      boolean hasPeers,
+      boolean hasLogs,
+      boolean lacksOldReplica,
+      boolean lacksOnlyReplica) {}
 
   private enum Content {
     UNREADABLE,
@@ -53,7 +78,7 @@ public final class DirectorySurvey {
     ROSTER
   }
 
-  private record Folder(Optional<MetaProperties> owner, Content content) {
+  private record Folder(Optional<MetaProperties> owner, Content content, Optional<Mount> mount) {
     Optional<Uuid> id() {
       return owner.flatMap(MetaProperties::directoryId);
     }
@@ -85,15 +110,16 @@ public final class DirectorySurvey {
       DirectoryRoster its = DirectoryRoster.read(volume, path);
       if (!its.isEmpty() && owner.filter(this::isForeign).isEmpty()) {
         roster.addAll(its);
-        return new Folder(owner, Content.ROSTER);
+        return new Folder(owner, Content.ROSTER, volume.mountOf(path));
       }
       boolean hasFiles =
           volume.exists(path)
               && volume.list(path).stream()
-                  .anyMatch(it -> it.name().matches(".+(-\\d+|-checkpoint|\\.journal)"));
-      return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING);
+                  .map(Volume.Entry::name)
+                  .anyMatch(DirectoryContent::isBrokersFile);
+      return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING, volume.mountOf(path));
     } catch (IOException e) {
-      return new Folder(Optional.empty(), Content.UNREADABLE);
+      return new Folder(Optional.empty(), Content.UNREADABLE, Optional.empty());
     }
   }
 
@@ -108,12 +134,60 @@ public final class DirectorySurvey {
       return Verdict.GIVEN_UP;
     } else if (isUsed(folder)) {
       return Verdict.OWN;
+    } else if (!isUnformattedMetadataDir(path) && (isInFstabOnly(path) || hasLostMount(path))) {
+      return Verdict.UNMOUNTED;
     } else if (isPlaceOfMissing(path)) {
       return Verdict.MISSING;
     } else if (hasRoster() ? !displaced().isEmpty() : isAnyUsed()) {
       return Verdict.UNDECIDED;
     }
     return Verdict.NEW;
+  }
+
+  /**
+   * The directories that the node has had and no roster names. Once they are recorded, {@link
+   * #verdict} misses them.
+   *
+   * @param open the ids of the folders that were opened after this survey
+   */
+  public Map<Uuid, String> unrecorded(History past, Map<Path, Uuid> open, Supplier<Uuid> newId) {
+    ArrayDeque<Uuid> gone = new ArrayDeque<>(past.lastRun().orElse(List.of()));
+    boolean hadSharedId = Set.copyOf(gone).size() < gone.size();
+    boolean isSameMachine = gone.removeAll(open.values());
+    if (isSameMachine
+        && (hasRoster() || (gone.isEmpty() && !hadSharedId && !past.lacksOldReplica()))) {
+      return Map.of();
+    }
+    // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.
+    boolean hasRun = isSameMachine || past.hasLogs();
+    boolean isKnownToPeers = past.lastRun().isPresent() && past.hasPeers();
+    // Without one, a wiped node is repaired from its peers.
+    boolean lacksOnlyReplica = isKnownToPeers && past.lacksOnlyReplica();
+    // Restored metadata have no registrations, and Kafka leaves none in ZooKeeper.
+    boolean mayHaveRun = past.lastRun().isPresent() || metadataDir.isEmpty();
+    Map<Uuid, String> found = new LinkedHashMap<>();
+    for (Path path : hasRoster() ? List.<Path>of() : logDirs) {
+      Optional<Uuid> own = folder(path).id();
+      boolean isBare = mayHaveRun && owner(path).isEmpty();
+      if (own.isPresent() && (gone.remove(own.get()) || verdict(path) == Verdict.OWN)) {
+        found.put(own.get(), nameOf(path));
+      } else if (open.containsKey(path) ? isBare && lacksOnlyReplica : isBare || hasRun) {
+        found.put(gone.isEmpty() ? newId.get() : gone.remove(), nameOf(path));
+      } else if (isBare && !hasRun && isKnownToPeers) {
+        found.put(new Uuid(MAYBE_REPLACED, found.size() + 1L), nameOf(path));
+      }
+    }
+    if (isSameMachine || (hasRun && lacksOnlyReplica)) {
+      gone.forEach(id -> found.put(id, missing().getOrDefault(id, id.toString())));
+    }
+    return found;
+  }
+
+  /** Whether the node counts as replaced once peers have shown that they still have their disks. */
+  public boolean mayBeReplaced() {
+    Set<Uuid> missing = missing().keySet();
+    return !missing.isEmpty()
+        && missing.stream().allMatch(it -> it.mostSignificantBits() == MAYBE_REPLACED);
   }
 
   private Folder folder(Path path) {
@@ -131,6 +205,33 @@ public final class DirectorySurvey {
     return folder.content() == Content.ROSTER
         || folder.id().filter(roster.paths()::containsKey).isPresent()
         || (folder.content() == Content.FILES && (folder.owner().isPresent() || !hasRoster()));
+  }
+
+  /** A separate {@code metadata.log.dir} is in use without being formatted. */
+  private boolean isUnformattedMetadataDir(Path path) {
+    return !logDirs.contains(path) && folder(path).content() == Content.FILES;
+  }
+
+  private boolean isInFstabOnly(Path path) {
+    return folder(path).mount().filter(it -> !it.isMounted()).isPresent();
+  }
+
+  /** Whether the directory that was at a path had a mount point that is none now. */
+  private boolean hasLostMount(Path path) {
+    Optional<Path> now = folder(path).mount().map(Mount::point);
+    return missing().entrySet().stream()
+        .filter(it -> it.getValue().equals(nameOf(path)))
+        .flatMap(it -> Stream.ofNullable(roster.mounts().get(it.getKey())))
+        .map(Path::of)
+        .anyMatch(was -> now.filter(it -> was.startsWith(it) && !was.equals(it)).isPresent());
+  }
+
+  /** Why a node without data must not begin empty: the absent disk may have all of it. */
+  public Optional<String> objectionToBeginning() {
+    return folders.keySet().stream()
+        .filter(it -> !isAnyUsed() && verdict(it) == Verdict.UNMOUNTED)
+        .findFirst()
+        .map(this::advice);
   }
 
   public boolean isAnyUsed() {
@@ -182,6 +283,26 @@ public final class DirectorySurvey {
     return missing.keySet();
   }
 
+  /** The missing directories that need not be awaited once the node has all its partitions. */
+  public Set<Uuid> dispensable() {
+    Map<Uuid, String> missing = missing();
+    if (!mayBeReplaced()) {
+      logDirs.forEach(
+          path ->
+              missing
+                  .entrySet()
+                  .removeIf(
+                      it ->
+                          it.getValue().equals(nameOf(path)) && !isReplacedAt(path, it.getKey())));
+    }
+    return missing.keySet();
+  }
+
+  /** Where mounts are not known, its disk may yet be mounted over the folder in use. */
+  private boolean isReplacedAt(Path path, Uuid directory) {
+    return isUsed(folder(path)) && roster.mounts().containsKey(directory) && !hasLostMount(path);
+  }
+
   /** Whether the node can't start without this folder. */
   public boolean isIndispensable(Path path) {
     return metadataDir.equals(Optional.of(path))
@@ -205,19 +326,24 @@ public final class DirectorySurvey {
     return hadOne && metadataDir.filter(it -> verdict(it) != Verdict.UNREADABLE).isPresent();
   }
 
-  /** The folders in use. A separate {@code metadata.log.dir} need not be formatted. */
+  /** The folders in use. */
   private List<Path> holders() {
     return folders.keySet().stream()
-        .filter(
-            it ->
-                verdict(it) == Verdict.OWN
-                    || (!logDirs.contains(it) && folder(it).content() == Content.FILES))
+        .filter(it -> verdict(it) == Verdict.OWN || isUnformattedMetadataDir(it))
         .toList();
   }
 
   /** A path as the roster has it. */
   public static String nameOf(Path path) {
     return path.toAbsolutePath().normalize().toString();
+  }
+
+  /** Tells the operator what to do about a folder that is missing or unmounted. */
+  public String advice(Path path) {
+    return isInFstabOnly(path)
+        ? "Log directory %s is missing: %s is in /etc/fstab, but not mounted. Mount it. To go on without that disk, take it out of /etc/fstab"
+            .formatted(path, folder(path).mount().orElseThrow().point())
+        : advice(nameOf(path));
   }
 
   /** Tells the operator what to do about a missing directory. */
@@ -247,6 +373,11 @@ public final class DirectorySurvey {
     boolean isNeeded = hasRoster() || folders.size() > 1 || added.size() > 1;
     roster.paths().putAll(added);
     roster.paths().keySet().removeAll(removed);
+    for (Folder it : folders.values()) {
+      it.id()
+          .ifPresent(
+              id -> it.mount().ifPresent(on -> roster.mounts().put(id, on.point().toString())));
+    }
     List<Path> holders = isNeeded ? holders() : List.of();
     int failures = 0;
     for (Path holder : holders) {

@@ -4,6 +4,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.DataLoss;
+import io.barnabas.log.directory.DirectorySurvey;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -20,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * and a lower bound after a power cut.
  */
 final class JournalCheckpoint {
-  private static final String FILE_NAME = "journal-checkpoint";
+  private static final String FILE_NAME = DirectorySurvey.JOURNAL_CHECKPOINT;
   private static final int UNSYNCED_AT = 512;
 
   private final Path folder;
@@ -30,7 +31,7 @@ final class JournalCheckpoint {
     this.folder = folder;
   }
 
-  private Path path() {
+  Path path() {
     return folder.resolve(FILE_NAME);
   }
 
@@ -40,13 +41,17 @@ final class JournalCheckpoint {
 
   /** What is missing of the journal that the last run left. */
   DataLoss check(Volume volume, List<JournalScan.FoundFile> found) throws IOException {
+    return read(volume)
+        .map(extent -> extent.missingFrom(found))
+        .orElseGet(() -> DataLoss.possible(path() + " is missing or corrupt"));
+  }
+
+  Optional<JournalExtent> read(Volume volume) throws IOException {
     ByteBuffer content = exists(volume) ? volume.readFully(path()) : ByteBuffer.allocate(0);
     Optional<JournalExtent> synced = JournalExtent.decode(content, 0);
     return JournalExtent.decode(content, UNSYNCED_AT)
         .filter(it -> synced.isEmpty() || it.lastSequence() >= synced.get().lastSequence())
-        .or(() -> synced)
-        .map(extent -> extent.missingFrom(found))
-        .orElseGet(() -> DataLoss.possible(path() + " is missing or corrupt"));
+        .or(() -> synced);
   }
 
   void writeDurably(Volume volume, JournalExtent extent) throws IOException {

@@ -1,0 +1,76 @@
+package io.barnabas.environment.real;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.environment.Volume.Mount;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Tells the mount point of an absent disk from an empty folder.
+ *
+ * @param wanted as {@code /etc/fstab}
+ * @param mounted as {@code /proc/self/mounts}
+ */
+record MountTable(Path wanted, Path mounted) {
+  static final MountTable OF_MACHINE =
+      new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
+
+  private record Entry(String device, Path point) {}
+
+  /**
+   * An absent disk counts only if the path is on the device of its bare mount point. Touches no
+   * mount point but those above the path: another may hang.
+   */
+  Optional<Mount> above(Path path) {
+    try {
+      Path real = real(path);
+      List<Entry> mounts = entries(mounted);
+      Optional<Entry> own = holder(mounts, real);
+      for (Entry entry : Files.isReadable(wanted) ? entries(wanted) : List.<Entry>of()) {
+        Path point = entry.point();
+        if ((path.toAbsolutePath().startsWith(point) || real.startsWith(point))
+            && point.getParent() != null) {
+          Path place = real(point);
+          Optional<Entry> holder = holder(mounts, place);
+          if (holder.filter(it -> it.point().equals(place)).isEmpty()
+              && holder.map(Entry::device).equals(own.map(Entry::device))) {
+            return Optional.of(new Mount(point, false));
+          }
+        }
+      }
+      return own.map(it -> new Mount(it.point(), true));
+    } catch (IOException | InvalidPathException e) {
+      return Optional.empty();
+    }
+  }
+
+  /** Of several mounts at one point the last hides the others. */
+  private static Optional<Entry> holder(List<Entry> mounts, Path real) {
+    return mounts.reversed().stream()
+        .filter(it -> real.startsWith(it.point()))
+        .max(Comparator.comparing(it -> it.point().getNameCount()));
+  }
+
+  private static List<Entry> entries(Path table) throws IOException {
+    return new String(Files.readAllBytes(table), UTF_8)
+        .lines()
+        .map(line -> line.strip().split("\\s+", -1))
+        .filter(it -> it.length > 1 && !it[0].startsWith("#") && it[1].startsWith("/"))
+        .map(it -> new Entry(it[0], Path.of(it[1].replace("\\040", " "))))
+        .toList();
+  }
+
+  /** Resolves the links in the part of a path that exists. */
+  private static Path real(Path path) throws IOException {
+    Path parent = path.toAbsolutePath().getParent();
+    return parent == null || Files.exists(path)
+        ? path.toRealPath()
+        : real(parent).resolve(path.getFileName());
+  }
+}
