@@ -7,6 +7,7 @@ import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
 import io.barnabas.console.metrics.KafkaBeans;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.http.Site;
@@ -119,8 +120,14 @@ public final class Main {
   private static void requireDisks(BrokerConfig config) {
     List<Path> logDirs = config.storage().logDirs().stream().map(Path::of).toList();
     Optional<Path> metadataDir = Optional.of(Path.of(config.storage().metadataLogDir()));
+    Volume volume = new NioVolume();
+    if (Stream.concat(logDirs.stream(), metadataDir.stream())
+        .flatMap(it -> volume.mountOf(it).stream())
+        .allMatch(Volume.Mount::isMounted)) {
+      return; // a survey may list every partition
+    }
     Optional<String> objection =
-        DirectorySurvey.read(new NioVolume(), DirectorySurvey.ANY_NODE, logDirs, metadataDir)
+        DirectorySurvey.read(volume, DirectorySurvey.ANY_NODE, logDirs, metadataDir)
             .objectionToBeginning();
     if (objection.isPresent()) {
       throw new InvalidConfigException(objection.get());
