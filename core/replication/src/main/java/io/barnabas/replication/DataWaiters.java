@@ -1,20 +1,10 @@
 package io.barnabas.replication;
 
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
-import java.util.List;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Those who wait at one partition: tickets for more records, subscriptions for any change. To be
- * used on the partition's shard.
- */
+/** The subscriptions that are armed at one partition. To be used on the partition's shard. */
 final class DataWaiters {
-  private final Map<WaitTicket, CompletableFuture<Long>> waiters = new LinkedHashMap<>();
   private final Consumer<Subscription> onDisarmed;
   private @Nullable Subscription first;
 
@@ -63,44 +53,10 @@ final class DataWaiters {
 
   /** When one of them last had a fetch under way; Long.MIN_VALUE if there is none. */
   long activeNs(long nowNs) {
-    long lastNs = waiters.isEmpty() ? Long.MIN_VALUE : nowNs;
+    long lastNs = Long.MIN_VALUE;
     for (Subscription it = first; it != null; it = it.next) {
       lastNs = Math.max(lastNs, it.activeNs(nowNs));
     }
     return lastNs;
-  }
-
-  CompletionStage<Long> add(WaitTicket ticket) {
-    CompletableFuture<Long> wait = new CompletableFuture<>();
-    waiters.put(ticket, wait);
-    return wait;
-  }
-
-  void remove(WaitTicket ticket) {
-    waiters.remove(ticket);
-  }
-
-  /** Ends all waits with the mark that has been reached. */
-  void complete(long mark) {
-    signal();
-    for (CompletableFuture<Long> wait : takeAll()) {
-      wait.complete(mark);
-    }
-  }
-
-  void fail(RuntimeException cause) {
-    signal();
-    for (CompletableFuture<Long> wait : takeAll()) {
-      wait.completeExceptionally(cause);
-    }
-  }
-
-  private List<CompletableFuture<Long>> takeAll() {
-    if (waiters.isEmpty()) {
-      return List.of();
-    }
-    List<CompletableFuture<Long>> all = new ArrayList<>(waiters.values());
-    waiters.clear();
-    return all;
   }
 }

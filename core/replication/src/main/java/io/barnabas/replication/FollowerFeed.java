@@ -19,10 +19,7 @@ final class FollowerFeed {
   private final Replica replica;
   private final DataWaiters waiters;
   private final LimitedCopies limitedCopies;
-  private final IntConsumer watcher = this::onUnsynced;
-
-  /** The bytes announced so far. News that is no record counts as one. */
-  private long mark;
+  private final IntConsumer watcher = _ -> onUnsynced();
 
   /** No fetch waits for a batch below it, so the end of that batch's sync wakes nobody. */
   private long announcedOffset;
@@ -36,33 +33,29 @@ final class FollowerFeed {
     this.limitedCopies = new LimitedCopies(replica.world().copyLimits().sending());
   }
 
-  long mark() {
-    return mark;
-  }
-
   /** Has the last append announced when its write begins. */
   void announceEarly() {
     new UnsyncedEnd(replica.log()).watch(watcher);
   }
 
-  private void onUnsynced(int sizeBytes) {
+  private void onUnsynced() {
     long endOffset = new UnsyncedEnd(replica.log()).endOffset();
     if (endOffset > replica.log().writtenOffset()) {
       announcedOffset = endOffset;
-      announce(sizeBytes);
+      waiters.signal();
     }
   }
 
-  void onWritten(long lastOffset, int sizeBytes) {
+  void onWritten(long lastOffset) {
     if (lastOffset >= announcedOffset) {
-      announce(sizeBytes);
+      waiters.signal();
     }
   }
 
   /** Ends the waits, so that followers hear of the log's new start or high watermark. */
   void announceBounds() {
     boundsVersion += 2;
-    announce(1);
+    waiters.signal();
   }
 
   /** Whether bounds were announced since the subscription's last read. */
@@ -72,26 +65,21 @@ final class FollowerFeed {
     return areNew;
   }
 
-  private void announce(int sizeBytes) {
-    mark += sizeBytes;
-    waiters.complete(mark);
-  }
-
   /** Reads beyond the written offset where memory allows it. */
-  CompletionStage<ReplicaRead> readAhead(FetchPartition wanted, Reading reading, long seenMark) {
+  CompletionStage<ReplicaRead> readAhead(FetchPartition wanted, Reading reading) {
     UnsyncedEnd unsynced = new UnsyncedEnd(replica.log());
     ReadResult data =
         reading == Reading.AS_STORED
             ? unsynced.read(wanted.fetchOffset(), wanted.maxBytes())
             : null;
     if (data == null) {
-      return readWritten(wanted, reading, seenMark);
+      return readWritten(wanted, reading);
     }
     replica.noteSent(unsynced.endOffset());
-    return CompletableFuture.completedStage(LogReads.found(replica.whole(), data, seenMark));
+    return CompletableFuture.completedStage(LogReads.found(replica.whole(), data, unsynced.endOffset()));
   }
 
-  CompletionStage<ReplicaRead> readWritten(FetchPartition wanted, Reading reading, long seenMark) {
+  CompletionStage<ReplicaRead> readWritten(FetchPartition wanted, Reading reading) {
     PartitionLog log = replica.log();
     if (replica.whole() instanceof TieredLog tiered
         && tiered.startOffset() < log.logStartOffset()
@@ -104,18 +92,18 @@ final class FollowerFeed {
     if (wanted.fetchOffset() >= log.writtenOffset()) {
       announcedOffset = Math.min(announcedOffset, wanted.fetchOffset());
     }
-    return LogReads.read(replica.whole(), wanted, reading, log.writtenOffset(), seenMark);
+    return LogReads.read(replica.whole(), wanted, reading, log.writtenOffset());
   }
 
   /** A follower that has had its share gets nothing for now; it comes again. */
   CompletionStage<ReplicaRead> readLimited(
-      FetchPartition wanted, Reading reading, Reader reader, long seenMark) {
+      FetchPartition wanted, Reading reading, Reader reader) {
     long offset = wanted.fetchOffset();
     if (!limitedCopies.admits(
         reader.brokerId(), offset, replica.world().shard().clock().monotonicNs())) {
-      return CompletableFuture.completedStage(LogReads.nothing(replica.whole(), seenMark));
+      return CompletableFuture.completedStage(LogReads.nothing(replica.whole()));
     }
-    return readWritten(wanted, reading, seenMark)
+    return readWritten(wanted, reading)
         .thenApply(
             read -> {
               limitedCopies.onGiven(reader.brokerId(), offset, read.data().sizeBytes());

@@ -85,17 +85,16 @@ final class LeaderReads {
         return CompletableFuture.completedStage(LogReads.diverging(replica.whole(), end));
       }
     }
-    long mark = leader.mark(reader);
     if (!reader.isFollower()) {
-      return LogReads.read(replica.whole(), wanted, reading, replica.log().highWatermark(), mark);
+      return LogReads.read(replica.whole(), wanted, reading, replica.log().highWatermark());
     }
     noteFetch(wanted, reader);
     if (inSync.isInSync(reader.brokerId())) {
-      return feed.readAhead(wanted, reading, mark);
+      return feed.readAhead(wanted, reading);
     }
     return replica.terms().limitsSending()
-        ? feed.readLimited(wanted, reading, reader, mark)
-        : feed.readWritten(wanted, reading, mark);
+        ? feed.readLimited(wanted, reading, reader)
+        : feed.readWritten(wanted, reading);
   }
 
   private OptionalInt nearerReplica(FetchPartition wanted, Reader reader) {

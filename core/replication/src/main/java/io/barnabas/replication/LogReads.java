@@ -19,45 +19,45 @@ final class LogReads {
    * @param bound nothing from here on
    */
   static CompletionStage<ReplicaRead> read(
-      WholeLog log, FetchPartition wanted, Reading reading, long bound, long mark) {
+      WholeLog log, FetchPartition wanted, Reading reading, long bound) {
     return log.read(wanted.fetchOffset(), wanted.maxBytes(), reading, bound)
-        .thenApply(read -> found(log, read, mark));
+        .thenApply(read -> found(log, read, bound));
   }
 
-  static ReplicaRead found(WholeLog log, ReadResult data, long mark) {
+  static ReplicaRead found(WholeLog log, ReadResult data, long bound) {
     return new ReplicaRead(
         data,
         log.local().highWatermark(),
         log.local().lastStableOffset(),
         log.startOffset(),
-        mark,
+        bound,
         null,
         ReplicaRead.NONE);
   }
 
   /** Gives no records, though there may be some. */
-  static ReplicaRead nothing(WholeLog log, long mark) {
-    return withoutData(log, mark, null, ReplicaRead.NONE);
+  static ReplicaRead nothing(WholeLog log) {
+    return withoutData(log, null, ReplicaRead.NONE);
   }
 
   /** Tells a reader where its log parted from this one. */
   static ReplicaRead diverging(WholeLog log, EpochEnd end) {
-    return withoutData(log, 0, end, ReplicaRead.NONE);
+    return withoutData(log, end, ReplicaRead.NONE);
   }
 
   /** Sends a consumer to another replica. */
   static ReplicaRead elsewhere(WholeLog log, int replica) {
-    return withoutData(log, 0, null, replica);
+    return withoutData(log, null, replica);
   }
 
   private static ReplicaRead withoutData(
-      WholeLog log, long mark, @Nullable EpochEnd diverging, int nearerReplica) {
+      WholeLog log, @Nullable EpochEnd diverging, int nearerReplica) {
     return new ReplicaRead(
         NOTHING,
         log.local().highWatermark(),
         log.local().lastStableOffset(),
         log.startOffset(),
-        mark,
+        log.local().highWatermark(),
         diverging,
         nearerReplica);
   }

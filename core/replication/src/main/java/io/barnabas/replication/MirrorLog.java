@@ -15,8 +15,10 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.mirror.Arrivals;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -29,6 +31,10 @@ public final class MirrorLog {
 
   private final Replica replica;
   private final PartitionLeader leader;
+  private final Queue<Piece> uncommitted = new ArrayDeque<>(1);
+  private long uncommittedBytes;
+
+  private record Piece(long lastOffset, int sizeBytes) {}
 
   private MirrorLog(Replica replica, PartitionLeader leader) {
     this.replica = replica;
@@ -96,9 +102,12 @@ public final class MirrorLog {
 
   /** Whether it waits for a moment: for followers, or for a move between log directories. */
   public boolean isBusy() {
+    while (!uncommitted.isEmpty() && uncommitted.element().lastOffset() < log().highWatermark()) {
+      uncommittedBytes -= uncommitted.remove().sizeBytes();
+    }
     return replica.isHeldBack()
         || replica.isBeingCut()
-        || leader.uncommittedBytes() > MAX_UNCOMMITTED_BYTES;
+        || uncommittedBytes > MAX_UNCOMMITTED_BYTES;
   }
 
   /**
@@ -119,11 +128,18 @@ public final class MirrorLog {
       batch.assignPartitionLeaderEpoch(leaderEpoch());
     }
     arrivals().note(log(), true, replica.world().shard().clock().wallMs());
-    return FetchedBatches.append(
-        batches,
-        log().config(),
-        piece ->
-            leader.announce(log().append(piece, -1, AppendOrigin.REPLICATION), piece.remaining()));
+    return FetchedBatches.append(batches, log().config(), this::appendPiece);
+  }
+
+  private CompletionStage<Void> appendPiece(ByteBuffer piece) {
+    int sizeBytes = piece.remaining();
+    return leader
+        .announce(log().append(piece, -1, AppendOrigin.REPLICATION))
+        .thenAccept(
+            written -> {
+              uncommitted.add(new Piece(written.lastOffset(), sizeBytes));
+              uncommittedBytes += sizeBytes;
+            });
   }
 
   /**
@@ -163,6 +179,6 @@ public final class MirrorLog {
         new EndTransactionMarker(false, coordinatorEpoch)
             .toBatch(producerId, producerEpoch, replica.world().shard().clock().wallMs());
     return leader.announce(
-        log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR), PartitionLeader.MARKER_BYTES);
+        log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR));
   }
 }

@@ -47,7 +47,7 @@ public final class PartitionFollower implements Role {
   private final Assignment assignment;
   private final FetchKey key;
   private final LeaderEpoch leaderEpoch;
-  private final ByteMarks bytes;
+  private final TicketWaits tickets = new TicketWaits();
   private final DataWaiters consumers = new DataWaiters();
   private final CatchUp catchUp = new CatchUp();
   private int setbacks;
@@ -66,7 +66,6 @@ public final class PartitionFollower implements Role {
     this.world = world;
     this.assignment = assignment;
     this.key = new FetchKey(log().identity().topicId(), "", log().topicPartition().partition());
-    this.bytes = ByteMarks.of(replica.log());
     this.leaderEpoch = new LeaderEpoch(assignment.leaderEpoch());
     this.notBeforeNs = world.shard().clock().monotonicNs();
     if (assignment.leader() != Assignment.NO_LEADER) {
@@ -276,7 +275,6 @@ public final class PartitionFollower implements Role {
     if (first.baseOffset() >= startOffset || first.nextOffset() <= startOffset) {
       return append(batches);
     }
-    bytes.onCut(0);
     return replica
         .beginAt(first.baseOffset())
         .thenCompose(_ -> isExpected() ? append(batches) : Stages.done());
@@ -286,13 +284,7 @@ public final class PartitionFollower implements Role {
     return FetchedBatches.append(
         batches,
         log().config(),
-        piece ->
-            log()
-                .append(piece, -1, AppendOrigin.REPLICATION)
-                .thenAccept(
-                    it ->
-                        bytes.onWritten(
-                            it.lastOffset(), piece.remaining(), log().highWatermark())));
+        piece -> log().append(piece, -1, AppendOrigin.REPLICATION));
   }
 
   /** Takes over what is committed, and what the leader has let go. */
@@ -306,9 +298,6 @@ public final class PartitionFollower implements Role {
     }
     if (log.writtenOffset() >= answer.highWatermark()) {
       replica.noteCaughtUp();
-    }
-    if (bytes.onCommitted(log.highWatermark())) {
-      consumers.complete(bytes.committed());
     }
     long startOffset = Math.min(answer.logStartOffset(), log.highWatermark());
     return startOffset > whole().startOffset()
@@ -335,7 +324,6 @@ public final class PartitionFollower implements Role {
         offset,
         leaders.epoch(),
         leaders.endOffset());
-    bytes.onCut(offset);
     return replica.cutTo(offset);
   }
 
@@ -345,7 +333,6 @@ public final class PartitionFollower implements Role {
       pause();
       return Stages.done();
     }
-    bytes.onCut(0);
     return replica.beginAt(leadersStartOffset).exceptionally(recovery(this::onFailed));
   }
 
@@ -375,7 +362,6 @@ public final class PartitionFollower implements Role {
       pause(SEED_RETRY_MS);
       return Stages.done();
     }
-    bytes.onCut(0);
     return replica.beginAt(seed.get());
   }
 
@@ -415,15 +401,14 @@ public final class PartitionFollower implements Role {
               ErrorCode.NOT_LEADER_OR_FOLLOWER, "another broker leads the partition"));
     }
     return leaderEpoch.admits(wanted.currentLeaderEpoch())
-        ? LogReads.read(replica.whole(), wanted, reading, log().highWatermark(), bytes.committed())
+        ? LogReads.read(replica.whole(), wanted, reading, log().highWatermark())
         : leaderEpoch.refuse(wanted.currentLeaderEpoch());
   }
 
+  @Deprecated
   @Override
   public CompletionStage<Long> whenReadable(WaitTicket ticket, long mark, Reader reader) {
-    return bytes.committed() > mark
-        ? CompletableFuture.completedStage(bytes.committed())
-        : consumers.add(ticket);
+    return tickets.add(ticket, mark, () -> log().highWatermark(), consumers, world.shard());
   }
 
   @Internal
@@ -441,15 +426,16 @@ public final class PartitionFollower implements Role {
     consumers.signal();
   }
 
+  @Deprecated
   @Override
   public void forget(WaitTicket ticket) {
-    consumers.remove(ticket);
+    tickets.remove(ticket);
   }
 
   @Override
   public void release(RuntimeException why) {
-    onChange();
-    consumers.fail(why);
+    signal();
+    tickets.fail(why);
   }
 
   @Override

@@ -2,6 +2,7 @@ package io.barnabas.replication;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LeaderEpochs.EpochEnd;
@@ -27,12 +28,6 @@ import org.jspecify.annotations.Nullable;
  * io.barnabas.log.LogException} and {@link io.barnabas.record.InvalidBatchException}.
  */
 public final class PartitionLeader implements Role {
-  /**
-   * What a marker counts for: it may make any number of earlier records readable, so whoever waits
-   * has to look whether there are enough.
-   */
-  static final int MARKER_BYTES = 1 << 30;
-
   private final Replica replica;
   private final Clock clock;
   private final LeaderEpoch leaderEpoch;
@@ -41,7 +36,7 @@ public final class PartitionLeader implements Role {
   private final InSyncReplicas inSync;
   private final OffsetWaiters commits;
   private final OffsetWaiters deletions;
-  private final ByteMarks bytes;
+  private final TicketWaits tickets = new TicketWaits();
   private final DataWaiters consumers = new DataWaiters();
   private final DataWaiters followers = new DataWaiters(this::onDisarmed);
   private final FollowerFeed feed;
@@ -58,7 +53,6 @@ public final class PartitionLeader implements Role {
     this.leaderEpoch = new LeaderEpoch(terms.assignment().leaderEpoch());
     this.sendsToNearest = world.sendsToNearest();
     this.bounds = new EpochBounds(replica, leaderEpoch.number());
-    this.bytes = ByteMarks.of(log());
     this.feed = new FollowerFeed(replica, followers);
     this.commits = new OffsetWaiters(world, "written, but not by all replicas in sync in time");
     this.deletions = new OffsetWaiters(world, "deleted, but not by all replicas in time");
@@ -77,7 +71,7 @@ public final class PartitionLeader implements Role {
         new LeaderIsolation(world, inSync, followers, commits, replica::presumeDeposed);
     this.proof =
         new LeadershipProof(
-            world.shard(), inSync, isolation, () -> followers.complete(feed.mark() + MARKER_BYTES));
+            world.shard(), inSync, isolation, followers::signal);
     this.reads = new LeaderReads(replica, this, leaderEpoch, bounds, inSync, feed, isolation);
     this.mirror = MirrorLog.update(null, replica, this);
     advance();
@@ -128,9 +122,6 @@ public final class PartitionLeader implements Role {
       return;
     }
     signal();
-    if (bytes.onCommitted(log.highWatermark())) {
-      consumers.complete(bytes.committed());
-    }
     commits.complete(log.highWatermark());
     if (sendsToNearest) {
       // Consumers read there up to where the followers know it to be committed.
@@ -177,7 +168,7 @@ public final class PartitionLeader implements Role {
    */
   public CompletionStage<AppendResult> append(ByteBuffer batches, Acknowledgement acks) {
     return append(
-        batches.remaining(), acks, () -> log().append(batches, leaderEpoch(), AppendOrigin.CLIENT));
+        acks, () -> log().append(batches, leaderEpoch(), AppendOrigin.CLIENT));
   }
 
   /**
@@ -187,7 +178,7 @@ public final class PartitionLeader implements Role {
   public CompletionStage<AppendResult> appendVerified(
       ByteBuffer batch, Acknowledgement acks, Verification verification) {
     return append(
-        batch.remaining(), acks, () -> log().appendVerified(batch, leaderEpoch(), verification));
+        acks, () -> log().appendVerified(batch, leaderEpoch(), verification));
   }
 
   /**
@@ -195,12 +186,7 @@ public final class PartitionLeader implements Role {
    * {@link #append}, the buffer is the log's until then.
    */
   public CompletionStage<AppendResult> appendAsCoordinator(ByteBuffer batch) {
-    return appendAsCoordinator(batch, batch.remaining());
-  }
-
-  private CompletionStage<AppendResult> appendAsCoordinator(ByteBuffer batch, int countedBytes) {
     return append(
-        countedBytes,
         Acknowledgement.of(RequiredAcks.ALL),
         () -> log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR));
   }
@@ -220,14 +206,11 @@ public final class PartitionLeader implements Role {
     ByteBuffer batch =
         new EndTransactionMarker(marker.committed(), marker.coordinatorEpoch())
             .toBatch(marker.producerId(), marker.producerEpoch(), clock.wallMs());
-    return appendAsCoordinator(batch, MARKER_BYTES);
+    return appendAsCoordinator(batch);
   }
 
-  /**
-   * @param countedBytes how much more there is for who waits
-   */
   private CompletionStage<AppendResult> append(
-      int countedBytes, Acknowledgement acks, Supplier<CompletionStage<AppendResult>> append) {
+      Acknowledgement acks, Supplier<CompletionStage<AppendResult>> append) {
     if (mirror != null) {
       return mirror.refuse();
     }
@@ -235,7 +218,7 @@ public final class PartitionLeader implements Role {
     if (refusal != null) {
       return CompletableFuture.failedStage(refusal);
     }
-    CompletionStage<AppendResult> written = announce(append.get(), countedBytes);
+    CompletionStage<AppendResult> written = announce(append.get());
     // Who is asked only then: a partition that was alone may have been given to others meanwhile.
     return acks.required() != RequiredAcks.ALL
         ? written
@@ -254,12 +237,14 @@ public final class PartitionLeader implements Role {
     return required == RequiredAcks.ALL && inSync.isBelowMinimum() ? inSync.tooFew() : null;
   }
 
-  /** Tells followers and consumers of an append. */
-  CompletionStage<AppendResult> announce(CompletionStage<AppendResult> append, int countedBytes) {
+  /** Tells followers of an append. */
+  CompletionStage<AppendResult> announce(CompletionStage<AppendResult> append) {
     CompletionStage<AppendResult> written =
         append.thenApply(
             result -> {
-              onAppended(result, countedBytes);
+if (!result.duplicate()) {
+feed.onWritten(result.lastOffset());
+}
               return whole().withStart(result);
             });
     if (inSync.size() > 1) {
@@ -267,20 +252,6 @@ public final class PartitionLeader implements Role {
       replica.appendTimer.onAppend(log());
     }
     return written;
-  }
-
-  long uncommittedBytes() {
-    return bytes.written() - bytes.committed();
-  }
-
-  private void onAppended(AppendResult result, int sizeBytes) {
-    if (!result.duplicate()) {
-      bytes.onWritten(result.lastOffset(), sizeBytes, log().highWatermark());
-      feed.onWritten(result.lastOffset(), sizeBytes);
-      if (bytes.committed() == bytes.written()) {
-        consumers.complete(bytes.committed());
-      }
-    }
   }
 
   private CompletionStage<AppendResult> whenCommitted(AppendResult result, Acknowledgement acks) {
@@ -338,20 +309,19 @@ public final class PartitionLeader implements Role {
     return reads.unlessAwaited(offset, read);
   }
 
-  long mark(Reader reader) {
-    return reader.isFollower() ? feed.mark() : bytes.committed();
-  }
-
+  @Deprecated
   @Override
   public CompletionStage<Long> whenReadable(WaitTicket ticket, long mark, Reader reader) {
-    if (reader.isFollower() && proof.awaits(reader.brokerId())) {
-      return CompletableFuture.completedStage(mark + MARKER_BYTES);
-    }
-    long readable = mark(reader);
-    if (readable > mark) {
-      return CompletableFuture.completedStage(readable);
-    }
-    return reader.isFollower() ? followers.add(ticket) : consumers.add(ticket);
+    Shard shard = replica.world().shard();
+    return reader.isFollower()
+        ? tickets.add(ticket, mark, () -> log().writtenOffset(), followers, shard)
+        : tickets.add(ticket, mark, () -> log().highWatermark(), consumers, shard);
+  }
+
+  /** Arms a subscription for the next change of what consumers can read. */
+  @Internal
+  public void watch(Subscription subscription) {
+    consumers.arm(subscription);
   }
 
   @Internal
@@ -398,17 +368,16 @@ public final class PartitionLeader implements Role {
     followers.signal();
   }
 
+  @Deprecated
   @Override
   public void forget(WaitTicket ticket) {
-    consumers.remove(ticket);
-    isolation.onHeard(followers.activeNs(clock.monotonicNs()));
-    followers.remove(ticket);
+    tickets.remove(ticket);
   }
 
   @Override
   public void release(RuntimeException why) {
-    consumers.fail(why);
-    followers.fail(why);
+    signal();
+    tickets.fail(why);
     commits.fail(why);
     deletions.fail(why);
     proof.fail(why);

@@ -250,7 +250,7 @@ public final class Replica {
   /** Reads up to the written offset, whatever the role is. */
   @Internal
   public CompletionStage<ReplicaRead> readStored(FetchPartition wanted) {
-    return LogReads.read(new WholeLog(log), wanted, Reading.AS_STORED, log.writtenOffset(), 0);
+    return LogReads.read(new WholeLog(log), wanted, Reading.AS_STORED, log.writtenOffset());
   }
 
   /** A follower may have the records below an offset, though they are not written here yet. */

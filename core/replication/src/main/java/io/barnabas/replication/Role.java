@@ -18,7 +18,10 @@ public sealed interface Role permits PartitionLeader, PartitionFollower {
   /**
    * Completes with a new mark when more can be read than at the mark; at once if that is so
    * already. Fails when the partition goes away.
+   *
+   * @deprecated the broker waits by {@link #subscribe}
    */
+  @Deprecated
   CompletionStage<Long> whenReadable(WaitTicket ticket, long mark, Reader reader);
 
   /** Arms a subscription, in the same turn as the read that it belongs to. */
@@ -29,7 +32,12 @@ public sealed interface Role permits PartitionLeader, PartitionFollower {
   @Internal
   void signal();
 
-  /** Takes a wait back; its stage never completes. */
+  /**
+   * Takes a wait back; its stage never completes.
+   *
+   * @deprecated with {@link #whenReadable}
+   */
+  @Deprecated
   void forget(WaitTicket ticket);
 
   /** Ends all waits: this broker has the role no more, or can't fill it. */

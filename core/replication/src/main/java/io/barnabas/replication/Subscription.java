@@ -4,7 +4,7 @@ import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fetch session's registration at one replica. A read arms it, and the first change after that
+ * A fetch session's or a share partition's registration at one replica. A read arms it, and the first change after that
  * fires it, so a partition costs one message for each read and nothing while it is idle. To be used
  * on the partition's shard.
  */
@@ -40,7 +40,9 @@ public abstract class Subscription {
   protected abstract void onNews();
 
   /** When the session last had a request under way; the given time if it has one now. */
-  protected abstract long activeNs(long nowNs);
+  protected long activeNs(long nowNs) {
+    return nowNs;
+  }
 
   /** Ends it for good: a read that still waits for its log does not arm it again. */
   public final void cancel() {

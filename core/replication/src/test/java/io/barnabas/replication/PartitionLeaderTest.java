@@ -39,6 +39,7 @@ class PartitionLeaderTest {
     return leader.read(wanted, Reading.AS_STORED, CONSUMER);
   }
 
+  @SuppressWarnings("deprecation") // released
   private CompletableFuture<Long> wait(WaitTicket ticket, long mark) {
     return leader.whenReadable(ticket, mark, CONSUMER).toCompletableFuture();
   }
@@ -74,11 +75,18 @@ class PartitionLeaderTest {
   }
 
   @Test
-  void the_end_of_a_transaction_has_those_look_who_wait_for_many_bytes() {
-    CompletableFuture<Long> wait = wait(new WaitTicket(), 0);
+  void the_end_of_a_transaction_fires_the_subscriptions() {
+    CompletableFuture<Long> news = new CompletableFuture<>();
+    leader.watch(
+        new Subscription() {
+          @Override
+          protected void onNews() {
+            news.complete(leader.log().lastStableOffset());
+          }
+        });
     cluster.await(leader.appendMarker(new TransactionMarker(7, (short) 2, true, 3, false)));
 
-    assertThat(wait.join()).isGreaterThan(1 << 20);
+    assertThat(news).isCompletedWithValue(1L);
   }
 
   @Test
@@ -128,12 +136,12 @@ class PartitionLeaderTest {
 
     cluster.await(append(RequiredAcks.LEADER));
 
-    assertThat(wait).isDone();
-    assertThat(wait.join()).isGreaterThan(mark);
+    assertThat(cluster.await(wait)).isGreaterThan(mark);
     assertThat(wait(new WaitTicket(), mark)).isDone();
   }
 
   @Test
+  @SuppressWarnings("deprecation") // released
   void a_wait_that_was_taken_back_never_ends_and_a_released_one_fails() {
     WaitTicket forgotten = new WaitTicket();
     CompletableFuture<Long> wait = wait(forgotten, 0);

@@ -19,6 +19,9 @@ class FetchSessionsTest {
   private final FetchSessions sessions =
       new FetchSessions(clock, new Counting(), 2, Long.MAX_VALUE);
 
+  /** What the last request reads, in its order. */
+  private List<SessionPartition> read = List.of();
+
   private static final class SteppedClock implements Clock {
     long ns;
 
@@ -56,8 +59,25 @@ class FetchSessionsTest {
   }
 
   private FetchContext begin(int sessionId, int epoch, FetchPartition... partitions) {
-    return sessions.begin(
-        new FetchSessionRequest(sessionId, epoch, false, List.of(partitions), List.of()));
+    return begin(
+        sessions, new FetchSessionRequest(sessionId, epoch, false, List.of(partitions), List.of()));
+  }
+
+  private FetchContext begin(FetchSessions in, FetchSessionRequest request) {
+    FetchContext context = in.begin(request, null, false);
+    context.assume(new Object()); // so that all partitions are due
+    read = context.takeDue().stream().sorted(SessionPartition.IN_TURN).toList();
+    return context;
+  }
+
+  private List<FetchPartition> served() {
+    return read.stream().map(SessionPartition::wanted).toList();
+  }
+
+  private boolean tells(FetchContext context, int partition, PartitionNews news) {
+    SessionPartition entry =
+        read.stream().filter(it -> it.wanted().key().equals(key(partition))).findAny().orElseThrow();
+    return context.tells(entry, news, 0, false);
   }
 
   @Test
@@ -65,75 +85,77 @@ class FetchSessionsTest {
     FetchContext context = begin(0, 0, at(0, 5), at(1, 5));
 
     assertThat(context.sessionId()).isPositive();
-    assertThat(context.tells(key(0), NOTHING_NEW)).isTrue();
+    assertThat(tells(context, 0, NOTHING_NEW)).isTrue();
     assertThat(sessions.size()).isEqualTo(1);
   }
 
   @Test
   void an_incremental_fetch_reads_all_partitions_and_tells_what_changed() {
     FetchContext full = begin(0, 0, at(0, 5), at(1, 5));
-    full.tells(key(0), NOTHING_NEW);
-    full.tells(key(1), NOTHING_NEW);
+    tells(full, 0, NOTHING_NEW);
+    tells(full, 1, NOTHING_NEW);
 
     FetchContext next = begin(full.sessionId(), 1, at(0, 7));
 
-    assertThat(next.partitions()).containsExactly(at(0, 7), at(1, 5));
-    assertThat(next.tells(key(0), NOTHING_NEW)).isFalse();
-    assertThat(next.tells(key(1), new PartitionNews(false, false, false, 11, 0))).isTrue();
+    assertThat(served()).containsExactly(at(0, 7), at(1, 5));
+    assertThat(tells(next, 0, NOTHING_NEW)).isFalse();
+    assertThat(tells(next, 1, new PartitionNews(false, false, false, 11, 0))).isTrue();
   }
 
   @Test
   void a_follower_that_repeats_a_partition_is_told_again() {
     FetchPartition followed = new FetchPartition(key(0), 3, 10, 3, 0, 1024);
     FetchContext full = begin(0, 0, followed, at(1, 10));
-    full.tells(key(0), NOTHING_NEW);
-    full.tells(key(1), NOTHING_NEW);
+    tells(full, 0, NOTHING_NEW);
+    tells(full, 1, NOTHING_NEW);
 
     FetchContext next = begin(full.sessionId(), 1, followed, at(1, 10));
 
-    assertThat(next.tells(key(0), NOTHING_NEW)).isTrue();
-    assertThat(next.tells(key(1), NOTHING_NEW)).isFalse();
-    assertThat(begin(full.sessionId(), 2).tells(key(0), NOTHING_NEW)).isFalse();
+    assertThat(tells(next, 0, NOTHING_NEW)).isTrue();
+    assertThat(tells(next, 1, NOTHING_NEW)).isFalse();
+    assertThat(tells(begin(full.sessionId(), 2), 0, NOTHING_NEW)).isFalse();
   }
 
   @Test
   void records_and_errors_are_always_told() {
     FetchContext full = begin(0, 0, at(0, 5), at(1, 5));
-    full.tells(key(0), RECORDS);
-    full.tells(key(1), ERROR);
+    tells(full, 0, RECORDS);
+    tells(full, 1, ERROR);
 
     FetchContext next = begin(full.sessionId(), 1);
 
-    assertThat(next.tells(key(0), RECORDS)).isTrue();
-    assertThat(next.tells(key(1), ERROR)).isTrue();
+    assertThat(tells(next, 0, RECORDS)).isTrue();
+    assertThat(tells(next, 1, ERROR)).isTrue();
   }
 
   @Test
   void the_end_of_an_error_is_told() {
     FetchContext full = begin(0, 0, at(0, 5));
-    full.tells(key(0), NOTHING_NEW);
-    begin(full.sessionId(), 1).tells(key(0), ERROR);
+    tells(full, 0, NOTHING_NEW);
+    tells(begin(full.sessionId(), 1), 0, ERROR);
 
-    assertThat(begin(full.sessionId(), 2).tells(key(0), NOTHING_NEW)).isTrue();
+    assertThat(tells(begin(full.sessionId(), 2), 0, NOTHING_NEW)).isTrue();
   }
 
   @Test
   void a_partition_that_had_records_goes_behind_the_others() {
     FetchContext full = begin(0, 0, at(0, 5), at(1, 5));
-    full.tells(key(0), RECORDS);
-    full.tells(key(1), NOTHING_NEW);
+    tells(full, 0, RECORDS);
+    tells(full, 1, NOTHING_NEW);
 
-    assertThat(begin(full.sessionId(), 1).partitions()).containsExactly(at(1, 5), at(0, 5));
+    begin(full.sessionId(), 1);
+
+    assertThat(served()).containsExactly(at(1, 5), at(0, 5));
   }
 
   @Test
   void forgotten_partitions_are_read_no_more_and_an_empty_session_ends() {
     FetchContext full = begin(0, 0, at(0, 5));
     FetchContext next =
-        sessions.begin(
+        begin(sessions, 
             new FetchSessionRequest(full.sessionId(), 1, false, List.of(), List.of(key(0))));
 
-    assertThat(next.partitions()).isEmpty();
+    assertThat(served()).isEmpty();
     assertThat(next.sessionId()).isZero();
     assertThat(sessions.size()).isZero();
   }
@@ -145,7 +167,7 @@ class FetchSessionsTest {
     assertThat(begin(id + 1000, 1).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
     assertThat(begin(id, 2).error()).isEqualTo(ErrorCode.INVALID_FETCH_SESSION_EPOCH);
     FetchSessionRequest byId = new FetchSessionRequest(id, 1, true, List.of(), List.of());
-    assertThat(sessions.begin(byId).error()).isEqualTo(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
+    assertThat(begin(sessions, byId).error()).isEqualTo(ErrorCode.FETCH_SESSION_TOPIC_ID_ERROR);
   }
 
   @Test
@@ -173,22 +195,22 @@ class FetchSessionsTest {
     FetchSessions small = new FetchSessions(clock, new Counting(), 100, 3 * 256);
     FetchSessionRequest two =
         new FetchSessionRequest(0, 0, false, List.of(at(0, 0), at(1, 0)), List.of());
-    int id = small.begin(two).sessionId();
+    int id = begin(small, two).sessionId();
 
-    FetchContext sessionless = small.begin(two);
+    FetchContext sessionless = begin(small, two);
     assertThat(sessionless.sessionId()).isZero();
-    assertThat(sessionless.partitions()).hasSize(2);
+    assertThat(served()).hasSize(2);
     FetchSessionRequest more =
         new FetchSessionRequest(id, 1, false, List.of(at(2, 0), at(3, 0)), List.of());
-    assertThat(small.begin(more).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
-    assertThat(small.begin(two).sessionId()).isPositive();
+    assertThat(begin(small, more).error()).isEqualTo(ErrorCode.FETCH_SESSION_ID_NOT_FOUND);
+    assertThat(begin(small, two).sessionId()).isPositive();
   }
 
   @Test
   void the_high_watermark_is_told_again_in_a_new_leader_epoch() {
     FetchContext full = begin(0, 0, at(0, 5));
-    full.tells(key(0), NOTHING_NEW);
+    tells(full, 0, NOTHING_NEW);
     FetchContext next = begin(full.sessionId(), 1, new FetchPartition(key(0), 4, 5, -1, -1, 1024));
-    assertThat(next.tells(key(0), NOTHING_NEW)).isTrue();
+    assertThat(tells(next, 0, NOTHING_NEW)).isTrue();
   }
 }

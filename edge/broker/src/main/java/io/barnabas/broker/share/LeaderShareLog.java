@@ -13,9 +13,8 @@ import io.barnabas.log.TimestampedOffset;
 import io.barnabas.log.integrity.ReadCheck;
 import io.barnabas.log.read.ReadResult;
 import io.barnabas.replication.PartitionLeader;
-import io.barnabas.replication.Reader;
 import io.barnabas.replication.Reading;
-import io.barnabas.replication.WaitTicket;
+import io.barnabas.replication.Subscription;
 import io.barnabas.replication.WholeLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -35,7 +34,13 @@ final class LeaderShareLog implements ShareLog {
   private final Shard shard;
   private final PartitionLeader leader;
   private final ReadMemory memory;
-  private final WaitTicket ticket = new WaitTicket();
+  private final Subscription subscription =
+      new Subscription() {
+        @Override
+        protected void onNews() {
+          shard.execute(LeaderShareLog.this::onGrown);
+        }
+      };
   private @Nullable Runnable onGrowth;
   private long retryNs = Long.MIN_VALUE;
 
@@ -183,11 +188,7 @@ final class LeaderShareLog implements ShareLog {
     boolean isWatching = onGrowth != null;
     onGrowth = task;
     if (!isWatching) {
-      // No mark is above this one, so it waits for the next commit.
-      Stages.watch(
-          leader
-              .whenReadable(ticket, Long.MAX_VALUE, Reader.CONSUMER)
-              .whenCompleteAsync((_, _) -> onGrown(), shard));
+      leader.watch(subscription);
     }
   }
 
@@ -202,6 +203,6 @@ final class LeaderShareLog implements ShareLog {
   @Override
   public void stopWatching() {
     onGrowth = null;
-    leader.forget(ticket);
+    subscription.disarm();
   }
 }
