@@ -43,6 +43,10 @@ final class DataWaiters {
     onDisarmed.accept(subscription);
   }
 
+  boolean isEmpty() {
+    return first == null;
+  }
+
   /** Fires the subscriptions. */
   void signal() {
     for (Subscription it = first; it != null; it = first) {

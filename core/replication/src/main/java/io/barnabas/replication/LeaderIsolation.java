@@ -68,7 +68,6 @@ final class LeaderIsolation {
 
   /** The only replica in sync has no successor, and serves on. */
   boolean isIsolated() {
-
     boolean isIsolated =
         isDeposed
             || (inSync.size() > 1 && world.inSyncChanges().isOutOfTouch() && areFollowersSilent());

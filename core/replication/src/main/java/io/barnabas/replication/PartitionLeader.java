@@ -68,7 +68,7 @@ public final class PartitionLeader implements Role {
             });
     inSync.setMinimum(terms.minInsyncReplicas());
     this.isolation =
-        new LeaderIsolation(world, inSync, followers, commits, replica::presumeDeposed);
+        new LeaderIsolation(world, inSync, followers, commits, this::onIsolated);
     this.proof =
         new LeadershipProof(
             world.shard(), inSync, isolation, followers::signal);
@@ -398,6 +398,19 @@ feed.onWritten(result.lastOffset());
   public void onDeposed() {
     isolation.onDeposed();
     signal();
+  }
+
+  /** Tells the waiting consumers if this leader is isolated. Else only a request finds that out. */
+  @Internal
+  public void checkIsolation() {
+    if (!consumers.isEmpty()) {
+      isolation.isIsolated();
+    }
+  }
+
+  private void onIsolated() {
+    replica.presumeDeposed();
+    consumers.signal();
   }
 
   /** Asks for another in-sync set if a follower has lacked something for too long. */

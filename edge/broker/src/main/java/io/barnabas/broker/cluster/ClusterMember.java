@@ -313,6 +313,7 @@ public final class ClusterMember {
             epoch -> {
               if (!config.cluster().isAlone()) {
                 directories.start(epoch, () -> identity.describe(advertised, run));
+                heartbeats.whileOverdue(local.partitions()::checkIsolation);
               }
               return heartbeats.start(epoch, directories::failed);
             })

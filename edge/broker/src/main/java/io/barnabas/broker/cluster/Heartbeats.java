@@ -35,6 +35,8 @@ final class Heartbeats {
   /** While something is waited for: records on their way, or leaders that are elected. */
   private static final long SOON_MS = 10;
 
+  private static final long OVERDUE_CHECK_MS = 250;
+
   /** Partitions that can't be handed over in this time have no other replica that could lead. */
   private static final long MAX_LEAVE_MS = 5_000;
 
@@ -104,6 +106,19 @@ final class Heartbeats {
   /** Whether the controller has taken none for a whole session. Any thread. */
   boolean areOverdue() {
     return !isLocal && home.clock().monotonicNs() - takenNs > sessionNs;
+  }
+
+  /** From now on runs an action again and again while the heartbeats are overdue. */
+  void whileOverdue(Runnable action) {
+    Supplier<CompletionStage<Long>> check =
+        () -> {
+          if (areOverdue()) {
+            action.run();
+          }
+          long leftMs = TimeUnit.NANOSECONDS.toMillis(sessionNs) - silenceMs();
+          return CompletableFuture.completedStage(leftMs >= 0 ? leftMs + 1 : OVERDUE_CHECK_MS);
+        };
+    tasks.loop("isolation check", Backoff.fixed(OVERDUE_CHECK_MS), check).runIn(OVERDUE_CHECK_MS);
   }
 
   /** How long ago the controller took the last one. Any thread. */

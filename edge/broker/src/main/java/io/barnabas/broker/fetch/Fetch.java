@@ -60,8 +60,7 @@ public final class Fetch {
       Reading reading,
       Requester requester,
       Object permissions,
-      boolean isReplaced,
-      long isolationCheck) {}
+      boolean isReplaced) {}
 
   /**
    * Answers fetch requests.
@@ -167,18 +166,10 @@ public final class Fetch {
    * @param permissions equal in two requests of a requester only if they may read the same
    */
   private void read(FetchContext context, Object permissions) {
-    // A leader finds out that it is isolated only when it is read.
-    long isolationCheck =
-        !isOfBroker() && partitions.isOutOfTouch(call.shard()) ? call.receivedNs() : Long.MIN_VALUE;
     context.assume(
-        new Conditions(
-            reader,
-            limits.reading(),
-            call.info().requester(),
-            permissions,
-            isReplaced(),
-            isolationCheck));
-    // A fetch that gathers bytes may come to hold every partition.
+        new Conditions(reader, limits.reading(), call.info().requester(), permissions, isReplaced()));
+    // A fetch that gathers bytes may come to hold every partition. Other fetches end with their
+    // first records, and the sessions' memory bounds how many partitions can wake at once.
     int count = Math.max(context.dueCount(), limits.minBytes() > 1 ? context.partitionCount() : 0);
     if (count <= FetchQueue.FEW_PARTITIONS || reader.isFollower()) {
       execution(context, () -> {}).start();

@@ -4,6 +4,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Role;
 import java.util.ArrayList;
 import java.util.List;
@@ -102,10 +103,10 @@ public final class Partitions {
     return shards.get(asker.index()).directoryCount() > 1;
   }
 
-  /** Whether the controller is silent, so that a leader here may find itself isolated. */
+  /** While the controller is silent: has leaders that are isolated tell their waiting consumers. */
   @Internal
-  public boolean isOutOfTouch(Shard asker) {
-    return shards.get(asker.index()).world.inSyncChanges().isOutOfTouch();
+  public void checkIsolation() {
+    orderAll(owner -> owner.leaders().forEach(PartitionLeader::checkIsolation));
   }
 
   /** All shards, in the order of their indexes. */

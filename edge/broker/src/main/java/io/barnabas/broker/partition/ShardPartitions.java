@@ -47,7 +47,7 @@ public final class ShardPartitions {
   private static final Logger LOG = LoggerFactory.getLogger(ShardPartitions.class);
 
   private final Shard shard;
-  final ReplicaWorld world;
+  private final ReplicaWorld world;
   private final Tasks tasks;
   private final Map<TopicPartition, HostedPartition> partitions = new HashMap<>();
   private final ActivePartitions active = new ActivePartitions(partitions.values());

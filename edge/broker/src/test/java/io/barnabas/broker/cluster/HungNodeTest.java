@@ -14,6 +14,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.MetadataRequest;
@@ -199,6 +200,24 @@ class HungNodeTest {
                 .errorCode())
         .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
     assertThat(nowMs() - startMs).isLessThan(3_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {1, 2, 3})
+  void anIsolatedLeaderEndsTheWaitOfAnIdleConsumer(int isolated) {
+    start(Map.of());
+    WireClient client = cluster.connect(isolated);
+    FetchRequest request =
+        Fetching.of("orders", Fetching.from(isolated - 1, 0)).minBytes(1).maxWaitMs(60_000);
+    client.send(Fetching.VERSION, request);
+    pass(1_000);
+
+    isolate(isolated);
+    pass(3_000);
+
+    assertThat(client.hasAnswer()).isTrue();
+    assertThat(Fetching.only(client.receive(Fetching.VERSION, request)).errorCode())
+        .isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
   }
 
   private void isolate(int node) {
