@@ -48,6 +48,9 @@ public final class HostedSessions {
    */
   public CompletionStage<Runnable> acknowledge(Call<?> call, Member member, int epoch) {
     long connectionId = call.connection().id();
+    if (epoch == ShareSessions.CLOSING_EPOCH) {
+      partitions.closeWaits(call.shard(), connectionId);
+    }
     return ask(
         call,
         member,

@@ -26,6 +26,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.PartitionLeader;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -38,16 +39,23 @@ final class ShardShares implements PartitionListener {
   /** One that nobody has used between two sweeps is closed; its state is stored. */
   private static final long SWEEP_INTERVAL_MS = 60_000;
 
+  /** Nothing announces a group's new settings, or lock memory that has become free. */
+  private static final long RECHECK_INTERVAL_MS = 500;
+
   private final ShareWorld world;
   private final ReadMemory readMemory;
   private final Map<TopicPartition, Map<String, SharePartition>> open = new LinkedHashMap<>();
   private final Set<SharePartition> used = new HashSet<>();
+  private final Map<Long, ShareWaits> waits = new HashMap<>();
   private final Task sweeper;
+  private final Task rechecker;
 
   ShardShares(ShareWorld world) {
     this.world = world;
     this.readMemory = new ReadMemory(world.shard());
-    sweeper = new Tasks(world.shard()).timer("idle share partitions", this::sweep);
+    Tasks tasks = new Tasks(world.shard());
+    sweeper = tasks.timer("idle share partitions", this::sweep);
+    rechecker = tasks.timer("waiting share fetches", this::recheck);
   }
 
   ShareWorld world() {
@@ -56,6 +64,11 @@ final class ShardShares implements PartitionListener {
 
   ReadMemory readMemory() {
     return readMemory;
+  }
+
+  /** Of this shard's connections, by their ids. */
+  Map<Long, ShareWaits> waits() {
+    return waits;
   }
 
   @Nullable SharePartition find(TopicPartition partition, String groupId) {
@@ -82,6 +95,7 @@ final class ShardShares implements PartitionListener {
     open.computeIfAbsent(partition, _ -> new LinkedHashMap<>()).put(key.groupId(), opened);
     used.add(opened);
     sweeper.runWithin(SWEEP_INTERVAL_MS);
+    rechecker.runWithin(RECHECK_INTERVAL_MS);
     return opened;
   }
 
@@ -100,6 +114,11 @@ final class ShardShares implements PartitionListener {
         new RefusedException(
             ErrorCode.NOT_LEADER_OR_FOLLOWER, partition + " is not led here any more");
     List.copyOf(open.getOrDefault(partition, Map.of()).values()).forEach(it -> it.close(why));
+  }
+
+  private void recheck() {
+    open.values().forEach(groups -> groups.values().forEach(SharePartition::wake));
+    rechecker.runIn(open.isEmpty() ? Task.IDLE : RECHECK_INTERVAL_MS);
   }
 
   private void sweep() {

@@ -1,10 +1,12 @@
 package io.barnabas.broker.share;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.request.Call;
 import io.barnabas.broker.share.SharePartitions.Target;
 import io.barnabas.coordinator.share.delivery.Acquired;
 import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.delivery.SharePartition;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Defects;
@@ -36,6 +38,7 @@ public final class ShareFetchExecution {
 
   private final SharePartitions partitions;
   private final Shard shard;
+  private final ShareWaits waits;
   private final ReadMemory memory;
   private final Demand demand;
   private final int maxBytes;
@@ -43,10 +46,10 @@ public final class ShareFetchExecution {
   private final CompletableFuture<Result> done = new CompletableFuture<>();
   private final Queue<Target> toRead = new ArrayDeque<>();
   private final List<Target> empty = new ArrayList<>();
-  private final Set<Target> awaited = new LinkedHashSet<>();
   private final Set<Target> unverified = new LinkedHashSet<>();
   private final Map<Target, Integer> measured = new LinkedHashMap<>();
   private int minBytes;
+  private boolean mayWait;
   private boolean hasEnough;
   private boolean isMeasureScheduled;
   private Timers.@Nullable Timer timer;
@@ -57,13 +60,30 @@ public final class ShareFetchExecution {
   private boolean isStopped;
 
   /**
+   * A fetch that has not begun, and knows nothing of earlier ones.
+   *
+   * @deprecated the broker names the call, whose connection keeps its waits
+   */
+  @Deprecated
+  public ShareFetchExecution(SharePartitions partitions, Shard shard, Demand demand) {
+    this(partitions, shard, new ShareWaits(partitions, shard).close(), demand);
+  }
+
+  /**
    * A fetch that has not begun.
    *
    * @param demand for all partitions together
    */
-  public ShareFetchExecution(SharePartitions partitions, Shard shard, Demand demand) {
+  @Internal
+  public ShareFetchExecution(SharePartitions partitions, Call<?> call, Demand demand) {
+    this(partitions, call.shard(), partitions.waitsOf(call), demand);
+  }
+
+  private ShareFetchExecution(
+      SharePartitions partitions, Shard shard, ShareWaits waits, Demand demand) {
     this.partitions = partitions;
     this.shard = shard;
+    this.waits = waits;
     this.memory = partitions.on(shard).readMemory();
     this.demand = demand;
     this.maxBytes = Math.clamp(demand.maxBytes(), 1, memory.maxReadBytes());
@@ -77,9 +97,11 @@ public final class ShareFetchExecution {
   public CompletionStage<Result> start(
       List<Target> targets, List<Target> newInSession, int minBytes, long maxWaitMs) {
     this.minBytes = Math.min(minBytes, maxBytes);
-    toRead.addAll(targets);
     unverified.addAll(newInSession);
-    isStopped |= maxWaitMs <= 0 || targets.isEmpty();
+    mayWait = maxWaitMs > 0;
+    // A wake-up may be on its way, or another member's turn: who can't wait has to look.
+    toRead.addAll(waits.begin(this, targets, it -> !mayWait || unverified.contains(it)));
+    isStopped |= !mayWait || targets.isEmpty();
     if (!isStopped) {
       timer = shard.timers().schedule(maxWaitMs, this::stop);
     }
@@ -128,7 +150,7 @@ public final class ShareFetchExecution {
       } else if (isStopped || isFull() || records > 0 || !result.failures().isEmpty()) {
         end();
       } else if (!empty.isEmpty()) {
-        await(empty.removeLast());
+        waits.add(this, empty.removeLast());
       } else {
         hasEnough = false;
         measureAgainSoon();
@@ -213,29 +235,23 @@ public final class ShareFetchExecution {
     memory.hold(acquired.batches().remaining());
   }
 
-  private void await(Target target) {
-    awaited.add(target);
-    Stages.whenDone(
-        partitions.whenAvailable(shard, target, this),
-        (_, failure) -> {
-          if (done.isDone()) {
-            return;
-          }
-          awaited.remove(target);
-          if (failure == null) {
-            toRead.add(target);
-          } else {
-            result.failures().put(target, Failure.of(failure));
-          }
-          advance();
-        });
+  void onWoken(Target target, @Nullable Throwable failure) {
+    if (failure == null) {
+      toRead.add(target);
+    } else {
+      result.failures().put(target, Failure.of(failure));
+    }
+    advance();
   }
 
   private void end() {
     if (timer != null) {
       timer.cancel();
     }
-    awaited.forEach(target -> tell(target, it -> it.forget(this)));
+    if (mayWait) {
+      empty.forEach(target -> waits.add(this, target));
+    }
+    waits.end(this);
     unverified.forEach(target -> tell(target, SharePartition::verify));
     memory.hold(-bytes);
     done.complete(result);

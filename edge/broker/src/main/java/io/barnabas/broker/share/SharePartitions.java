@@ -1,6 +1,7 @@
 package io.barnabas.broker.share;
 
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.request.Call;
 import io.barnabas.console.figures.ShareDeliveries;
 import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.delivery.Acquired;
@@ -87,6 +88,24 @@ public final class SharePartitions {
           }
           return found.acknowledge(memberId, ranges);
         });
+  }
+
+  /** Those of the call's connection. */
+  ShareWaits waitsOf(Call<?> call) {
+    Shard shard = call.shard();
+    long connectionId = call.connection().id();
+    ShareWaits waits =
+        on(shard).waits().computeIfAbsent(connectionId, _ -> new ShareWaits(this, shard));
+    call.onDisconnect(this, () -> closeWaits(shard, connectionId));
+    return waits;
+  }
+
+  /** To be called on the connection's shard. */
+  void closeWaits(Shard shard, long connectionId) {
+    ShareWaits waits = on(shard).waits().remove(connectionId);
+    if (waits != null) {
+      waits.close();
+    }
   }
 
   /** Ends a member's locks. */

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
@@ -218,6 +219,61 @@ class SimulatedShareGroupTest {
     members.forEach(it -> it.client.close());
     broker.runForMs(100);
     assertThat(broker.openExchanges()).isZero();
+  }
+
+  @Test
+  void whatComesBetweenTwoFetchesIsDeliveredByTheNext() {
+    Member member = new Member("a").join();
+    assertThat(member.fetch(1_000)).isEmpty();
+    produce(1, 1);
+    produce(3, 1);
+    broker.runForMs(100);
+
+    assertThat(member.fetch(1_000)).containsExactlyInAnyOrder("1:0-0/1", "3:0-0/1");
+    produce(1, 1);
+    assertThat(member.fetch(0)).containsExactly("1:1-1/1");
+  }
+
+  @Test
+  void membersBetweenTwoFetchesDoNotHoldUpOneThatWaits() {
+    for (int i = 0; i < 20; i++) {
+      assertThat(new Member("busy" + i).join().fetch(300)).isEmpty();
+    }
+    Member member = new Member("a").join();
+    member.client.send(2, member.request(30_000));
+    broker.runForMs(1_000);
+
+    produce(1, 1);
+    broker.runForMs(50);
+
+    assertThat(member.client.hasAnswer()).isTrue();
+  }
+
+  @Test
+  void aForgottenPartitionDeliversNothing() {
+    Member member = new Member("a").join();
+    member.fetch(1_000);
+    var forgotten = new ShareFetchRequest.ForgottenTopic().topicId(topicId).partitions(List.of(1));
+    ShareFetchRequest request =
+        member.request(1_000).topics(List.of()).forgottenTopicsData(List.of(forgotten));
+    member.client.send(2, request);
+    broker.runForMs(100);
+
+    produce(1, 1);
+
+    assertThat(deliveries(member.client.receive(2, request))).isEmpty();
+  }
+
+  @Test
+  void aWaitingFetchGetsWhatANewSettingReleases() {
+    configure("share.isolation.level", "read_committed");
+    assertThat(new TransactionalProducer(broker, "open").write("jobs", 1)).isEqualTo(ErrorCode.NONE);
+    Member member = new Member("a").join();
+    assertThat(member.fetch(1_000)).isEmpty();
+
+    configure("share.isolation.level", "read_uncommitted");
+
+    assertThat(member.fetch(1_000)).containsExactly("1:0-0/1");
   }
 
   @Test

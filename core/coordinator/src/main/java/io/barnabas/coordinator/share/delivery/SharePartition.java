@@ -2,6 +2,7 @@ package io.barnabas.coordinator.share.delivery;
 
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareProgress;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
@@ -38,6 +39,13 @@ public final class SharePartition {
   private final Task nextWake;
   private @Nullable LoadedPartition loaded;
   private int verifications;
+
+  /** A ticket whose wait goes on between its member's fetches. */
+  @Internal
+  public interface Waiter {
+    /** Whether a fetch is under way. Any thread. */
+    boolean isFetching();
+  }
 
   /**
    * Begins to load.
@@ -148,8 +156,12 @@ public final class SharePartition {
     waiters.remove(ticket);
   }
 
-  /** Wakes the fetch that has waited longest, for one batch would not do for all of them. */
-  private void wake() {
+  /**
+   * If there is work, wakes the fetch that has waited longest, for one batch would not do for all
+   * of them. Members ahead of it that are between two fetches hear of it too.
+   */
+  @Internal
+  public void wake() {
     if (tasks.isClosed() || waiters.isEmpty() || loaded == null || verifications > 0) {
       return;
     }
@@ -157,9 +169,13 @@ public final class SharePartition {
     if (!loaded.hasWork()) {
       return;
     }
-    Object first = waiters.keySet().iterator().next();
-    CompletableFuture<Void> woken = Objects.requireNonNull(waiters.remove(first));
-    world.shard().execute(() -> woken.complete(null));
+    boolean isTaken = false;
+    while (!isTaken && !waiters.isEmpty()) {
+      Object first = waiters.keySet().iterator().next();
+      isTaken = !(first instanceof Waiter waiter) || waiter.isFetching();
+      CompletableFuture<Void> woken = Objects.requireNonNull(waiters.remove(first));
+      world.shard().execute(() -> woken.complete(null));
+    }
     if (!waiters.isEmpty()) {
       nextWake.runWithin(WAKE_INTERVAL_MS);
     }
