@@ -17,7 +17,9 @@ import org.jspecify.annotations.Nullable;
  * Uncompressed records are read in place. Malformed input throws {@link InvalidBatchException}.
  */
 public final class RecordInput implements AutoCloseable {
-  private static final int FIRST_WINDOW_BYTES = 8 << 10;
+  /** As Kafka's for zstd, whose stream checks a frame's content size only if that fits. */
+  private static final int FIRST_WINDOW_BYTES = 16 << 10;
+
   private static final int MAX_WINDOW_BYTES = 256 << 10;
 
   private final CompressionType compression;

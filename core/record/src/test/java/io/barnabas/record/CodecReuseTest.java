@@ -1,5 +1,6 @@
 package io.barnabas.record;
 
+import static java.nio.ByteOrder.LITTLE_ENDIAN;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -132,6 +133,30 @@ class CodecReuseTest {
     for (int window = 0; window < 256; window++) {
       packed.put(5, (byte) window);
       assertThat(ours(zstd, packed)).isEqualTo(kafkas(zstd, packed));
+    }
+  }
+
+  @Test
+  void aWrongZstdContentSizeIsJudgedAsByKafka() {
+    CompressionType zstd = CompressionType.ZSTD;
+    // Kafka's producer ends a frame with an empty block, after which a stream checks no size.
+    ByteBuffer sound = kafkasBatch(zstd, text(1, 100, 4)).packedRecords();
+    for (int size = 256; size < 65_536; size += 64) {
+      ByteBuffer packed = ByteBuffer.allocate(sound.remaining() + 2).order(LITTLE_ENDIAN);
+      packed.put(sound.slice(0, 6)).put(4, (byte) 0x40).putShort((short) (size - 256));
+      packed.put(sound.slice(6, sound.remaining() - 6)).flip();
+      assertThat(isScanned(zstd, packed)).as("%d", size).isEqualTo(kafkas(zstd, packed) != null);
+    }
+  }
+
+  private static boolean isScanned(CompressionType type, ByteBuffer packed) {
+    try (RecordInput in = new RecordInput(type, packed.duplicate(), BOUND)) {
+      while (!in.isAtEnd()) {
+        in.readByte();
+      }
+      return true;
+    } catch (InvalidBatchException e) {
+      return false;
     }
   }
 
