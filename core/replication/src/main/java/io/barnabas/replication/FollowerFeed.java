@@ -76,7 +76,8 @@ final class FollowerFeed {
       return readWritten(wanted, reading);
     }
     replica.noteSent(unsynced.endOffset());
-    return CompletableFuture.completedStage(LogReads.found(replica.whole(), data, unsynced.endOffset()));
+    return CompletableFuture.completedStage(
+        LogReads.found(replica.whole(), data, unsynced.endOffset()));
   }
 
   CompletionStage<ReplicaRead> readWritten(FetchPartition wanted, Reading reading) {
@@ -96,8 +97,7 @@ final class FollowerFeed {
   }
 
   /** A follower that has had its share gets nothing for now; it comes again. */
-  CompletionStage<ReplicaRead> readLimited(
-      FetchPartition wanted, Reading reading, Reader reader) {
+  CompletionStage<ReplicaRead> readLimited(FetchPartition wanted, Reading reading, Reader reader) {
     long offset = wanted.fetchOffset();
     if (!limitedCopies.admits(
         reader.brokerId(), offset, replica.world().shard().clock().monotonicNs())) {

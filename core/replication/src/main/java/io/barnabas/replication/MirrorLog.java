@@ -105,9 +105,7 @@ public final class MirrorLog {
     while (!uncommitted.isEmpty() && uncommitted.element().lastOffset() < log().highWatermark()) {
       uncommittedBytes -= uncommitted.remove().sizeBytes();
     }
-    return replica.isHeldBack()
-        || replica.isBeingCut()
-        || uncommittedBytes > MAX_UNCOMMITTED_BYTES;
+    return replica.isHeldBack() || replica.isBeingCut() || uncommittedBytes > MAX_UNCOMMITTED_BYTES;
   }
 
   /**
@@ -178,7 +176,6 @@ public final class MirrorLog {
     ByteBuffer batch =
         new EndTransactionMarker(false, coordinatorEpoch)
             .toBatch(producerId, producerEpoch, replica.world().shard().clock().wallMs());
-    return leader.announce(
-        log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR));
+    return leader.announce(log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR));
   }
 }

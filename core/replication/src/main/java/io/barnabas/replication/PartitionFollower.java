@@ -282,9 +282,7 @@ public final class PartitionFollower implements Role {
 
   private CompletionStage<Void> append(ByteBuffer batches) {
     return FetchedBatches.append(
-        batches,
-        log().config(),
-        piece -> log().append(piece, -1, AppendOrigin.REPLICATION));
+        batches, log().config(), piece -> log().append(piece, -1, AppendOrigin.REPLICATION));
   }
 
   /** Takes over what is committed, and what the leader has let go. */

@@ -67,11 +67,8 @@ public final class PartitionLeader implements Role {
               advance();
             });
     inSync.setMinimum(terms.minInsyncReplicas());
-    this.isolation =
-        new LeaderIsolation(world, inSync, followers, commits, this::onIsolated);
-    this.proof =
-        new LeadershipProof(
-            world.shard(), inSync, isolation, followers::signal);
+    this.isolation = new LeaderIsolation(world, inSync, followers, commits, this::onIsolated);
+    this.proof = new LeadershipProof(world.shard(), inSync, isolation, followers::signal);
     this.reads = new LeaderReads(replica, this, leaderEpoch, bounds, inSync, feed, isolation);
     this.mirror = MirrorLog.update(null, replica, this);
     advance();
@@ -167,8 +164,7 @@ public final class PartitionLeader implements Role {
    * buffer is the log's until then, as {@link PartitionLog#append} says.
    */
   public CompletionStage<AppendResult> append(ByteBuffer batches, Acknowledgement acks) {
-    return append(
-        acks, () -> log().append(batches, leaderEpoch(), AppendOrigin.CLIENT));
+    return append(acks, () -> log().append(batches, leaderEpoch(), AppendOrigin.CLIENT));
   }
 
   /**
@@ -177,8 +173,7 @@ public final class PartitionLeader implements Role {
    */
   public CompletionStage<AppendResult> appendVerified(
       ByteBuffer batch, Acknowledgement acks, Verification verification) {
-    return append(
-        acks, () -> log().appendVerified(batch, leaderEpoch(), verification));
+    return append(acks, () -> log().appendVerified(batch, leaderEpoch(), verification));
   }
 
   /**
@@ -242,9 +237,9 @@ public final class PartitionLeader implements Role {
     CompletionStage<AppendResult> written =
         append.thenApply(
             result -> {
-if (!result.duplicate()) {
-feed.onWritten(result.lastOffset());
-}
+              if (!result.duplicate()) {
+                feed.onWritten(result.lastOffset());
+              }
               return whole().withStart(result);
             });
     if (inSync.size() > 1) {

@@ -4,9 +4,9 @@ import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fetch session's or a share partition's registration at one replica. A read arms it, and the first change after that
- * fires it, so a partition costs one message for each read and nothing while it is idle. To be used
- * on the partition's shard.
+ * A fetch session's or a share partition's registration at one replica. A read arms it, and the
+ * first change after that fires it, so a partition costs one message for each read and nothing
+ * while it is idle. To be used on the partition's shard.
  */
 @Internal
 public abstract class Subscription {

@@ -18,7 +18,7 @@ final class TicketWaits {
    * @param readable the offset up to which the ticket's reader can read
    */
   CompletionStage<Long> add(
-      Object ticket, long mark, LongSupplier readable, DataWaiters list, Shard shard) {
+      Object ticket, long mark, LongSupplier readable, DataWaiters waiters, Shard shard) {
     long seen = Math.min(mark, readable.getAsLong());
     CompletableFuture<Long> wait = new CompletableFuture<>();
     waits.put(ticket, wait);
@@ -27,7 +27,7 @@ final class TicketWaits {
         if (readable.getAsLong() > seen && waits.remove(ticket, wait)) {
           wait.complete(readable.getAsLong());
         } else if (wait.equals(waits.get(ticket))) {
-          list.arm(this);
+          waiters.arm(this);
         }
       }
 

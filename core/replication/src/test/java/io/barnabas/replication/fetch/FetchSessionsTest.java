@@ -76,7 +76,10 @@ class FetchSessionsTest {
 
   private boolean tells(FetchContext context, int partition, PartitionNews news) {
     SessionPartition entry =
-        read.stream().filter(it -> it.wanted().key().equals(key(partition))).findAny().orElseThrow();
+        read.stream()
+            .filter(it -> it.wanted().key().equals(key(partition)))
+            .findAny()
+            .orElseThrow();
     return context.tells(entry, news, 0, false);
   }
 
@@ -152,7 +155,8 @@ class FetchSessionsTest {
   void forgotten_partitions_are_read_no_more_and_an_empty_session_ends() {
     FetchContext full = begin(0, 0, at(0, 5));
     FetchContext next =
-        begin(sessions, 
+        begin(
+            sessions,
             new FetchSessionRequest(full.sessionId(), 1, false, List.of(), List.of(key(0))));
 
     assertThat(served()).isEmpty();

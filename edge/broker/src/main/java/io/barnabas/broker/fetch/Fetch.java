@@ -167,7 +167,8 @@ public final class Fetch {
    */
   private void read(FetchContext context, Object permissions) {
     context.assume(
-        new Conditions(reader, limits.reading(), call.info().requester(), permissions, isReplaced()));
+        new Conditions(
+            reader, limits.reading(), call.info().requester(), permissions, isReplaced()));
     // A fetch that gathers bytes may come to hold every partition. Other fetches end with their
     // first records, and the sessions' memory bounds how many partitions can wake at once.
     int count = Math.max(context.dueCount(), limits.minBytes() > 1 ? context.partitionCount() : 0);

@@ -267,7 +267,8 @@ class SimulatedShareGroupTest {
   @Test
   void aWaitingFetchGetsWhatANewSettingReleases() {
     configure("share.isolation.level", "read_committed");
-    assertThat(new TransactionalProducer(broker, "open").write("jobs", 1)).isEqualTo(ErrorCode.NONE);
+    assertThat(new TransactionalProducer(broker, "open").write("jobs", 1))
+        .isEqualTo(ErrorCode.NONE);
     Member member = new Member("a").join();
     assertThat(member.fetch(1_000)).isEmpty();
 

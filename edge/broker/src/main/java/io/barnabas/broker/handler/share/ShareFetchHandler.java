@@ -130,8 +130,7 @@ public record ShareFetchHandler(
       }
     }
     Call<?> call = share.call();
-    var execution =
-        new ShareFetchExecution(shares.partitions(), call, demandOf(share, request));
+    var execution = new ShareFetchExecution(shares.partitions(), call, demandOf(share, request));
     long spentMs =
         TimeUnit.NANOSECONDS.toMillis(call.shard().clock().monotonicNs() - call.receivedNs());
     var result = execution.start(targets, added, request.minBytes(), request.maxWaitMs() - spentMs);
