@@ -26,7 +26,7 @@ final class TicketWaits {
       void check() {
         if (readable.getAsLong() > seen && waits.remove(ticket, wait)) {
           wait.complete(readable.getAsLong());
-        } else if (wait.equals(waits.get(ticket))) {
+        } else if (waits.containsValue(wait)) {
           waiters.arm(this);
         }
       }

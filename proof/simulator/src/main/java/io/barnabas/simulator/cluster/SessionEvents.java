@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.PartitionImage;
@@ -13,10 +14,15 @@ import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.DeleteAclsRequest;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
+import io.barnabas.protocol.message.EndTxnRequest;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.InitProducerIdRequest;
+import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.record.RecordBatchBuilder;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,6 +31,7 @@ import org.slf4j.LoggerFactory;
 final class SessionEvents {
   private static final Logger LOG = LoggerFactory.getLogger(SessionEvents.class);
   private static final int TIMEOUT_MS = 500;
+  private static final int TRANSACTION_TIMEOUT_MS = 1_500;
 
   // The codes of ACLs on the wire.
   private static final byte ANY = 1;
@@ -38,6 +45,7 @@ final class SessionEvents {
   private final Mix mix;
   private final SeededRandomness chance;
   private final ClusterClients.Connections connections;
+  private int transactions;
 
   SessionEvents(ClusterClients clients, SimulatedCluster cluster, Mix mix) {
     this.clients = clients;
@@ -71,7 +79,8 @@ final class SessionEvents {
       case 9, 10, 11 -> send(leader, 2, deleteRecords(name, index));
       case 12, 13, 14 ->
           send(anyBroker(), 2, Site.moveLog(name, index, chance.oneOf(mix.dataDirectories())));
-      default -> send(leader, 9, produce(name, index));
+      case 15, 16, 17, 18, 19, 20, 21, 22, 23, 24 -> transact(leader, name, index);
+      default -> send(leader, 9, produce(name, index, new RecordBatchBuilder()));
     }
   }
 
@@ -85,11 +94,43 @@ final class SessionEvents {
         .ask(version, request, Message.class, it -> LOG.info("{} gives {}", request, it), () -> {});
   }
 
-  private Message produce(String name, int index) {
+  /** One record, which is committed or aborted late, or left to time out. */
+  private void transact(int leader, String name, int index) {
+    String id = "transaction-" + transactions++;
+    TopicImage states = cluster.image().topics().find(InternalTopics.TRANSACTIONS);
+    int coordinator = states == null ? -1 : states.partitions().getFirst().leader();
+    if (coordinator < 0) {
+      send(anyBroker(), 3, new FindCoordinatorRequest().keyType((byte) 1).key(id));
+      return;
+    }
+    Consumer<InitProducerIdResponse> write =
+        producer -> {
+          if (producer.errorCode() != 0) {
+            return;
+          }
+          var batch =
+              new RecordBatchBuilder()
+                  .producer(producer.producerId(), producer.producerEpoch(), 0)
+                  .transactional();
+          send(leader, 12, produce(name, index, batch).transactionalId(id));
+          var end =
+              new EndTxnRequest()
+                  .transactionalId(id)
+                  .producerId(producer.producerId())
+                  .producerEpoch(producer.producerEpoch())
+                  .committed(chance.chance(500));
+          clients.later(chance.nextLong(2_000_000_000), () -> send(coordinator, 5, end));
+        };
+    var init =
+        new InitProducerIdRequest()
+            .transactionalId(id)
+            .transactionTimeoutMs(TRANSACTION_TIMEOUT_MS);
+    connections.to(coordinator).ask(4, init, InitProducerIdResponse.class, write, () -> {});
+  }
+
+  private ProduceRequest produce(String name, int index, RecordBatchBuilder builder) {
     ByteBuffer batch =
-        new RecordBatchBuilder()
-            .add(clients.nowMs(), null, ByteBuffer.allocate(chance.nextInt(400)))
-            .build();
+        builder.add(clients.nowMs(), null, ByteBuffer.allocate(chance.nextInt(400))).build();
     var partition =
         new ProduceRequest.PartitionProduceData().index(index).records(Outbound.of(batch));
     var topic = new ProduceRequest.TopicProduceData().name(name).partitionData(List.of(partition));

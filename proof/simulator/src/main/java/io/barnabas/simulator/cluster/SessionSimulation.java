@@ -1,6 +1,9 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Violation;
@@ -13,6 +16,7 @@ import java.util.Map;
  */
 public final class SessionSimulation implements Simulation {
   private static final long PHASE_NS = 5_000_000_000L;
+  private static final long STEP_NS = 10_000_000;
 
   @Override
   public Outcome run(long seed) {
@@ -45,7 +49,7 @@ public final class SessionSimulation implements Simulation {
       }
     }
     try {
-      patience.waitFor(() -> false, 2 * PHASE_NS);
+      keepFollowersInSync(cluster, patience);
       var troubles =
           new Troubles(world, cluster, new QuorumWitness(clients, cluster), mix.troubles());
       var disk =
@@ -61,5 +65,26 @@ public final class SessionSimulation implements Simulation {
     }
     patience.require(() -> clients.read() > 100, "Too few responses were compared");
     return new Outcome(world.trace().hash(), clients.read() + " responses");
+  }
+
+  /** Without faults, a follower falls behind only if its session misses news. */
+  private static void keepFollowersInSync(SimulatedCluster cluster, Patience patience) {
+    for (long passedNs = 0; passedNs < 2 * PHASE_NS; passedNs += STEP_NS) {
+      ClusterImage before = cluster.image();
+      patience.waitFor(() -> false, STEP_NS);
+      for (TopicImage topic : cluster.image().topics().all()) {
+        TopicImage earlier = before.topics().find(topic.id());
+        for (int index = 0; earlier != null && index < earlier.partitions().size(); index++) {
+          PartitionImage now = topic.partitions().get(index);
+          for (int broker : earlier.partitions().get(index).isr()) {
+            if (now.replicas().contains(broker) && !now.isr().contains(broker)) {
+              throw new Violation(
+                  "A fetch session misses records: follower %d has left the ISR of %s-%d"
+                      .formatted(broker, topic.name(), index));
+            }
+          }
+        }
+      }
+    }
   }
 }

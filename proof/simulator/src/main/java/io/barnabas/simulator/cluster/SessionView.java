@@ -1,10 +1,12 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.protocol.message.FetchResponse.AbortedTransaction;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
@@ -20,11 +22,13 @@ final class SessionView {
   record Told(
       short error,
       long highWatermark,
+      long lastStable,
       long logStart,
       int preferredReplica,
       long firstOffset,
       long nextOffset,
-      long bytes) {
+      long bytes,
+      List<AbortedTransaction> aborted) {
     static Told of(PartitionData data) {
       long first = -1;
       long next = -1;
@@ -39,16 +43,22 @@ final class SessionView {
       return new Told(
           data.errorCode(),
           data.highWatermark(),
+          data.lastStableOffset(),
           data.logStartOffset(),
           data.preferredReadReplica(),
           first,
           next,
-          bytes);
+          bytes,
+          Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
     }
 
     /** What it means when a later response leaves the partition out. */
     Told unchanged() {
-      return new Told((short) 0, highWatermark, logStart, -1, -1, -1, 0);
+      return new Told((short) 0, highWatermark, lastStable, logStart, -1, -1, -1, 0, List.of());
+    }
+
+    long abortedBelow(long offset) {
+      return aborted.stream().filter(it -> it.firstOffset() < offset).count();
     }
   }
 
@@ -74,6 +84,9 @@ final class SessionView {
     if (now.error == 0 && now.highWatermark < Math.min(before.highWatermark, after.highWatermark)) {
       throw missed("a high watermark", before, after);
     }
+    if (now.error == 0 && now.lastStable < Math.min(before.lastStable, after.lastStable)) {
+      throw missed("a last stable offset", before, after);
+    }
     if (now.error == 0 && now.logStart < Math.min(before.logStart, after.logStart)) {
       throw missed("a log start offset", before, after);
     }
@@ -83,11 +96,14 @@ final class SessionView {
     if (turnsMissed > 2 * rivals) {
       throw missed("a partition's turn", before, after);
     }
+    long commonEnd = Math.min(now.nextOffset, Math.min(before.nextOffset, after.nextOffset));
     // These can change and change back between the scans, but hardly twice in a row.
     boolean differs =
         differs(before, now, after, Told::error)
             || differs(before, now, after, Told::preferredReplica)
             || differs(before, now, after, Told::highWatermark)
+            || differs(before, now, after, Told::lastStable)
+            || differs(before, now, after, it -> it.abortedBelow(commonEnd))
             || differs(before, now, after, Told::logStart)
             || (!waitsItsTurn && differs(before, now, after, Told::firstOffset));
     if (differs && isSuspect) {
