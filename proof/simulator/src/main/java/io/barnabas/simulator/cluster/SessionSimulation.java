@@ -16,7 +16,6 @@ import java.util.Map;
  */
 public final class SessionSimulation implements Simulation {
   private static final long PHASE_NS = 5_000_000_000L;
-  private static final long STEP_NS = 10_000_000;
 
   @Override
   public Outcome run(long seed) {
@@ -49,7 +48,7 @@ public final class SessionSimulation implements Simulation {
       }
     }
     try {
-      keepFollowersInSync(cluster, patience);
+      keepFollowersInSync(world, cluster, patience);
       var troubles =
           new Troubles(world, cluster, new QuorumWitness(clients, cluster), mix.troubles());
       var disk =
@@ -68,10 +67,14 @@ public final class SessionSimulation implements Simulation {
   }
 
   /** Without faults, a follower falls behind only if its session misses news. */
-  private static void keepFollowersInSync(SimulatedCluster cluster, Patience patience) {
-    for (long passedNs = 0; passedNs < 2 * PHASE_NS; passedNs += STEP_NS) {
+  private static void keepFollowersInSync(
+      SimulatedWorld world, SimulatedCluster cluster, Patience patience) {
+    long endNs = world.nowNs() + 2 * PHASE_NS;
+    for (boolean goesOn = true; goesOn; ) {
       ClusterImage before = cluster.image();
-      patience.waitFor(() -> false, STEP_NS);
+      goesOn =
+          patience.waitFor(() -> cluster.image().offset() > before.offset(), endNs - world.nowNs())
+              && world.nowNs() < endNs;
       for (TopicImage topic : cluster.image().topics().all()) {
         TopicImage earlier = before.topics().find(topic.id());
         for (int index = 0; earlier != null && index < earlier.partitions().size(); index++) {
