@@ -1,6 +1,9 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.simulator.Patience;
 import io.barnabas.simulator.Simulation;
 import io.barnabas.simulator.Violation;
@@ -45,7 +48,7 @@ public final class SessionSimulation implements Simulation {
       }
     }
     try {
-      patience.waitFor(() -> false, 2 * PHASE_NS);
+      keepFollowersInSync(world, cluster, patience);
       var troubles =
           new Troubles(world, cluster, new QuorumWitness(clients, cluster), mix.troubles());
       var disk =
@@ -61,5 +64,30 @@ public final class SessionSimulation implements Simulation {
     }
     patience.require(() -> clients.read() > 100, "Too few responses were compared");
     return new Outcome(world.trace().hash(), clients.read() + " responses");
+  }
+
+  /** Without faults, a follower falls behind only if its session misses news. */
+  private static void keepFollowersInSync(
+      SimulatedWorld world, SimulatedCluster cluster, Patience patience) {
+    long endNs = world.nowNs() + 2 * PHASE_NS;
+    for (boolean goesOn = true; goesOn; ) {
+      ClusterImage before = cluster.image();
+      goesOn =
+          patience.waitFor(() -> cluster.image().offset() > before.offset(), endNs - world.nowNs())
+              && world.nowNs() < endNs;
+      for (TopicImage topic : cluster.image().topics().all()) {
+        TopicImage earlier = before.topics().find(topic.id());
+        for (int index = 0; earlier != null && index < earlier.partitions().size(); index++) {
+          PartitionImage now = topic.partitions().get(index);
+          for (int broker : earlier.partitions().get(index).isr()) {
+            if (now.replicas().contains(broker) && !now.isr().contains(broker)) {
+              throw new Violation(
+                  "A fetch session misses records: follower %d has left the ISR of %s-%d"
+                      .formatted(broker, topic.name(), index));
+            }
+          }
+        }
+      }
+    }
   }
 }
