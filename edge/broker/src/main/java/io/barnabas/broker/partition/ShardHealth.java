@@ -29,6 +29,9 @@ final class ShardHealth {
   private final Runnable onChecked;
   private Set<Path> hung = Set.of();
 
+  /** The directories that were hung, full or failed at the last check. */
+  private Set<Path> knownTroubled = Set.of();
+
   ShardHealth(Shard shard, ActivePartitions partitions, long diskTimeoutMs, Runnable onChecked) {
     this.onChecked = onChecked;
     this.shard = shard;
@@ -51,9 +54,11 @@ final class ShardHealth {
 
     Set<HostedPartition> stalled = new HashSet<>();
     Set<Path> directories = new TreeSet<>();
-    boolean hasFault = false;
+    Set<Path> troubled = new HashSet<>();
     for (HostedPartition partition : partitions.list()) {
-      hasFault |= partition.hasFault();
+      if (partition.hasFault() && partition.roomBytes() <= 0) {
+        troubled.add(partition.identity().directory());
+      }
       if (partition.countCheck() >= maxStalledChecks && isDeviceStuck(partition)) {
         stalled.add(partition);
         partition.log().ifPresent(log -> directories.add(log.identity().directory()));
@@ -61,12 +66,15 @@ final class ShardHealth {
     }
     report(directories);
 
-    // What one partition finds wrong with a disk holds for the idle ones too.
-    if (hasFault || !hung.isEmpty()) {
-      partitions.activateAll();
-    } else {
+    troubled.addAll(hung);
+    // What one partition finds wrong with a disk holds for the idle ones too. Their faults then
+    // keep them active.
+    if (knownTroubled.containsAll(troubled)) {
       partitions.activateNext(Math.max(1, FULL_CHECK_MS / period.ms()));
+    } else {
+      partitions.activateAll();
     }
+    knownTroubled = troubled;
     Predicate<HostedPartition> isHung =
         it -> stalled.contains(it) || hung.contains(it.identity().directory());
     Defects.guardEach(partitions.list(), it -> it.check(!stalled.isEmpty() && isHung.test(it)));

@@ -10,6 +10,7 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatchBuilder;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -26,10 +27,11 @@ class ActivePartitionsTest {
       new ShardPartitions(LoneBroker.on(world.start(volume, 1).shards().getFirst()));
   private final ActivePartitions active = partitions.active();
   private final ReplicaFaults faults = new ReplicaFaults();
+  private final AppendAllowances rooms = new AppendAllowances();
 
   @BeforeEach
   void hostManyUntilAllAreIdle() {
-    partitions.join(new AppendAllowances(), faults);
+    partitions.join(rooms, faults);
     for (int i = 0; i < ActivePartitions.LARGE_SHARD; i++) {
       var identity =
           new LogIdentity(Path.of("/data/t-" + i), new TopicPartition("t", i), new Uuid(1, 2));
@@ -99,6 +101,30 @@ class ActivePartitionsTest {
     assertThat(faults.all()).hasSize(ActivePartitions.LARGE_SHARD);
 
     volume.setHung(false);
+    pass(5);
+    assertThat(faults.all()).isEmpty();
+    assertThat(active.list()).isEmpty();
+  }
+
+  @Test
+  void aFailedReplicaLeavesTheOthersIdle() {
+    PartitionLog failed = partitions.logs().getFirst();
+    failed.takeOffline(new IOException("a bad sector"));
+    volume.setHung(true); // so that it does not open again
+    pass(3);
+
+    assertThat(faults.all()).containsOnlyKeys(failed.topicPartition());
+    assertThat(active.list()).hasSize(1);
+  }
+
+  @Test
+  void oneRefusedWriteSuspendsTheIdlePartitionsUntilThereIsRoom() {
+    rooms.allow(Path.of("/data"), 0);
+    append();
+    pass(3);
+    assertThat(faults.all()).hasSize(ActivePartitions.LARGE_SHARD);
+
+    rooms.allow(Path.of("/data"), 1 << 30);
     pass(5);
     assertThat(faults.all()).isEmpty();
     assertThat(active.list()).isEmpty();
