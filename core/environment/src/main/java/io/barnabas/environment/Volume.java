@@ -26,6 +26,12 @@ public interface Volume {
   /** The entries of a folder, ordered by name. */
   List<Entry> list(Path folder) throws IOException;
 
+  /** The entries whose names end with a suffix. Spares a look at each of the others. */
+  @Internal
+  default List<Entry> list(Path folder, String suffix) throws IOException {
+    return list(folder).stream().filter(entry -> entry.name().endsWith(suffix)).toList();
+  }
+
   /** When the content of a file was last changed, in ms since 1970 by the machine's clock. */
   long lastModifiedMs(Path file) throws IOException;
 

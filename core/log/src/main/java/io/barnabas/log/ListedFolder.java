@@ -8,7 +8,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -22,19 +23,16 @@ import org.jspecify.annotations.Nullable;
 final class ListedFolder implements Volume, Closeable {
   private final Volume volume;
   private final Path folder;
-  private final Map<String, ListedFile> files = new HashMap<>();
+  private final Map<String, ListedFile> files = new LinkedHashMap<>();
   private @Nullable ListedFile lastSegment;
   private boolean knowsNames = true;
-
-  /** Null after any change. */
-  private @Nullable List<Entry> entries;
+  private OpenMode lastSegmentMode = OpenMode.READ;
 
   ListedFolder(Volume volume, Path folder) throws IOException {
     this.volume = volume;
     this.folder = folder;
     try {
-      entries = volume.list(folder);
-      for (Entry entry : entries) {
+      for (Entry entry : volume.list(folder)) {
         ListedFile file = new ListedFile(entry);
         files.put(entry.name(), file);
         lastSegment = entry.name().endsWith(SegmentPaths.LOG) ? file : lastSegment;
@@ -43,6 +41,11 @@ final class ListedFolder implements Volume, Closeable {
     } catch (NoSuchFileException e) {
       knowsNames = false;
     }
+  }
+
+  /** Has the last segment opened for writing at once, and not a second time for that. */
+  void expectWrite() {
+    lastSegmentMode = OpenMode.WRITE;
   }
 
   /** Null where the listing says nothing about the path. */
@@ -64,8 +67,10 @@ final class ListedFolder implements Volume, Closeable {
     if (file == null || mode != OpenMode.WRITE || file.owners > 0) {
       return changing().open(path, mode);
     }
-    file.release();
-    file.opened = volume.open(path, mode);
+    if (file.opened == null || file.mode != mode) {
+      file.release();
+      file.open(mode);
+    }
     return file.retain();
   }
 
@@ -77,7 +82,16 @@ final class ListedFolder implements Volume, Closeable {
 
   @Override
   public List<Entry> list(Path path) throws IOException {
-    return entries != null && path.equals(folder) ? entries : volume.list(path);
+    if (!knowsNames || !path.equals(folder)) {
+      return volume.list(path);
+    }
+    List<Entry> entries = new ArrayList<>(files.size());
+    for (ListedFile file : files.values()) {
+      try (VolumeFile held = file.retain()) {
+        entries.add(new Entry(file.name, false, held.size()));
+      }
+    }
+    return entries;
   }
 
   /** A deleted segment that stayed open would keep its disk space. */
@@ -89,7 +103,6 @@ final class ListedFolder implements Volume, Closeable {
   @Override
   public void close() throws IOException {
     knowsNames = false;
-    entries = null;
     if (lastSegment != null) {
       lastSegment.release();
       lastSegment = null;
@@ -141,6 +154,7 @@ final class ListedFolder implements Volume, Closeable {
     private final String name;
     private @Nullable VolumeFile opened;
     private @Nullable ByteBuffer firstBlock;
+    private OpenMode mode = OpenMode.READ;
     private int owners;
 
     /** -1 where the file has to be asked. */
@@ -152,14 +166,18 @@ final class ListedFolder implements Volume, Closeable {
     }
 
     private VolumeFile file() throws IOException {
-      opened = opened == null ? volume.open(path(), OpenMode.READ) : opened;
+      return opened != null ? opened : open(equals(lastSegment) ? lastSegmentMode : OpenMode.READ);
+    }
+
+    private VolumeFile open(OpenMode wanted) throws IOException {
+      mode = wanted;
+      opened = volume.open(path(), wanted);
       return opened;
     }
 
     private VolumeFile resizing() throws IOException {
       sizeBytes = -1;
       firstBlock = null;
-      entries = null;
       return file();
     }
 
@@ -194,7 +212,15 @@ final class ListedFolder implements Volume, Closeable {
 
     @Override
     public void write(long position, ByteBuffer... sources) throws IOException {
+      ByteBuffer block = firstBlock;
+      long knownBytes = sizeBytes;
+      boolean isRewrite =
+          position == 0 && sources.length == 1 && block != null && block.equals(sources[0]);
       resizing().write(position, sources);
+      if (isRewrite) {
+        firstBlock = block;
+        sizeBytes = knownBytes;
+      }
     }
 
     @Override

@@ -44,6 +44,9 @@ final class LogOpening {
         JournalSpill spill = new JournalSpill(volume, identity.folder());
         Optional<RecoveredLog> spilled = spill.read();
         RecoveredLog content = spilled.orElse(journaled);
+        if (!content.appends().isEmpty()) {
+          volume.expectWrite();
+        }
         LogLoader loader =
             new LogLoader(
                 identity, start.withRecoveryPoint(content.recoveryPoint()), config, content);

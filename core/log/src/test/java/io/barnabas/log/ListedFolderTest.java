@@ -6,6 +6,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.log.segment.FileCopy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -24,6 +25,9 @@ class ListedFolderTest {
         List.of(folder.resolve("0.log"), folder.resolve("1.log"), folder.resolve("1.index"));
     for (int opening = 0; opening < 100; opening++) {
       try (ListedFolder listed = new ListedFolder(disk, folder)) {
+        if (random.nextBoolean()) {
+          listed.expectWrite();
+        }
         for (int step = 0; step < 5; step++) {
           change(listed, files.get(random.nextInt(3)), files.get(random.nextInt(3)));
           assertThat(listed.list(folder)).isEqualTo(disk.list(folder));
@@ -51,6 +55,8 @@ class ListedFolderTest {
         long position = random.nextLong(opened.size() + 1);
         if (kind < 6) {
           opened.truncate(position);
+        } else if (kind == 6) {
+          FileCopy.copy(opened, 0, opened.size(), opened, 0);
         } else {
           opened.write(position, ByteBuffer.wrap(bytes));
         }

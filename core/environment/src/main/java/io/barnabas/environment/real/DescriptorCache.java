@@ -67,7 +67,7 @@ final class DescriptorCache {
     Handle handle = new Handle(file.toAbsolutePath(), reopenOptions);
     synchronized (this) {
       register(handle);
-      if (changing.stream().anyMatch(handle.path::startsWith)) {
+      if (isChanging(handle)) {
         keepForGood(handle);
       }
     }
@@ -78,6 +78,10 @@ final class DescriptorCache {
       close(handle);
       throw e;
     }
+  }
+
+  private boolean isChanging(Handle handle) {
+    return !changing.isEmpty() && changing.stream().anyMatch(handle.path::startsWith);
   }
 
   /** Its name may come to mean another file. */
@@ -108,7 +112,7 @@ final class DescriptorCache {
   private synchronized Path nameOf(Handle handle) throws NoSuchFileException {
     if (handle.isNameless
         || !byName.getOrDefault(handle.path.toString(), List.of()).contains(handle)
-        || changing.stream().anyMatch(handle.path::startsWith)) {
+        || isChanging(handle)) {
       throw new NoSuchFileException(handle.path.toString());
     }
     return handle.path;

@@ -125,29 +125,38 @@ public final class NioVolume implements Volume {
   }
 
   @Override
-  @SuppressWarnings("StreamResourceLeak") // the lambda's stream is the resource of the try
   public List<Entry> list(Path folder) throws IOException {
+    return list(folder, "");
+  }
+
+  @Override
+  @SuppressWarnings("StreamResourceLeak") // the lambda's stream is the resource of the try
+  public List<Entry> list(Path folder, String suffix) throws IOException {
     List<Entry> entries = new ArrayList<>();
     try (DirectoryStream<Path> paths =
         descriptors.patiently(() -> Files.newDirectoryStream(folder))) {
       for (Path path : paths) {
-        addEntry(path, entries);
+        String whole = path.toString();
+        String name = whole.substring(whole.lastIndexOf(File.separatorChar) + 1);
+        if (name.endsWith(suffix)) {
+          addEntry(path, name, entries);
+        }
       }
     }
     entries.sort(Comparator.comparing(Entry::name));
     return entries;
   }
 
-  private static void addEntry(Path path, List<Entry> entries) throws IOException {
+  private static void addEntry(Path path, String name, List<Entry> entries) throws IOException {
     try {
       BasicFileAttributes attributes = Files.readAttributes(path, BasicFileAttributes.class);
       boolean isFolder = attributes.isDirectory();
       long sizeBytes = isFolder ? 0 : attributes.size();
-      entries.add(new Entry(path.getFileName().toString(), isFolder, sizeBytes));
+      entries.add(new Entry(name, isFolder, sizeBytes));
     } catch (NoSuchFileException gone) {
       // A link may lead to a partition on an unmounted disk. Anything else was deleted just now.
       if (Files.isSymbolicLink(path)) {
-        entries.add(new Entry(path.getFileName().toString(), true, 0));
+        entries.add(new Entry(name, true, 0));
       }
     }
   }

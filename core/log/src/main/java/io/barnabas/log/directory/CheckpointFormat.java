@@ -6,6 +6,7 @@ import io.barnabas.log.MalformedFileException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -39,7 +40,11 @@ public final class CheckpointFormat {
       throws MalformedFileException {
     byte[] bytes = new byte[content.remaining()];
     content.get(bytes);
-    List<String> lines = new String(bytes, UTF_8).lines().toList();
+    // Each log has such a file, and String.lines() takes several times as long for a short one.
+    String text = new String(bytes, UTF_8).replace("\r\n", "\n").replace('\r', '\n');
+    String[] parts = text.split("\n", -1);
+    List<String> lines =
+        Arrays.asList(parts).subList(0, parts.length - (parts[parts.length - 1].isEmpty() ? 1 : 0));
     if (lines.size() < HEADER_LINES) {
       throw new MalformedFileException(file, "the header is truncated");
     }

@@ -28,7 +28,7 @@ public record PartitionFolder(String name, TopicPartition topicPartition, Kind k
   /** Reads a folder's name; empty if it is not a partition's. */
   public static Optional<PartitionFolder> parse(String name) {
     Matcher suffixed = SUFFIXED.matcher(name);
-    boolean isSuffixed = suffixed.matches();
+    boolean isSuffixed = name.indexOf('.') >= 0 && suffixed.matches();
     Kind kind = isSuffixed ? kindOf(suffixed.group(3)) : Kind.CURRENT;
     Matcher partition = PARTITION.matcher(isSuffixed ? suffixed.group(1) : name);
     if (!partition.matches()) {

@@ -12,6 +12,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -49,13 +50,17 @@ public final class MissingSegments {
   private static Optional<String> find(
       Volume volume, Path folder, List<Volume.Entry> entries, StartPoint start, LeaderEpochs epochs)
       throws IOException {
-    List<String> names = entries.stream().map(Volume.Entry::name).toList();
+    List<String> names = new ArrayList<>(entries.size());
+    boolean hasSwap = false;
+    for (Volume.Entry entry : entries) {
+      names.add(entry.name());
+      hasSwap |= entry.name().endsWith(SwapFiles.SWAP);
+    }
     Path marker = folder.resolve(FILE_NAME);
     if (names.contains(FILE_NAME)) {
       return Optional.of(StandardCharsets.UTF_8.decode(volume.readFully(marker)).toString());
     }
-    if (epochs.latest().isEmpty()
-        || names.stream().anyMatch(name -> name.endsWith(SwapFiles.SWAP))) {
+    if (epochs.latest().isEmpty() || hasSwap) {
       return Optional.empty();
     }
     long startOffset = Math.max(start.logStartOffset(), epochs.entries().getFirst().startOffset());
@@ -121,12 +126,15 @@ public final class MissingSegments {
   /** The log's first, or one whose index is left. The last is missed by the recovery point. */
   private static Optional<Long> firstMissing(List<String> names, long startOffset) {
     NavigableSet<Long> logs = bases(names, SegmentPaths.LOG);
+    if (logs.isEmpty() || logs.last() <= startOffset) {
+      return Optional.empty();
+    }
     NavigableSet<Long> deleted = bases(names, SegmentPaths.LOG + SwapFiles.DELETED);
     NavigableSet<Long> indexes = bases(names, SegmentPaths.OFFSET_INDEX);
     // Compaction leaves a deleted file too, but beside the index of the segment that replaces it.
     boolean isStartDeleted =
         deleted.floor(startOffset) != null && indexes.floor(startOffset) == null;
-    if (!logs.isEmpty() && logs.first() > startOffset && !isStartDeleted) {
+    if (logs.first() > startOffset && !isStartDeleted) {
       return Optional.of(startOffset);
     }
     return indexes.tailSet(startOffset).stream()

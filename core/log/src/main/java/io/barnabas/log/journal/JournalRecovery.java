@@ -34,6 +34,9 @@ record JournalRecovery(
     RecoveredEntries entries = new RecoveredEntries();
     JournalScan scan = new JournalScan(volume, folder, isStale ? new RecoveredEntries() : entries);
     JournalScan.Found found = scan.run();
+    if (!entries.keys().isEmpty()) {
+      LOG.info("Replaying the journal of {}: entries of {} logs", folder, entries.keys().size());
+    }
     JournalCheckpoint checkpoint = new JournalCheckpoint(folder);
     if (checkpoint.exists(volume)) {
       entries.noteGapsAreCovered();

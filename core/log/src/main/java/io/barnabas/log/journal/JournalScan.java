@@ -118,7 +118,7 @@ final class JournalScan {
 
   private List<Headed> headed() throws IOException {
     List<Headed> headed = new ArrayList<>();
-    for (Entry entry : volume.list(folder)) {
+    for (Entry entry : volume.list(folder, JournalFormat.SUFFIX)) {
       Matcher name = NAME.matcher(entry.name());
       if (!entry.isFolder() && name.matches()) {
         lastNumber = Math.max(lastNumber, Integer.parseInt(name.group(1)));

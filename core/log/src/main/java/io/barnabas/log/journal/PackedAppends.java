@@ -40,7 +40,9 @@ final class PackedAppends extends AbstractList<RecoveredAppend> {
 
   @Override
   public Iterator<RecoveredAppend> iterator() {
-    return blocks.stream().flatMap(block -> unpack(block).stream()).iterator();
+    return size <= 1
+        ? super.iterator()
+        : blocks.stream().flatMap(block -> unpack(block).stream()).iterator();
   }
 
   @Override

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
+import org.slf4j.event.Level;
 
 /**
  * Puts into a log's segments what only the journal has of it, a piece at a time. Blocking. Done
@@ -27,6 +28,9 @@ import org.slf4j.LoggerFactory;
 final class JournalReplay {
   private static final Logger LOG = LoggerFactory.getLogger(JournalReplay.class);
 
+  /** A line for each of many small logs would take longer than their replay. */
+  private static final int LOGGED_BYTES = 64 << 10;
+
   private final Volume volume;
   private final LogFolder folder;
   private final RecoveredLog content;
@@ -34,6 +38,7 @@ final class JournalReplay {
   private SegmentPaths paths;
   private long endPosition;
   private long nextOffset;
+  private long copiedBytes;
 
   /**
    * @param last what the last segment holds; its file ends with its last batch
@@ -67,11 +72,12 @@ final class JournalReplay {
       }
     }
     if (nextOffset > firstOffset) {
-      LOG.info(
-          "{}: recovered offsets {} to {} from the journal",
-          folder.path(),
-          firstOffset,
-          nextOffset - 1);
+      LOG.atLevel(copiedBytes < LOGGED_BYTES ? Level.DEBUG : Level.INFO)
+          .log(
+              "{}: recovered offsets {} to {} from the journal",
+              folder.path(),
+              firstOffset,
+              nextOffset - 1);
     }
     return nextOffset > firstOffset;
   }
@@ -170,6 +176,7 @@ final class JournalReplay {
       FileCopy.copy(journal, start, end, log, endPosition);
     }
     endPosition += end - start;
+    copiedBytes += end - start;
     folder.segmentBytes().put(paths.baseOffset(), endPosition);
     if (!paths.equals(before)) {
       LogFolder.deleteSegment(volume, before);
