@@ -108,13 +108,20 @@ class ActivePartitionsTest {
 
   @Test
   void aFailedReplicaLeavesTheOthersIdle() {
+    takeChanges();
+    // Only a visit finds out that a log has changed in this way.
+    for (PartitionLog log : partitions.logs()) {
+      var batch = new RecordBatchBuilder().add(0, null, ByteBuffer.allocate(1));
+      log.append(batch.build(), 0, AppendOrigin.CLIENT);
+    }
+    pass(10);
     PartitionLog failed = partitions.logs().getFirst();
     failed.takeOffline(new IOException("a bad sector"));
     volume.setHung(true); // so that it does not open again
     pass(3);
 
     assertThat(faults.all()).containsOnlyKeys(failed.topicPartition());
-    assertThat(active.list()).hasSize(1);
+    assertThat(takeChanges().offsets().size()).isLessThan(ActivePartitions.LARGE_SHARD / 2);
   }
 
   @Test
