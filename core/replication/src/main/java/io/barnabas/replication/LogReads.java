@@ -30,7 +30,7 @@ final class LogReads {
         log.local().highWatermark(),
         log.local().lastStableOffset(),
         log.startOffset(),
-        bound,
+        TicketWaits.markOf(bound),
         null,
         ReplicaRead.NONE);
   }
@@ -57,7 +57,7 @@ final class LogReads {
         log.local().highWatermark(),
         log.local().lastStableOffset(),
         log.startOffset(),
-        log.local().highWatermark(),
+        TicketWaits.markOf(log.local().highWatermark()),
         diverging,
         nearerReplica);
   }

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Holds a replica's answer to a read. Owns the data, as {@link ReadResult} says.
  *
- * @param mark the offset up to which the reader could read then
+ * @param mark stands for all that could be read then; what {@link Role#whenReadable} counts from
  * @param diverging where the reader's log parted from the leader's, if it did; there is no data
  *     then
  * @param nearerReplica the broker that the reader had better read from, {@link #NONE} if this one

@@ -10,32 +10,47 @@ import java.util.function.LongSupplier;
 
 /** Serves the deprecated {@link Role#whenReadable} by subscriptions. One shard. */
 final class TicketWaits {
+  /** Callers may count marks as bytes, so a record counts as more than any of them waits for. */
+  private static final int MARK_BITS_PER_OFFSET = 21;
+
   private final Map<Object, CompletableFuture<Long>> waits = new LinkedHashMap<>();
 
+  static long markOf(long offset) {
+    return offset << MARK_BITS_PER_OFFSET;
+  }
+
   /**
-   * Completes with the readable offset once that is above the mark, or has moved.
+   * Completes with the mark of the readable offset once that is above the given one, or has moved.
    *
    * @param readable the offset up to which the ticket's reader can read
    */
   CompletionStage<Long> add(
       Object ticket, long mark, LongSupplier readable, DataWaiters waiters, Shard shard) {
-    long seen = Math.min(mark, readable.getAsLong());
+    long seen = Math.min(mark, markOf(readable.getAsLong()));
     CompletableFuture<Long> wait = new CompletableFuture<>();
     waits.put(ticket, wait);
     new Subscription() {
-      void check() {
-        if (readable.getAsLong() > seen && waits.remove(ticket, wait)) {
-          wait.complete(readable.getAsLong());
-        } else if (waits.containsValue(wait)) {
+      boolean goesOn() {
+        long reached = markOf(readable.getAsLong());
+        if (reached > seen && waits.remove(ticket, wait)) {
+          wait.complete(reached);
+        }
+        return waits.containsValue(wait);
+      }
+
+      void await() {
+        if (goesOn()) {
           waiters.arm(this);
         }
       }
 
       @Override
       protected void onNews() {
-        shard.execute(this::check);
+        if (goesOn()) {
+          shard.execute(this::await); // armed now, it would fire again in this signal
+        }
       }
-    }.check();
+    }.await();
     return wait;
   }
 

@@ -75,6 +75,14 @@ class PartitionLeaderTest {
   }
 
   @Test
+  void the_end_of_a_transaction_has_those_look_who_wait_for_many_bytes() {
+    CompletableFuture<Long> wait = wait(new WaitTicket(), 0);
+    cluster.await(leader.appendMarker(new TransactionMarker(7, (short) 2, true, 3, false)));
+
+    assertThat(wait.join()).isGreaterThan(1 << 20);
+  }
+
+  @Test
   void the_end_of_a_transaction_fires_the_subscriptions() {
     CompletableFuture<Long> news = new CompletableFuture<>();
     leader.watch(
@@ -136,7 +144,8 @@ class PartitionLeaderTest {
 
     cluster.await(append(RequiredAcks.LEADER));
 
-    assertThat(cluster.await(wait)).isGreaterThan(mark);
+    assertThat(wait).isDone();
+    assertThat(wait.join()).isGreaterThan(mark);
     assertThat(wait(new WaitTicket(), mark)).isDone();
   }
 

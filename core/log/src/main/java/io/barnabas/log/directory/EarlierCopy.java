@@ -44,7 +44,7 @@ public final class EarlierCopy {
   /** Each start writes the journal's checkpoint, but so does a broker that ran on the copy. */
   private boolean isOfLastPass(CleanShutdownMark found) throws IOException {
     boolean isNewest = !found.isOlderThan(volume, StaleJournal.checkpointIn(directory));
-    return generations.areMixed() && found.hasGeneration()
+    return (generations.areMixed() && found.hasGeneration())
         ? found.isOfLastRun(volume) && (isNewest || generations.haveDiverged())
         : isNewest;
   }
