@@ -19,6 +19,8 @@ final class FollowerFeed {
   private final Replica replica;
   private final DataWaiters waiters;
   private final LimitedCopies limitedCopies;
+
+  @SuppressWarnings("UnnecessaryLambda") // one object serves all appends
   private final IntConsumer watcher = _ -> onUnsynced();
 
   /** No fetch waits for a batch below it, so the end of that batch's sync wakes nobody. */

@@ -35,7 +35,7 @@ final class TicketWaits {
         if (reached > seen && waits.remove(ticket, wait)) {
           wait.complete(reached);
         }
-        return waits.containsValue(wait);
+        return waits.get(ticket) == wait;
       }
 
       void await() {

@@ -56,6 +56,7 @@ class TwoPassCopyTest {
   private final Map<Path, Copied> copy = new TreeMap<>();
   private int produced;
 
+  @SuppressWarnings("ArrayRecordComponent") // never compared
   private record Copied(byte[] content, long modifiedMs) {}
 
   private Topics topics() {
