@@ -8,6 +8,7 @@ import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import java.util.Comparator;
@@ -35,6 +36,10 @@ final class RefetchRoom {
   private final OtherBrokers others;
   private final Task measuring;
   private final Set<Integer> unasked = new TreeSet<>();
+
+  /** Leaders that tell no sizes: replicating needs ClusterAction, but asking needs Describe. */
+  private final Set<Integer> refusing = new TreeSet<>();
+
   private final Map<TopicPartition, Long> sizes = new HashMap<>();
   private final Map<LogDirectory, Long> promisedBytes = new HashMap<>();
   private int turn;
@@ -55,7 +60,8 @@ final class RefetchRoom {
       logDirs.wish(partition, replacements.get(turn++ % replacements.size()).path());
       return true;
     }
-    Long bytes = sizes.get(partition);
+    boolean isUntold = refusing.contains(others.leaderOf(partition).orElse(-1));
+    Long bytes = isUntold ? Long.valueOf(0) : sizes.get(partition);
     LogDirectory roomiest = fit.stream().max(Comparator.comparing(this::spareBytes)).orElse(null);
     if (bytes != null && roomiest != null && bytes <= spareBytes(roomiest)) {
       promisedBytes.merge(roomiest, bytes, Long::sum);
@@ -98,6 +104,9 @@ final class RefetchRoom {
   }
 
   private void note(int leader, DescribeLogDirsResponse response) {
+    if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()) {
+      refusing.add(leader);
+    }
     for (var directory : response.results()) {
       for (var topic : directory.topics()) {
         for (var replica : topic.partitions()) {

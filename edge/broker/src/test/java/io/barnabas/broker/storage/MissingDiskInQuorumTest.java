@@ -13,8 +13,13 @@ import io.barnabas.environment.Volume.Mount;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourcePattern;
+import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.protocol.message.CreateAclsRequest;
+import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -383,6 +388,36 @@ class MissingDiskInQuorumTest {
 
     quorum.volume(1).setCapacity(Long.MAX_VALUE);
     awaitFullIsr();
+  }
+
+  @Test
+  void replicasAreFetchedAgainThoughTheBrokerMayNotDescribeLogDirs() throws IOException {
+    settings.put(
+        "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    settings.put("allow.everyone.if.no.acl.found", "true");
+    quorum = SimulatedQuorum.ofVoters(3, 1);
+    Map<String, String> ofBrokers = new HashMap<>(settings);
+    ofBrokers.put("process.roles", "broker");
+    settings.put("super.users", "User:ANONYMOUS");
+    start(1);
+    quorum.await(quorum.begin(2, ofBrokers));
+    quorum.await(quorum.begin(3, ofBrokers));
+    create("one", 1);
+    create("three", 1, 2, 3);
+    AclCreation onlyClusterAction =
+        new AclCreation()
+            .resourceType(ResourceType.CLUSTER.id())
+            .resourceName(ResourceType.CLUSTER_NAME)
+            .resourcePatternType(ResourcePattern.LITERAL_ID)
+            .principal("User:*")
+            .host("*")
+            .operation(Operation.CLUSTER_ACTION.id())
+            .permissionType((byte) 3);
+    quorum.connect(1).ask(2, new CreateAclsRequest().creations(List.of(onlyClusterAction)));
+    kill(1).unmount(B);
+    start(1);
+    awaitFullIsr();
+    assertThat(quorum.volume(1).exists(A.resolve("three-1"))).isTrue();
   }
 
   @Test
