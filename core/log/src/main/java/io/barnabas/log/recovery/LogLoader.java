@@ -182,10 +182,7 @@ public final class LogLoader {
     boolean isClaimed = claimFolder(volume);
     List<Volume.Entry> entries = volume.list(identity.folder());
     EpochCheckpoint checkpoint = new EpochCheckpoint(volume, identity.folder());
-    boolean hasEpochs = false;
-    for (Volume.Entry entry : entries) {
-      hasEpochs |= entry.name().equals(LeaderEpochs.FILE_NAME);
-    }
+    boolean hasEpochs = entries.stream().anyMatch(it -> it.name().equals(LeaderEpochs.FILE_NAME));
     LeaderEpochs epochs = hasEpochs ? checkpoint.read() : new LeaderEpochs();
     if (endOffset == Long.MAX_VALUE) {
       entries = new StaleFiles(volume, identity, start, epochs).clear(entries);
