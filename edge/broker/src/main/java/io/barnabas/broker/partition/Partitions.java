@@ -84,10 +84,7 @@ public final class Partitions {
 
   /**
    * Tells the replica here something, if its log is open; behind what the caller asked it before.
-   *
-   * @deprecated fetches subscribe, and have no waits to take back
    */
-  @Deprecated
   public void tell(TopicPartition partition, Consumer<Role> message) {
     order(partition, owner -> owner.tell(partition, message));
   }
