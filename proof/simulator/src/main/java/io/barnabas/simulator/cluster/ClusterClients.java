@@ -65,6 +65,10 @@ final class ClusterClients {
         });
   }
 
+  long nowNs() {
+    return world.nowNs();
+  }
+
   long nowMs() {
     return world.wallMs();
   }

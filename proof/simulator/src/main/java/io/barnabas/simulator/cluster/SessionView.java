@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse.AbortedTransaction;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.record.RecordBatch;
@@ -57,6 +58,10 @@ final class SessionView {
       return new Told((short) 0, highWatermark, lastStable, logStart, -1, -1, -1, 0, List.of());
     }
 
+    boolean isNotLeader() {
+      return error == ErrorCode.NOT_LEADER_OR_FOLLOWER.code();
+    }
+
     long abortedBelow(long offset) {
       return aborted.stream().filter(it -> it.firstOffset() < offset).count();
     }
@@ -74,8 +79,9 @@ final class SessionView {
   /**
    * @param told null if the response left the partition out
    * @param rivals how many partitions may get their records first, if the response was full
+   * @param mayBeLate whether a slow disk, and not the partition's state, may have decided a result
    */
-  void check(Told before, @Nullable Told told, Told after, int rivals) {
+  void check(Told before, @Nullable Told told, Told after, int rivals, boolean mayBeLate) {
     if (told == null && (known == null || known.error != 0)) {
       throw missed("a new or refused partition", before, after);
     }
@@ -106,10 +112,10 @@ final class SessionView {
             || differs(before, now, after, it -> it.abortedBelow(commonEnd))
             || differs(before, now, after, Told::logStart)
             || (!waitsItsTurn && differs(before, now, after, Told::firstOffset));
-    if (differs && isSuspect) {
+    if (differs && isSuspect && !mayBeLate) {
       throw missed("news", before, after);
     }
-    isSuspect = differs;
+    isSuspect = differs && !mayBeLate;
   }
 
   private static boolean differs(Told before, Told now, Told after, ToLongFunction<Told> field) {

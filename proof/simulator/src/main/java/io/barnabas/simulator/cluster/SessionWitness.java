@@ -39,6 +39,9 @@ final class SessionWitness {
   private static final int NO_LIMIT = 1 << 20;
   private static final long SCAN_PAUSE_NS = 250 * MS;
 
+  /** A broker with several log directories refuses a partition whose read takes so long. */
+  private static final long LATE_READ_NS = 1_000 * MS;
+
   /** Scans are counted, and not time: a broker that stands still answers none. */
   private static final int MAX_SCANS_WITH_RECORDS = 4;
 
@@ -64,6 +67,7 @@ final class SessionWitness {
   private String rack = "";
   private boolean mayHaveQuota;
   private int scans;
+  private boolean wasScanSlow;
 
   SessionWitness(ClusterClients clients, SimulatedCluster cluster, int broker, int maxPauseMs) {
     this.clients = clients;
@@ -196,6 +200,7 @@ final class SessionWitness {
   /** A repeated position may be answered from memory, so a field that only followers use varies. */
   private void scan(Consumer<Map<FetchKey, Told>> then, Runnable onLost) {
     scans++;
+    long startNs = clients.nowNs();
     List<FetchTopic> topics = new ArrayList<>();
     positions.forEach(
         (key, position) ->
@@ -208,7 +213,10 @@ final class SessionWitness {
         version,
         newRequest().sessionEpoch(-1).topics(topics),
         FetchResponse.class,
-        it -> then.accept(read(it)),
+        it -> {
+          wasScanSlow |= clients.nowNs() - startNs >= LATE_READ_NS;
+          then.accept(read(it));
+        },
         onLost);
   }
 
@@ -225,6 +233,11 @@ final class SessionWitness {
 
   private static long bytesOf(Map<FetchKey, Told> response) {
     return response.values().stream().mapToLong(Told::bytes).sum();
+  }
+
+  private boolean hasSeveralDirectories() {
+    var registration = cluster.image().brokers().get(broker);
+    return registration != null && registration.logDirs().size() > 1;
   }
 
   private SessionView newView(FetchKey key) {
@@ -251,6 +264,7 @@ final class SessionWitness {
     }
 
     void begin() {
+      wasScanSlow = false;
       scan(this::fetch, SessionWitness.this::start);
     }
 
@@ -313,13 +327,17 @@ final class SessionWitness {
       // In a full fetch, the order is the client's.
       int rivals = request.sessionEpoch() > 0 ? positions.size() : NO_LIMIT;
       for (FetchKey key : positions.keySet()) {
+        Told first = Objects.requireNonNull(before.get(key));
+        Told own = told.get(key);
+        Told last = Objects.requireNonNull(after.get(key));
+        // The session's position stays refused until its late read ends; each scan's is new.
+        boolean mayBeLate =
+            hasSeveralDirectories()
+                && ((own != null && own.isNotLeader())
+                    || (wasScanSlow && (first.isNotLeader() || last.isNotLeader())));
         views
             .computeIfAbsent(key, SessionWitness.this::newView)
-            .check(
-                Objects.requireNonNull(before.get(key)),
-                told.get(key),
-                Objects.requireNonNull(after.get(key)),
-                mayBeFull ? rivals : 0);
+            .check(first, own, last, mayBeFull ? rivals : 0, mayBeLate);
       }
       if (views.values().stream().anyMatch(SessionView::isSuspect)) {
         clients.later(throttleMs * MS, new Round(0)::begin);
