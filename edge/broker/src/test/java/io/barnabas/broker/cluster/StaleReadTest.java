@@ -10,6 +10,7 @@ import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.environment.simulated.Delays;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
@@ -65,6 +66,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Node 1 leads all partitions at first, and node 2 after it. All times are simulated ones. */
 class StaleReadTest {
   private static final long MS_NS = 1_000_000;
+
+  /** A stall of the network would pass for a read that has waited. */
+  private static final Delays NO_STALLS = new Delays(20_000, 500_000, 300_000, 0, 0);
+
   private static final List<Integer> NODES = List.of(1, 2, 3);
   private static final String TOPIC = "orders";
   private static final String GROUP = "billing";
@@ -307,7 +312,7 @@ class StaleReadTest {
 
   /** Three brokers and a controller apart, with the offset 472 committed. */
   private static SimulatedCluster start(Map<String, String> settings) {
-    SimulatedCluster cluster = new SimulatedCluster(7);
+    SimulatedCluster cluster = new SimulatedCluster(7, NO_STALLS);
     NODES.forEach(node -> cluster.await(cluster.begin(node, settings)));
     WireClient client = cluster.connect(1);
     String minInSync = settings.getOrDefault("min.insync.replicas", "1");

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.Broker;
 import io.barnabas.broker.security.Network;
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.simulated.Delays;
 import io.barnabas.environment.simulated.SimulatedLink;
 import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.environment.simulated.SimulatedProcess;
@@ -42,7 +43,11 @@ public final class SimulatedCluster {
 
   /** A cluster whose controller runs. */
   public SimulatedCluster(long seed) {
-    this.world = new SimulatedWorld(seed);
+    this(seed, Delays.USUAL);
+  }
+
+  public SimulatedCluster(long seed, Delays delays) {
+    this.world = new SimulatedWorld(seed, delays);
     start(CONTROLLER);
   }
 
