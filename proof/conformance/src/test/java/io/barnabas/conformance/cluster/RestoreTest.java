@@ -243,6 +243,7 @@ class RestoreTest {
       for (int partition = 0; partition < 3; partition++) {
         var _ = producer.send(new ProducerRecord<>(TOPIC, partition, "next", ""));
       }
+      producer.flush();
       producer.commitTransaction();
     }
     List<List<String>> after =

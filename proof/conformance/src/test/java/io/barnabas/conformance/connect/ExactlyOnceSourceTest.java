@@ -1,5 +1,6 @@
 package io.barnabas.conformance.connect;
 
+import org.apache.kafka.common.TopicPartition;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.Broker;
@@ -38,6 +39,8 @@ class ExactlyOnceSourceTest {
 
   @TempDir private Path folder;
   private final List<String> copied = new ArrayList<>();
+  private String topic;
+  private boolean wasRestarted;
 
   @Test
   void eachLineIsCopiedOnceThoughTheWorkerIsKilled() throws Exception {
@@ -48,17 +51,17 @@ class ExactlyOnceSourceTest {
         OfficialConsumer reader =
             Clients.newest(process.broker()).consumer("isolation.level", "read_committed")) {
       Broker broker = process.broker();
-      String topic = Topics.create(broker, "lines");
+      topic = Topics.create(broker, "lines");
       reader.assign(topic, 0);
       reader.seekToBeginning(topic, 0);
       try (Worker worker = new Worker(broker, "copiers", folder.resolve("first"))) {
         worker.run("copier", CONFIGS.formatted(file, topic));
-        readUntil(reader, 1, worker);
+        readUntil(broker, reader, 1, worker);
       }
       abortOpenTransactions(broker);
       Files.write(file, lines.subList(LINES, 2 * LINES), StandardOpenOption.APPEND);
       try (Worker worker = new Worker(broker, "copiers", folder.resolve("second"))) {
-        readUntil(reader, 2 * LINES - KEPT, worker);
+        readUntil(broker, reader, 2 * LINES - KEPT, worker);
       }
     }
     assertThat(copied).isEqualTo(lines.subList(0, copied.size()));
@@ -71,7 +74,8 @@ class ExactlyOnceSourceTest {
     }
   }
 
-  private void readUntil(OfficialConsumer reader, int count, Worker worker) {
+  private void readUntil(Broker broker, OfficialConsumer reader, int count, Worker worker)
+      throws Exception {
     int emptyPolls = 0;
     while (copied.size() < count) {
       if (emptyPolls == EMPTY_POLLS) {
@@ -81,6 +85,27 @@ class ExactlyOnceSourceTest {
       List<Incoming> records = reader.poll(POLL_MS);
       records.forEach(record -> copied.add(record.value()));
       emptyPolls = records.isEmpty() ? emptyPolls + 1 : 0;
+      if (emptyPolls % 20 == 19 && !wasRestarted && hasCommittedEarly(broker, worker)) {
+        wasRestarted = true;
+        worker.restartTask("copier");
+      }
+    }
+  }
+
+  /**
+   * Kafka's producer looks for unsent batches before it takes the lock on its requests. If its
+   * sender loses the core in between, EndTxn overtakes the whole transaction, and Kafka's broker
+   * refuses it too. The refusal is right only if the log has none of the transaction's records.
+   */
+  private boolean hasCommittedEarly(Broker broker, Worker worker) throws Exception {
+    if (!worker.status().contains("InvalidTxnStateException")) {
+      return false;
+    }
+    try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
+      var partition = new TopicPartition(topic, 0);
+      var state = admin.describeProducers(List.of(partition)).partitionResult(partition).get();
+      return state.activeProducers().stream()
+          .allMatch(it -> it.currentTransactionStartOffset().isEmpty());
     }
   }
 }

@@ -83,6 +83,17 @@ final class Worker implements AutoCloseable {
             .header("Content-Type", "application/json")
             .PUT(BodyPublishers.ofString(configs))
             .build();
+    awaitTaken(request);
+  }
+
+  void restartTask(String connector) {
+    awaitTaken(
+        HttpRequest.newBuilder(URI.create(url() + "/connectors/" + connector + "/tasks/0/restart"))
+            .POST(BodyPublishers.noBody())
+            .build());
+  }
+
+  private void awaitTaken(HttpRequest request) {
     // Only the test's timeout limits the wait: a worker starts slowly on a busy machine.
     while (!isTaken(request)) {
       process.onExit().completeOnTimeout(process, 100, TimeUnit.MILLISECONDS).join();

@@ -190,6 +190,7 @@ class LagTrackerTest {
       producer.initTransactions();
       producer.beginTransaction();
       var _ = producer.send(new ProducerRecord<>("orders", FIRST.partition(), "key", "value"));
+      producer.flush();
       producer.commitTransaction();
     }
     commit(operator, "mail", 2, 4);

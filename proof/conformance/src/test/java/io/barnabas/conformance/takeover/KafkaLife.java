@@ -122,6 +122,7 @@ final class KafkaLife implements AutoCloseable {
       producer.initTransactions();
       producer.beginTransaction();
       producer.send(new ProducerRecord<>("again", 0, "tx", "committed"));
+      producer.flush();
       producer.commitTransaction();
     }
   }

@@ -91,6 +91,7 @@ final class Shop {
       for (String order : todays) {
         var _ = producer.send(new ProducerRecord<>(ORDERS, order, order));
       }
+      producer.flush();
       producer.commitTransaction();
     }
     orders.addAll(todays);
