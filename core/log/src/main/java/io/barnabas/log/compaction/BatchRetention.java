@@ -89,8 +89,9 @@ final class BatchRetention {
             (record, index) -> {
               if (retains(batch, record)) {
                 kept.set(index);
-                tombstones.set(
-                    index, record.valueBytes() < 0 && record.offset() <= offsets.latestOffset());
+                if (record.valueBytes() < 0 && record.offset() <= offsets.latestOffset()) {
+                  tombstones.set(index);
+                }
               }
             });
     if (kept.isEmpty()) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
  * ends.
  */
 final class SegmentRewrite implements CleaningStep {
-  private static final int WRITE_BYTES = 64 << 10;
+  private static final int WRITE_BYTES = 256 << 10;
 
   /** Write-back runs beside the cleaning. Syncs bound its backlog, behind which commits wait. */
   private static final int SYNC_BYTES = 4 << 20;
