@@ -75,6 +75,11 @@ final class ListedFolder implements Volume, Closeable {
   }
 
   @Override
+  public ByteBuffer readFully(Path file) throws IOException {
+    return volume.readFully(file);
+  }
+
+  @Override
   public boolean exists(Path path) throws IOException {
     String name = nameOf(path);
     return name == null ? volume.exists(path) : files.containsKey(name);

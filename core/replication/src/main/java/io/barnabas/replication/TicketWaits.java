@@ -1,5 +1,6 @@
 package io.barnabas.replication;
 
+import java.util.Collections;
 import io.barnabas.environment.Shard;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +14,8 @@ final class TicketWaits {
   /** Callers may count marks as bytes, so a record counts as more than any of them waits for. */
   private static final int MARK_BITS_PER_OFFSET = 21;
 
-  private final Map<Object, CompletableFuture<Long>> waits = new LinkedHashMap<>();
+  /** Empty for good in a broker, which has one of these for each partition. */
+  private Map<Object, CompletableFuture<Long>> waits = Collections.emptyMap();
 
   static long markOf(long offset) {
     return offset << MARK_BITS_PER_OFFSET;
@@ -28,6 +30,7 @@ final class TicketWaits {
       Object ticket, long mark, LongSupplier readable, DataWaiters waiters, Shard shard) {
     long seen = Math.min(mark, markOf(readable.getAsLong()));
     CompletableFuture<Long> wait = new CompletableFuture<>();
+    waits = waits.isEmpty() ? new LinkedHashMap<>() : waits;
     waits.put(ticket, wait);
     new Subscription() {
       boolean goesOn() {

@@ -1,5 +1,6 @@
 package io.barnabas.environment.real;
 
+import java.nio.ByteBuffer;
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
@@ -70,6 +71,17 @@ public final class NioVolume implements Volume {
       return new NioVolumeFile(file, descriptors, handle, false, aligned, verified);
     } finally {
       descriptors.release(handle);
+    }
+  }
+
+  /** Past the descriptor cache, whose bookkeeping costs more than the read of a small file. */
+  @Override
+  public ByteBuffer readFully(Path file) throws IOException {
+    CallClock.onNextCall();
+    try (FileChannel channel = descriptors.patiently(() -> FileChannel.open(file))) {
+      ByteBuffer content = ByteBuffer.allocate(Math.toIntExact(channel.size()));
+      TransferBuffer.get().read(channel, content, 0);
+      return content.flip();
     }
   }
 

@@ -29,7 +29,7 @@ public final class JournaledLog {
   private final ShardJournal owner;
   private final Supplier<CompletionStage<Void>> flush;
   private final LongSupplier recoveryPoint;
-  private final List<Part> parts = new ArrayList<>();
+  private final List<Part> parts = new ArrayList<>(0);
   private int underWay;
   private boolean isUsed;
 

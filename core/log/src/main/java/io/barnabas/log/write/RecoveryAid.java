@@ -19,7 +19,7 @@ public final class RecoveryAid {
   private static final int MAX_BYTES = 256 << 10;
 
   private final LogState state;
-  private final ArrayDeque<SegmentPaths> snapshots = new ArrayDeque<>();
+  private final ArrayDeque<SegmentPaths> snapshots = new ArrayDeque<>(1);
   private long segmentBase = -1;
   private long aidedBytes;
 

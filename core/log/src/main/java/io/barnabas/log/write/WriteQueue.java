@@ -38,9 +38,9 @@ public final class WriteQueue {
   private final LogWriter writer;
   private final Lane lane;
   private final Owner owner;
-  private final ArrayDeque<WriteStep> waiting = new ArrayDeque<>();
+  private final ArrayDeque<WriteStep> waiting = new ArrayDeque<>(1);
   private final List<CompletableFuture<Void>> drains = new ArrayList<>();
-  private final ArrayDeque<WriteStep.Group> underWay = new ArrayDeque<>();
+  private final ArrayDeque<WriteStep.Group> underWay = new ArrayDeque<>(1);
   private final List<CompletableFuture<Void>> ends = new ArrayList<>();
   private boolean isChanging;
   private boolean startIsDue;

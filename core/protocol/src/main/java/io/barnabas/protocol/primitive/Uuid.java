@@ -51,4 +51,15 @@ public record Uuid(long mostSignificantBits, long leastSignificantBits)
     buffer.putLong(mostSignificantBits).putLong(leastSignificantBits);
     return Base64.getUrlEncoder().withoutPadding().encodeToString(buffer.array());
   }
+
+  /** Written out: a record's own are linked at run time, and slow until they are compiled. */
+  @Override
+  public boolean equals(Object other) {
+    return other instanceof Uuid it && mostSignificantBits == it.mostSignificantBits && leastSignificantBits == it.leastSignificantBits;
+  }
+
+  @Override
+  public int hashCode() {
+    return 31 * Long.hashCode(mostSignificantBits) + Long.hashCode(leastSignificantBits);
+  }
 }
