@@ -78,9 +78,15 @@ prepare
 settings="$*"
 if [ -f "$1" ] && [ -r "$1" ]; then
   # The file may be in UTF-16, or end its lines with CR.
-  settings="$settings $(LC_ALL=C tr -d '\000' < "$1" | LC_ALL=C tr '\r' '\n' | while read -r line || [ -n "$line" ]; do
-    printf '%s ' "${line%%#*}"
-  done)"
+  # Not with read, which makes a system call for each byte.
+  settings="$settings $(
+    set -f
+    IFS='
+'
+    for line in $(LC_ALL=C tr -d '\000' < "$1" | LC_ALL=C tr '\r' '\n'); do
+      printf '%s ' "${line%%#*}"
+    done
+  )"
 fi
 case $settings in
   *zookeeper.connect*) add_zookeeper_client ;;

@@ -1,5 +1,6 @@
 package io.barnabas.environment;
 
+import java.nio.LongBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -42,8 +43,9 @@ public record ReserveFile(Path directory) {
         long end = Math.min(wanted, file.size() + room);
         long size = file.size();
         if (size < 2 * BASE_BYTES || !allocate(volume, file, size, end)) {
+          ByteBuffer step = ByteBuffer.allocate(STEP_BYTES);
           for (long at = size; at + STEP_BYTES <= end; at += STEP_BYTES) {
-            file.write(at, noise(at));
+            file.write(at, noise(step.clear(), at));
           }
         }
         return end == wanted || size >= wanted;
@@ -64,12 +66,16 @@ public record ReserveFile(Path directory) {
   }
 
   /** Zeros take no space on a file system that compresses. */
-  private static ByteBuffer noise(long seed) {
-    ByteBuffer bytes = ByteBuffer.allocate(STEP_BYTES);
-    for (long value = seed; bytes.hasRemaining(); bytes.putLong(value)) {
-      value = value * 6364136223846793005L + 1442695040888963407L;
+  private static ByteBuffer noise(ByteBuffer bytes, long seed) {
+    long[] values = new long[64]; // a put for each would take most of the time in a young JVM
+    long value = seed;
+    for (LongBuffer longs = bytes.asLongBuffer(); longs.hasRemaining(); longs.put(values)) {
+      for (int i = 0; i < values.length; i++) {
+        value = value * 6364136223846793005L + 1442695040888963407L;
+        values[i] = value;
+      }
     }
-    return bytes.flip();
+    return bytes;
   }
 
   /** Frees what is lacking for some bytes of a log and the small files that follow them. */

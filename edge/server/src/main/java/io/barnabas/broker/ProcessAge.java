@@ -2,7 +2,6 @@ package io.barnabas.broker;
 
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
-import java.math.BigDecimal;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -50,7 +49,7 @@ final class ProcessAge {
   static long ms(String stat, String uptime) {
     String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
     String uptimeSeconds = uptime.substring(0, uptime.indexOf(' '));
-    long uptimeMs = new BigDecimal(uptimeSeconds).movePointRight(3).longValueExact();
+    long uptimeMs = Math.round(Double.parseDouble(uptimeSeconds) * 1000);
     return uptimeMs - Long.parseLong(fields[START_FIELD]) * MS_PER_TICK;
   }
 }

@@ -26,9 +26,9 @@ public record Support(State state, String reason) {
   }
 
   static Support parse(String column) {
-    String[] parts = column.split(": ", 2);
+    String[] parts = column.split(":", 2);
     State state = State.valueOf(parts[0].toUpperCase(Locale.ROOT).replace(' ', '_'));
-    return new Support(state, parts.length == 2 ? parts[1] : "");
+    return new Support(state, parts.length == 2 ? parts[1].stripLeading() : "");
   }
 
   @Override

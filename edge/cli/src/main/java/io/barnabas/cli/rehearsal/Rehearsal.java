@@ -1,5 +1,6 @@
 package io.barnabas.cli.rehearsal;
 
+import java.nio.file.Files;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -32,11 +33,13 @@ public final class Rehearsal {
   public static void main(String[] arguments) throws IOException, InterruptedException {
     String server = "127.0.0.1:" + freePort();
     List<String> command = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
+    // Brokers start from a file, so its readers belong in the cache.
+    Path settings = Path.of(arguments[0], "server.properties");
+    command.add(Files.writeString(settings, "group.initial.rebalance.delay.ms=0\n").toString());
     command.addAll(
         List.of(
             "--override", "listeners=PLAINTEXT://" + server,
-            "--override", "log.dirs=" + arguments[0],
-            "--override", "group.initial.rebalance.delay.ms=0"));
+            "--override", "log.dirs=" + arguments[0]));
     Process broker = new ProcessBuilder(command).inheritIO().start();
     List<String> failures = new ArrayList<>();
     try {

@@ -17,6 +17,9 @@ import org.slf4j.LoggerFactory;
 final class LagSampler {
   private static final Logger log = LoggerFactory.getLogger(LagSampler.class);
 
+  /** Every start loads all classes that the rehearsal used, and none waits for the database's. */
+  private static final boolean IS_REHEARSAL = Boolean.getBoolean("barnabas.rehearsal");
+
   private final Supplier<List<GroupLag>> source;
   private final Alerting alerting;
   private final HistoryConnection history;
@@ -48,7 +51,7 @@ final class LagSampler {
     // First, so that a lag check that hangs keeps no channel from its alerts.
     String failure = tryHistory(channels::reload);
     check(areCoordinatorsUp);
-    if (failure.isEmpty() && !groups.isEmpty()) {
+    if (failure.isEmpty() && !groups.isEmpty() && !IS_REHEARSAL) {
       failure = tryHistory(this::record);
     }
     if (!failure.isEmpty() && !isHistoryFailing) {
