@@ -1,8 +1,8 @@
 package io.barnabas.environment;
 
-import java.nio.LongBuffer;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.nio.file.Path;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -1,6 +1,7 @@
 package io.barnabas.log;
 
 import java.util.Objects;
+
 /**
  * Names one partition of a topic.
  *
@@ -16,7 +17,9 @@ public record TopicPartition(String topic, int partition) {
   /** Written out: a record's own are linked at run time, and slow until they are compiled. */
   @Override
   public boolean equals(Object other) {
-    return other instanceof TopicPartition it && partition == it.partition && Objects.equals(topic, it.topic);
+    return other instanceof TopicPartition it
+        && partition == it.partition
+        && Objects.equals(topic, it.topic);
   }
 
   @Override

@@ -1,7 +1,7 @@
 package io.barnabas.replication;
 
-import java.util.Collections;
 import io.barnabas.environment.Shard;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

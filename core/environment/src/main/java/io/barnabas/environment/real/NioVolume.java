@@ -1,6 +1,5 @@
 package io.barnabas.environment.real;
 
-import java.nio.ByteBuffer;
 import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
@@ -9,6 +8,7 @@ import io.barnabas.environment.VolumeFile;
 import java.io.Closeable;
 import java.io.File;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
 import java.nio.file.DirectoryStream;

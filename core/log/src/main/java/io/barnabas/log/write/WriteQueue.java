@@ -77,11 +77,10 @@ public final class WriteQueue {
   private void startAfterThisTurn() {
     if (!isChanging && underWay.size() < MAX_UNDER_WAY && !startIsDue) {
       startIsDue = true;
-      laterOnShard.execute(
-          () -> {
-            startIsDue = false;
-            startNext();
-          });
+      laterOnShard.execute(() -> {
+        startIsDue = false;
+        startNext();
+      });
     }
   }
 

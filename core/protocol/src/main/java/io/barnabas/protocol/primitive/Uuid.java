@@ -55,7 +55,9 @@ public record Uuid(long mostSignificantBits, long leastSignificantBits)
   /** Written out: a record's own are linked at run time, and slow until they are compiled. */
   @Override
   public boolean equals(Object other) {
-    return other instanceof Uuid it && mostSignificantBits == it.mostSignificantBits && leastSignificantBits == it.leastSignificantBits;
+    return other instanceof Uuid it
+        && mostSignificantBits == it.mostSignificantBits
+        && leastSignificantBits == it.leastSignificantBits;
   }
 
   @Override

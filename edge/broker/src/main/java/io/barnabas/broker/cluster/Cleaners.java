@@ -19,7 +19,6 @@ final class Cleaners {
   /** A slice streams through small buffers, but opens its files and changes threads twice. */
   private static final long BUFFERS_PER_SLICE = 4;
 
-
   /** Far from the keys of logs, which have lanes of their own. */
   private static final int FIRST_LANE = 0x636c6561;
 
