@@ -80,8 +80,15 @@ final class SessionView {
    * @param told null if the response left the partition out
    * @param rivals how many partitions may get their records first, if the response was full
    * @param mayBeLate whether a slow disk, and not the partition's state, may have decided a result
+   * @param mayTimeOut whether a remote read may have been given up, which leaves out its records
    */
-  void check(Told before, @Nullable Told told, Told after, int rivals, boolean mayBeLate) {
+  void check(
+      Told before,
+      @Nullable Told told,
+      Told after,
+      int rivals,
+      boolean mayBeLate,
+      boolean mayTimeOut) {
     if (told == null && (known == null || known.error != 0)) {
       throw missed("a new or refused partition", before, after);
     }
@@ -110,12 +117,13 @@ final class SessionView {
             || differs(before, now, after, Told::highWatermark)
             || differs(before, now, after, Told::lastStable)
             || differs(before, now, after, it -> it.abortedBelow(commonEnd))
-            || differs(before, now, after, Told::logStart)
-            || (!waitsItsTurn && differs(before, now, after, Told::firstOffset));
-    if (differs && isSuspect && !mayBeLate) {
+            || differs(before, now, after, Told::logStart);
+    boolean recordsDiffer = !waitsItsTurn && differs(before, now, after, Told::firstOffset);
+    boolean awaitsStore = mayTimeOut && now.bytes == 0;
+    if ((differs || (recordsDiffer && !awaitsStore)) && isSuspect && !mayBeLate) {
       throw missed("news", before, after);
     }
-    isSuspect = differs && !mayBeLate;
+    isSuspect = (differs || recordsDiffer) && !mayBeLate;
   }
 
   private static boolean differs(Told before, Told now, Told after, ToLongFunction<Told> field) {

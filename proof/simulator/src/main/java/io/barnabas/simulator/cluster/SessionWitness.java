@@ -2,6 +2,7 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.channel.ClientFetchSession;
@@ -240,10 +241,17 @@ final class SessionWitness {
     return registration != null && registration.logDirs().size() > 1;
   }
 
+  private boolean isTiered(FetchKey key) {
+    return io.barnabas.metadata.image.Tiering.isEnabled(
+        cluster.image().configs(ConfigResource.ofTopic(topicOf(key))));
+  }
+
+  private String topicOf(FetchKey key) {
+    return names.getOrDefault(key.topicId(), key.topic());
+  }
+
   private SessionView newView(FetchKey key) {
-    return new SessionView(
-        "%s-%d of %s"
-            .formatted(names.getOrDefault(key.topicId(), key.topic()), key.partition(), this));
+    return new SessionView("%s-%d of %s".formatted(topicOf(key), key.partition(), this));
   }
 
   @Override
@@ -257,6 +265,10 @@ final class SessionWitness {
     private Map<FetchKey, Told> before = Map.of();
     private int scansWithRecords;
     private boolean isWaiting;
+    private long beganNs;
+
+    /** From the first scan on: nobody waits for a load that another reader has given up. */
+    private boolean outlastedRemoteWait;
 
     Round(int maxWaitMs) {
       request.maxWaitMs(maxWaitMs).minBytes(chance.oneOf(List.of(1, 1, 1, 300)));
@@ -264,6 +276,7 @@ final class SessionWitness {
     }
 
     void begin() {
+      beganNs = clients.nowNs();
       wasScanSlow = false;
       scan(this::fetch, SessionWitness.this::start);
     }
@@ -316,6 +329,7 @@ final class SessionWitness {
         giveUp();
         return;
       }
+      outlastedRemoteWait = clients.nowNs() - beganNs >= Tiering.FETCH_MAX_WAIT_MS * MS;
       session.answered(response.sessionId());
       Map<FetchKey, Told> told = read(response);
       LOG.debug("{} asks {} and is told {}", SessionWitness.this, request, told);
@@ -337,7 +351,13 @@ final class SessionWitness {
                     || (wasScanSlow && (first.isNotLeader() || last.isNotLeader())));
         views
             .computeIfAbsent(key, SessionWitness.this::newView)
-            .check(first, own, last, mayBeFull ? rivals : 0, mayBeLate);
+            .check(
+                first,
+                own,
+                last,
+                mayBeFull ? rivals : 0,
+                mayBeLate,
+                outlastedRemoteWait && isTiered(key));
       }
       if (views.values().stream().anyMatch(SessionView::isSuspect)) {
         clients.later(throttleMs * MS, new Round(0)::begin);

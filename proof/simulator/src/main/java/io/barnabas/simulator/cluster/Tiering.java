@@ -17,6 +17,7 @@ public record Tiering(Set<Option> options, Map<String, String> topicSettings, in
   static final Tiering NONE = new Tiering(Set.of(), Map.of(), 0);
 
   static final int BACKUP_LAG_MS = 1_500;
+  static final int FETCH_MAX_WAIT_MS = 100;
 
   public enum Option {
     /** Requests are slow, lost, late or repeated, and there are outages. */
@@ -67,7 +68,7 @@ public record Tiering(Set<Option> options, Map<String, String> topicSettings, in
     if (isOn()) {
       settings.put("remote.storage.url", "s3://bucket");
       settings.put("remote.log.manager.task.interval.ms", Integer.toString(taskIntervalMs));
-      settings.put("remote.fetch.max.wait.ms", "100");
+      settings.put("remote.fetch.max.wait.ms", Integer.toString(FETCH_MAX_WAIT_MS));
     }
     if (has(Option.BACKUP)) {
       settings.put("remote.backup.enable", "true");
