@@ -325,15 +325,16 @@ final class SessionWitness {
 
     private void onResponse(FetchResponse response) {
       isWaiting = false;
+      Runnable retry = () -> clients.later(response.throttleTimeMs() * MS, this::giveUp);
       if (response.errorCode() != 0) {
-        giveUp();
+        retry.run();
         return;
       }
       answeredNs = clients.nowNs();
       session.answered(response.sessionId());
       Map<FetchKey, Told> told = read(response);
       LOG.debug("{} asks {} and is told {}", SessionWitness.this, request, told);
-      scan(after -> compare(told, after, response.throttleTimeMs()), this::giveUp);
+      scan(after -> compare(told, after, response.throttleTimeMs()), retry);
     }
 
     private void compare(Map<FetchKey, Told> told, Map<FetchKey, Told> after, int throttleMs) {
