@@ -7,9 +7,13 @@ import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.remote.Catalog;
 import io.barnabas.replication.remote.Extent;
 import io.barnabas.replication.remote.Manifest;
+import io.barnabas.replication.remote.RemoteCheckpoint;
 import io.barnabas.replication.remote.RemotePartition;
 import io.barnabas.simulator.Violation;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableMap;
@@ -195,7 +199,7 @@ final class BucketWitness {
   }
 
   /** A replica's batches, preceded by those that only the bucket has. */
-  StoredLog complete(StoredLog local) {
+  StoredLog complete(StoredLog local, ClusterNode node) {
     if (!isTiered()) {
       new StoredLog("its backup", List.copyOf(batches.values()))
           .requireBackupOf(local, catalog.endOffset());
@@ -208,9 +212,27 @@ final class BucketWitness {
           batches.getOrDefault(batch.baseOffset(), batch).bytes().equals(batch.bytes()),
           "has diverged from " + local.name());
     }
+    if (start > catalog.endOffset() && startsAtOrAbove(node, start)) {
+      return local; // a deposed leader may have deleted records that its successor keeps
+    }
     return new StoredLog(
         local.name(),
         Stream.concat(batches.headMap(start).values().stream(), local.batches().stream()).toList());
+  }
+
+  private boolean startsAtOrAbove(ClusterNode node, long offset) {
+    try {
+      for (Path directory : ClusterNode.DIRECTORIES) {
+        var checkpoint =
+            RemoteCheckpoint.read(node.volume(), directory.resolve(partition.toString()));
+        if (checkpoint.isPresent()) {
+          return checkpoint.get().startOffset() >= offset;
+        }
+      }
+      return false;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   private void require(boolean holds, String otherwise) {

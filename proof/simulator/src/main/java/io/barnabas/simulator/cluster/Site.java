@@ -355,9 +355,13 @@ public final class Site {
 
   private List<StoredLog> logsOf(SimulatedPartition partition) {
     return partition.image().replicas().stream()
-        .map(id -> StoredLog.of(partition, cluster.broker(id)))
-        .map(log -> bucket.map(it -> it.witnessOf(partition).complete(log)).orElse(log))
+        .map(id -> logOf(partition, cluster.broker(id)))
         .toList();
+  }
+
+  private StoredLog logOf(SimulatedPartition partition, ClusterNode node) {
+    StoredLog local = StoredLog.of(partition, node);
+    return bucket.map(it -> it.witnessOf(partition).complete(local, node)).orElse(local);
   }
 
   public Mix mix() {
