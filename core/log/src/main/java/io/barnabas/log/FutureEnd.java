@@ -33,7 +33,8 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     return source
         .close()
         .thenCompose(_ -> copy.close())
-        .thenCompose(_ -> LogLanes.of(shard, copy.identity()).flush().submit(end))
+        // It works in both directories: if one hangs, it must hold no thread of the other.
+        .thenCompose(_ -> shard.disk().lane(copy.identity().directory().hashCode()).submit(end))
         .thenApply(_ -> new StartPoint(startOffset, end.endOffset(), cleanedOffset, true));
   }
 

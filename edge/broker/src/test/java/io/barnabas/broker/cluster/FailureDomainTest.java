@@ -10,6 +10,7 @@ import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableReplicaAssignment;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -176,6 +177,28 @@ class FailureDomainTest {
     hang(hangs);
     cluster.volume(1).slowSyncsBy(BAD, 4 * SECOND_NS);
     keepsWriting(leader);
+  }
+
+  /** An empty log is copied and closed without its disk. */
+  @Test
+  void aMoveFromAHungDiskHoldsNoThreadOfTheGoodOne() {
+    start(1);
+    var empty = new CreatableTopic().name("u").numPartitions(2).replicationFactor((short) 1);
+    topics.client().ask(7, new CreateTopicsRequest().topics(List.of(empty)));
+    pass(3);
+    hang(true);
+
+    var moved =
+        new AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic()
+            .name("u")
+            .partitions(List.of(0, 1));
+    var target =
+        new AlterReplicaLogDirsRequest.AlterReplicaLogDir()
+            .path(GOOD.toString())
+            .topics(List.of(moved));
+    cluster.connect(1).send(2, new AlterReplicaLogDirsRequest().dirs(List.of(target)));
+
+    keepsWriting(1);
   }
 
   @Test
