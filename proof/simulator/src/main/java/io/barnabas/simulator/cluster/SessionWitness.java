@@ -2,6 +2,7 @@ package io.barnabas.simulator.cluster;
 
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.channel.ClientFetchSession;
@@ -240,10 +241,17 @@ final class SessionWitness {
     return registration != null && registration.logDirs().size() > 1;
   }
 
+  private boolean isTiered(FetchKey key) {
+    return io.barnabas.metadata.image.Tiering.isEnabled(
+        cluster.image().configs(ConfigResource.ofTopic(topicOf(key))));
+  }
+
+  private String topicOf(FetchKey key) {
+    return names.getOrDefault(key.topicId(), key.topic());
+  }
+
   private SessionView newView(FetchKey key) {
-    return new SessionView(
-        "%s-%d of %s"
-            .formatted(names.getOrDefault(key.topicId(), key.topic()), key.partition(), this));
+    return new SessionView("%s-%d of %s".formatted(topicOf(key), key.partition(), this));
   }
 
   @Override
@@ -257,6 +265,9 @@ final class SessionWitness {
     private Map<FetchKey, Told> before = Map.of();
     private int scansWithRecords;
     private boolean isWaiting;
+    private long beganNs;
+    private long askedNs;
+    private long answeredNs;
 
     Round(int maxWaitMs) {
       request.maxWaitMs(maxWaitMs).minBytes(chance.oneOf(List.of(1, 1, 1, 300)));
@@ -264,12 +275,14 @@ final class SessionWitness {
     }
 
     void begin() {
+      beganNs = clients.nowNs();
       wasScanSlow = false;
       scan(this::fetch, SessionWitness.this::start);
     }
 
     private void fetch(Map<FetchKey, Told> scanned) {
       before = scanned;
+      askedNs = clients.nowNs();
       views
           .keySet()
           .removeIf(key -> (!isSessionless && !session.isOpen()) || !positions.containsKey(key));
@@ -312,18 +325,31 @@ final class SessionWitness {
 
     private void onResponse(FetchResponse response) {
       isWaiting = false;
+      Runnable retry = () -> clients.later(response.throttleTimeMs() * MS, this::giveUp);
       if (response.errorCode() != 0) {
-        giveUp();
+        retry.run();
         return;
       }
+      answeredNs = clients.nowNs();
       session.answered(response.sessionId());
       Map<FetchKey, Told> told = read(response);
       LOG.debug("{} asks {} and is told {}", SessionWitness.this, request, told);
-      scan(after -> compare(told, after, response.throttleTimeMs()), this::giveUp);
+      scan(after -> compare(told, after, response.throttleTimeMs()), retry);
     }
 
     private void compare(Map<FetchKey, Told> told, Map<FetchKey, Told> after, int throttleMs) {
-      boolean mayBeFull = bytesOf(told) > 0 && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
+      // From the first scan on: nobody waits for a load that another reader has given up.
+      boolean outlastedRemoteWait = answeredNs - beganNs >= Tiering.FETCH_MAX_WAIT_MS * MS;
+      // Records get their room in the response before they prove late. A session then puts their
+      // partition last, so there it takes two of them to crowd out another twice.
+      boolean mayHaveDroppedRecords =
+          hasSeveralDirectories()
+              && answeredNs - askedNs >= LATE_READ_NS
+              && told.values().stream().filter(Told::isNotLeader).count()
+                  > (request.sessionEpoch() > 0 ? 1 : 0);
+      boolean mayBeFull =
+          (bytesOf(told) > 0 || mayHaveDroppedRecords)
+              && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
       // In a full fetch, the order is the client's.
       int rivals = request.sessionEpoch() > 0 ? positions.size() : NO_LIMIT;
       for (FetchKey key : positions.keySet()) {
@@ -337,7 +363,13 @@ final class SessionWitness {
                     || (wasScanSlow && (first.isNotLeader() || last.isNotLeader())));
         views
             .computeIfAbsent(key, SessionWitness.this::newView)
-            .check(first, own, last, mayBeFull ? rivals : 0, mayBeLate);
+            .check(
+                first,
+                own,
+                last,
+                mayBeFull ? rivals : 0,
+                mayBeLate,
+                outlastedRemoteWait && isTiered(key));
       }
       if (views.values().stream().anyMatch(SessionView::isSuspect)) {
         clients.later(throttleMs * MS, new Round(0)::begin);
