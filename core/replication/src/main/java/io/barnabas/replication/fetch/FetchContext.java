@@ -133,17 +133,19 @@ public final class FetchContext {
 
   /**
    * Notes what is being answered for a partition; true when the answer must name it. One that had
-   * records goes to the end, so that those behind it get their turn (KIP-74).
+   * records goes to the end, so that those behind it get their turn (KIP-74). So does one that
+   * failed: its records may have taken the response's room before they proved late or corrupt.
    *
    * @param isIdle whether it need not be read again before its subscription fires
    */
   @Internal
   public boolean tells(
       SessionPartition partition, PartitionNews news, long lastStableOffset, boolean isIdle) {
-    boolean isNews = news.isNewsAfter(partition.lastTold);
+    boolean isNews =
+        news.isNewsAfter(partition.lastTold) || lastStableOffset != partition.lastStableOffset;
     partition.lastTold = news.isError() ? null : news;
     partition.lastStableOffset = lastStableOffset;
-    if (news.hasRecords()) {
+    if (news.hasRecords() || news.isError()) {
       session.moveToEnd(partition);
     }
     if (!isIdle || !isCurrent()) {

@@ -105,6 +105,17 @@ class FetchSessionsTest {
     assertThat(tells(next, 1, new PartitionNews(false, false, false, 11, 0))).isTrue();
   }
 
+  /** A log that is reopened from a snapshot no longer waits for its markers to be committed. */
+  @Test
+  void a_last_stable_offset_that_moves_alone_is_told() {
+    FetchContext full = begin(0, 0, at(0, 10));
+    full.tells(read.getFirst(), NOTHING_NEW, 8, false);
+
+    FetchContext next = begin(full.sessionId(), 1);
+
+    assertThat(next.tells(read.getFirst(), NOTHING_NEW, 10, false)).isTrue();
+  }
+
   @Test
   void a_follower_that_repeats_a_partition_is_told_again() {
     FetchPartition followed = new FetchPartition(key(0), 3, 10, 3, 0, 1024);
@@ -117,6 +128,17 @@ class FetchSessionsTest {
     assertThat(tells(next, 0, NOTHING_NEW)).isTrue();
     assertThat(tells(next, 1, NOTHING_NEW)).isFalse();
     assertThat(tells(begin(full.sessionId(), 2), 0, NOTHING_NEW)).isFalse();
+  }
+
+  @Test
+  void a_partition_that_fails_goes_behind_the_others() {
+    FetchContext full = begin(0, 0, at(0, 5), at(1, 5));
+    tells(full, 0, new PartitionNews(true, false, false, -1, -1));
+    tells(full, 1, NOTHING_NEW);
+
+    begin(full.sessionId(), 1);
+
+    assertThat(served()).containsExactly(at(1, 5), at(0, 5));
   }
 
   @Test
