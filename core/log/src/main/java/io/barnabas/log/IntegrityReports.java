@@ -51,4 +51,9 @@ record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
   public boolean isReplaceable() {
     return listener.isReplaceable();
   }
+
+  @Override
+  public boolean awaitsRepair() {
+    return listener.awaitsRepair();
+  }
 }

@@ -33,4 +33,10 @@ public interface LogListener {
   default boolean isReplaceable() {
     return false;
   }
+
+  /** Whether another replica may yet supply what is corrupt here, so that readers should retry. */
+  @Internal
+  default boolean awaitsRepair() {
+    return isReplaceable();
+  }
 }

@@ -219,6 +219,11 @@ public final class Replica {
     public boolean isReplaceable() {
       return owner.isReplaceable();
     }
+
+    @Override
+    public boolean awaitsRepair() {
+      return owner.awaitsRepair();
+    }
   }
 
   public PartitionLog log() {

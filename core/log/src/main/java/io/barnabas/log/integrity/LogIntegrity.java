@@ -30,6 +30,12 @@ public interface LogIntegrity {
    */
   boolean isReplaceable();
 
+  /** Whether another replica may yet supply what is corrupt here, so that readers should retry. */
+  @Internal
+  default boolean awaitsRepair() {
+    return isReplaceable();
+  }
+
   /** What makes a failure one that trying again does not cure, if anything does. */
   static Optional<Throwable> corruptionIn(@Nullable Throwable failure) {
     return switch (failure) {
@@ -42,9 +48,9 @@ public interface LogIntegrity {
   /**
    * What a reader is told. Consumers give up at CORRUPT_MESSAGE, so it is for the last copy only.
    */
-  static LogException refusal(@Nullable Throwable failure, boolean isReplaceable) {
+  static LogException refusal(@Nullable Throwable failure, boolean isRetriable) {
     return corruptionIn(failure)
-        .filter(_ -> !isReplaceable)
+        .filter(_ -> !isRetriable)
         .<LogException>map(LogException.Damaged::new)
         .orElseGet(
             () -> new LogException.StorageFailure("The log can't be read: " + failure, failure));

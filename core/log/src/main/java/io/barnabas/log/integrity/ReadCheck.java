@@ -35,7 +35,7 @@ public final class ReadCheck {
     this.owner = state.shard();
     this.integrity = state.integrity();
     boolean isReplaceable = integrity.isReplaceable();
-    this.isRetriable = isReplaceable || segment.awaitsSync();
+    this.isRetriable = integrity.awaitsRepair() || segment.awaitsSync();
     this.check =
         SegmentCheck.of(
             state, segment, isReplaceable ? state.epochs().forChecks() : new LeaderEpochs());

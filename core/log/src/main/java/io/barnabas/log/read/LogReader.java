@@ -268,7 +268,7 @@ public final class LogReader {
           state.identity().topicPartition() + " was truncated, closed or deleted during the read");
     }
     LogException refusal =
-        LogIntegrity.refusal(error, state.integrity().isReplaceable() || segment.awaitsSync());
+        LogIntegrity.refusal(error, state.integrity().awaitsRepair() || segment.awaitsSync());
     if (error instanceof IOException) {
       state.integrity().report(error);
     }

@@ -27,8 +27,8 @@ final class Evidence {
   private static final long NS_PER_MS = 1_000_000;
   static final long SEARCH_PAUSE_MS = 1_000;
 
-  /** How long readers below a missing start wait for a replica that has it. */
-  private static final long LOST_START_PATIENCE_MS = 30_000;
+  /** How long readers of missing or corrupt records wait for a replica that has them. */
+  private static final long PATIENCE_MS = 30_000;
 
   private final ReplicaWorld world;
   private final int self;
@@ -36,6 +36,7 @@ final class Evidence {
   private Assignment assignment;
   private DataLoss doubt = DataLoss.NONE;
   private @Nullable Damage damage;
+  private long damagedNs;
   private @Nullable Succession comparison;
 
   /** When the open log was found to lack its first segments; other damage may come after that. */
@@ -130,6 +131,7 @@ final class Evidence {
     Damage known = damage;
     boolean isNews = known == null || known.finding() == Finding.REPAIRED;
     if (isNews) {
+      damagedNs = world.shard().clock().monotonicNs();
       LOG.error(
           "Replica of {} is {}: {}. {}",
           identity.get().topicPartition(),
@@ -248,9 +250,16 @@ final class Evidence {
   }
 
   boolean awaitsLostStart() {
-    return hasLostStart()
-        && world.shard().clock().monotonicNs() - lostStartNs.getAsLong()
-            < LOST_START_PATIENCE_MS * NS_PER_MS;
+    return hasLostStart() && isRecent(lostStartNs.getAsLong());
+  }
+
+  /** A peer that is not known to be complete may still have what is corrupt here. */
+  boolean awaitsRepair() {
+    return !isOnlyReplica() && (finding() != Finding.KEPT || isRecent(damagedNs));
+  }
+
+  private boolean isRecent(long foundNs) {
+    return world.shard().clock().monotonicNs() - foundNs < PATIENCE_MS * NS_PER_MS;
   }
 
   void onStartAccepted() {

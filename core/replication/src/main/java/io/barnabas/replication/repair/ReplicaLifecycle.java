@@ -666,6 +666,11 @@ public final class ReplicaLifecycle {
     }
 
     @Override
+    public boolean awaitsRepair() {
+      return evidence.awaitsRepair();
+    }
+
+    @Override
     public boolean mayHaveLostStart() {
       return evidence.hasLostStart();
     }

@@ -1,11 +1,13 @@
 package io.barnabas.broker.cluster;
 
 import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
+import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.protocol.ErrorCode;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -66,6 +68,28 @@ class TwoFaultsTest {
     topic.disk(3).setFaults(FaultPlan.NONE);
 
     topic.cluster.await(() -> topic.partition().isr().size() == 3);
+  }
+
+  /** The others are not eligible, but have the segment. Consumers give up at CORRUPT_MESSAGE. */
+  @Test
+  void readersOfACorruptLastCopyRetryWhileAPeerMayReturn() throws IOException {
+    ReplicatedTopic topic = new ReplicatedTopic(Map.of("segment.ms", "1000"), Map.of());
+    topic.produce(5);
+    topic.pass(2);
+    topic.produce(1);
+    topic.stop(3, 2, 1);
+    topic.start(1);
+    topic.pass(1);
+    topic.damage(1, FIRST_SEGMENT, "flip 75");
+
+    assertThat(topic.fetch(1, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    topic.pass(29);
+    assertThat(topic.fetch(1, 0).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    topic.pass(2);
+    assertThat(topic.fetch(1, 0).errorCode()).isEqualTo(ErrorCode.CORRUPT_MESSAGE.code());
+
+    topic.start(2, 3);
+    topic.assertHealed();
   }
 
   /** Broker 3 has nothing yet. It must not lead with a log that begins behind the loss. */
