@@ -246,9 +246,10 @@ final class LogDirsOpening {
     List<OwnedDirectory> open = logDirs.owned();
     open.forEach(it -> all.put(it.id(), DirectorySurvey.nameOf(it.path())));
     DirectorySurvey earlier = survey;
-    return shard
-        .disk()
-        .laneOf((unopened().isEmpty() ? node.logDirs() : unopened()).getFirst())
+    // Any of the folders may hang, so this takes no thread of one that is in use.
+    return (unopened().isEmpty()
+            ? shard.disk().coldLane(0)
+            : shard.disk().laneOf(unopened().getFirst()))
         .submit(
             volume -> {
               DirectorySurvey next = read(volume, node);

@@ -161,6 +161,22 @@ class FailureDomainTest {
   }
 
   @Test
+  void theSearchForAMissingDiskHoldsNoThreadOfTheGoodOne() {
+    start(Map.of("log.dirs", GOOD + "," + BAD + "," + SimulatedBroker.ROOT.resolve("third")), 1);
+    var onThird = new CreatableTopic().name("u").numPartitions(1).replicationFactor((short) 1);
+    topics.client().ask(7, new CreateTopicsRequest().topics(List.of(onThird)));
+    pass(3);
+    cluster.kill(1);
+    cluster.await(cluster.begin(1, TWO_DISKS));
+    topics = new Topics(cluster.connect(1));
+    pass(3);
+
+    hang(true);
+
+    keepsWriting(1);
+  }
+
+  @Test
   void theGoodDiskTakesWritesAndIsNotSaidToHang() {
     start(1);
     try (Warnings warnings = new Warnings()) {
