@@ -266,8 +266,9 @@ final class SessionWitness {
     private int scansWithRecords;
     private boolean isWaiting;
     private long beganNs;
-    private long askedNs;
-    private long answeredNs;
+
+    /** From the first scan on: nobody waits for a load that another reader has given up. */
+    private boolean outlastedRemoteWait;
 
     Round(int maxWaitMs) {
       request.maxWaitMs(maxWaitMs).minBytes(chance.oneOf(List.of(1, 1, 1, 300)));
@@ -282,7 +283,6 @@ final class SessionWitness {
 
     private void fetch(Map<FetchKey, Told> scanned) {
       before = scanned;
-      askedNs = clients.nowNs();
       views
           .keySet()
           .removeIf(key -> (!isSessionless && !session.isOpen()) || !positions.containsKey(key));
@@ -330,7 +330,7 @@ final class SessionWitness {
         retry.run();
         return;
       }
-      answeredNs = clients.nowNs();
+      outlastedRemoteWait = clients.nowNs() - beganNs >= Tiering.FETCH_MAX_WAIT_MS * MS;
       session.answered(response.sessionId());
       Map<FetchKey, Told> told = read(response);
       LOG.debug("{} asks {} and is told {}", SessionWitness.this, request, told);
@@ -338,18 +338,7 @@ final class SessionWitness {
     }
 
     private void compare(Map<FetchKey, Told> told, Map<FetchKey, Told> after, int throttleMs) {
-      // From the first scan on: nobody waits for a load that another reader has given up.
-      boolean outlastedRemoteWait = answeredNs - beganNs >= Tiering.FETCH_MAX_WAIT_MS * MS;
-      // Records get their room in the response before they prove late. A session then puts their
-      // partition last, so there it takes two of them to crowd out another twice.
-      boolean mayHaveDroppedRecords =
-          hasSeveralDirectories()
-              && answeredNs - askedNs >= LATE_READ_NS
-              && told.values().stream().filter(Told::isNotLeader).count()
-                  > (request.sessionEpoch() > 0 ? 1 : 0);
-      boolean mayBeFull =
-          (bytesOf(told) > 0 || mayHaveDroppedRecords)
-              && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
+      boolean mayBeFull = bytesOf(told) > 0 && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
       // In a full fetch, the order is the client's.
       int rivals = request.sessionEpoch() > 0 ? positions.size() : NO_LIMIT;
       for (FetchKey key : positions.keySet()) {
