@@ -18,6 +18,9 @@ final class CleaningSlices {
   /** A pause is looked at again after so long: the limit may change, or the log be closed. */
   private static final long MAX_PAUSE_MS = 250;
 
+  /** The throttle, a shutdown and other disk work get their turn only between slices. */
+  private static final int MAX_SLICE_BYTES = 4 << 20;
+
   private final Shard shard;
   private final Lane lane;
   private final Supplier<CleanerLimits> limits;
@@ -72,7 +75,8 @@ final class CleaningSlices {
     if (pauseMs > 0) {
       return Stages.after(shard, pauseMs).thenApply(_ -> true);
     }
-    int bytes = Math.max(1, limits.get().sliceBytes());
+    long allowedBytes = (long) (limits.get().maxBytesPerSecond() / 1000 * MAX_PAUSE_MS);
+    int bytes = Math.clamp(Math.min(limits.get().sliceBytes(), allowedBytes), 1, MAX_SLICE_BYTES);
     return lane.submit(
             volume -> {
               volume.yieldToCommits();

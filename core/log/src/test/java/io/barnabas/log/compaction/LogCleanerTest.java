@@ -318,6 +318,25 @@ class LogCleanerTest {
   }
 
   @Test
+  void aHugeBufferMakesNoBurstBeyondTheThrottle() {
+    assertThat(firstSliceAt(1_000_000)).isEqualTo(250_000);
+    assertThat(firstSliceAt(Double.MAX_VALUE)).isEqualTo(4 << 20);
+  }
+
+  private int firstSliceAt(double bytesPerSecond) {
+    var limits = new CleanerLimits(1 << 20, 0.9, Integer.MAX_VALUE, bytesPerSecond, 1);
+    int[] asked = {0};
+    fixture.await(
+        new CleaningSlices(
+                fixture.shard(), fixture.shard().disk().lane(77), () -> limits, () -> false)
+            .run((_, bytes) -> {
+              asked[0] = bytes;
+              return -1;
+            }));
+    return asked[0];
+  }
+
+  @Test
   void theScheduleCleansWhatIsDirty() {
     List<PartitionLog> logs = List.of(log);
     put("a", "1");
