@@ -56,12 +56,16 @@ final class RefetchRoom {
   boolean reserve(TopicPartition partition) {
     List<LogDirectory> fit = logDirs.directories().stream().filter(logDirs::takesNewLogs).toList();
     List<LogDirectory> replacements = fit.stream().filter(this::isReplacement).toList();
-    if (!replacements.isEmpty()) {
-      logDirs.wish(partition, replacements.get(turn++ % replacements.size()).path());
+    boolean isUntold = refusing.contains(others.leaderOf(partition).orElse(-1));
+    List<LogDirectory> inTurn =
+        replacements.isEmpty() && isUntold
+            ? fit.stream().filter(it -> spareBytes(it) >= 0).toList()
+            : replacements;
+    if (!inTurn.isEmpty()) {
+      logDirs.wish(partition, inTurn.get(turn++ % inTurn.size()).path());
       return true;
     }
-    boolean isUntold = refusing.contains(others.leaderOf(partition).orElse(-1));
-    Long bytes = isUntold ? Long.valueOf(0) : sizes.get(partition);
+    Long bytes = sizes.get(partition);
     LogDirectory roomiest = fit.stream().max(Comparator.comparing(this::spareBytes)).orElse(null);
     if (bytes != null && roomiest != null && bytes <= spareBytes(roomiest)) {
       promisedBytes.merge(roomiest, bytes, Long::sum);
@@ -104,8 +108,11 @@ final class RefetchRoom {
   }
 
   private void note(int leader, DescribeLogDirsResponse response) {
-    if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()) {
-      refusing.add(leader);
+    if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()
+        && refusing.add(leader)) {
+      log.warn(
+          "Broker {} tells no replica sizes, as this broker lacks Describe on the cluster. The missing disk's replicas are spread over the others, whatever room they need",
+          leader);
     }
     for (var directory : response.results()) {
       for (var topic : directory.topics()) {
