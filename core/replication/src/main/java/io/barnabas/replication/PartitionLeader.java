@@ -140,19 +140,17 @@ public final class PartitionLeader implements Role {
     }
     return whole()
         .deleteRecordsBefore(offset)
-        .thenCompose(
-            _ -> {
-              if (ended) {
-                return deposed();
-              }
-              feed.announceBounds();
-              boolean awaitsFollowers = inSync.commonStart(offset) < offset;
-              int waitMs =
-                  awaitsFollowers ? timeoutMs : Math.max(timeoutMs, DurableStart.MIN_WAIT_MS);
-              return commonStart() >= offset
-                  ? CompletableFuture.completedStage(commonStart())
-                  : deletions.add(offset, waitMs);
-            });
+        .thenCompose(_ -> {
+          if (ended) {
+            return deposed();
+          }
+          feed.announceBounds();
+          boolean awaitsFollowers = inSync.commonStart(offset) < offset;
+          int waitMs = awaitsFollowers ? timeoutMs : Math.max(timeoutMs, DurableStart.MIN_WAIT_MS);
+          return commonStart() >= offset
+              ? CompletableFuture.completedStage(commonStart())
+              : deletions.add(offset, waitMs);
+        });
   }
 
   private static <T> CompletionStage<T> deposed() {
@@ -235,17 +233,16 @@ public final class PartitionLeader implements Role {
   /** Tells followers of an append. */
   CompletionStage<AppendResult> announce(CompletionStage<AppendResult> append) {
     CompletionStage<AppendResult> written =
-        append.thenApply(
-            result -> {
-              if (!result.duplicate()) {
-                feed.onWritten(result.lastOffset());
-              }
-              return whole().withStart(result);
-            });
+        append.thenApply(result -> {
+          if (!result.duplicate()) {
+            feed.onWritten(result.lastOffset());
+          }
+          return whole().withStart(result);
+        });
     if (inSync.size() > 1) {
       feed.announceEarly();
-      replica.appendTimer.onAppend(log());
     }
+    replica.appendTimer.onAppend(log());
     return written;
   }
 

@@ -56,12 +56,7 @@ public final class SlowDisks {
   private final Set<Integer> asked = new HashSet<>();
   private long changes;
 
-  private record Watched(Path path, Uuid id, SyncProbe probe, DiskSpeed speed) {
-    SyncTimes.Directory status() {
-      return new SyncTimes.Directory(
-          id.toString(), probe.syncMs(), speed.isSlow(), path.toString());
-    }
-  }
+  private record Watched(Path path, Uuid id, SyncProbe probe, DiskSpeed speed) {}
 
   public SlowDisks(
       BrokerConfig config,
@@ -90,11 +85,10 @@ public final class SlowDisks {
   /** Any thread. */
   public void onSlowWrite(Path directory) {
     if (suspects.add(directory)) {
-      home.execute(
-          () -> {
-            probe(directory);
-            checks.runWithin(CHECK_MS);
-          });
+      home.execute(() -> {
+        probe(directory);
+        checks.runWithin(CHECK_MS);
+      });
     }
   }
 
@@ -107,7 +101,18 @@ public final class SlowDisks {
   /** However many ask, the disks get two syncs a second at most. Any thread. */
   private SyncTimes syncTimes() {
     home.execute(() -> probes.runWithin(CHECK_MS / 2));
-    return new SyncTimes(directories.values().stream().map(Watched::status).toList());
+    return new SyncTimes(directories.values().stream().map(this::status).toList());
+  }
+
+  /** A write that never ends is never reported as slow, so a call that is stuck counts too. */
+  private SyncTimes.Directory status(Watched it) {
+    long callMs = home.disk().of(it.path()).longestCallMs();
+    boolean hangs = callMs >= config.storage().diskTimeoutMs();
+    return new SyncTimes.Directory(
+        it.id().toString(),
+        hangs ? callMs : it.probe().syncMs(),
+        hangs || it.speed().isSlow(),
+        it.path().toString());
   }
 
   /** A directory that fails may be the mount point of a disk that is gone. */

@@ -8,6 +8,7 @@ import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
@@ -87,11 +88,10 @@ class FailureDomainTest {
             .replicationFactor((short) -1)
             .assignments(
                 Stream.of(0, 1)
-                    .map(
-                        it ->
-                            new CreatableReplicaAssignment()
-                                .partitionIndex(it)
-                                .brokerIds(List.of(replicas)))
+                    .map(it ->
+                        new CreatableReplicaAssignment()
+                            .partitionIndex(it)
+                            .brokerIds(List.of(replicas)))
                     .toList());
     topics.client().ask(7, new CreateTopicsRequest().topics(List.of(topic)));
     pass(3);
@@ -145,12 +145,11 @@ class FailureDomainTest {
             .topic("t")
             .partitions(
                 Stream.of(0, 1)
-                    .map(
-                        it ->
-                            new FetchPartition()
-                                .partition(it)
-                                .fetchOffset(offset)
-                                .partitionMaxBytes(1_000))
+                    .map(it ->
+                        new FetchPartition()
+                            .partition(it)
+                            .fetchOffset(offset)
+                            .partitionMaxBytes(1_000))
                     .toList());
     return new FetchRequest().maxWaitMs(500).minBytes(1).topics(List.of(topic));
   }
@@ -174,6 +173,27 @@ class FailureDomainTest {
     hang(true);
 
     keepsWriting(1);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"true", "false"})
+  void theDoctorHearsOfAHungOrSlowDiskThatHasOnlyReplicas(boolean hangs) {
+    start(1);
+    hang(hangs);
+    cluster.volume(1).slowSyncsBy(BAD, SECOND_NS);
+    keepsWriting(1);
+    assertThat(slowDirectories()).containsExactly(BAD.toString());
+
+    hang(false);
+    cluster.volume(1).slowSyncsBy(BAD, 0);
+    pass(30);
+    assertThat(slowDirectories()).isEmpty();
+  }
+
+  private Stream<String> slowDirectories() {
+    return SyncTimes.in(cluster.connect(1).ask(4, SyncTimes.request())).directories().stream()
+        .filter(SyncTimes.Directory::isSlow)
+        .map(SyncTimes.Directory::path);
   }
 
   @Test
@@ -391,11 +411,10 @@ class FailureDomainTest {
             .name("t")
             .partitions(
                 Stream.of(0, 1)
-                    .map(
-                        it ->
-                            new ListOffsetsRequest.ListOffsetsPartition()
-                                .partitionIndex(it)
-                                .timestamp(0))
+                    .map(it ->
+                        new ListOffsetsRequest.ListOffsetsPartition()
+                            .partitionIndex(it)
+                            .timestamp(0))
                     .toList());
     ListOffsetsResponse found =
         within(5, () -> topics.client().ask(6, new ListOffsetsRequest().topics(List.of(topic))));

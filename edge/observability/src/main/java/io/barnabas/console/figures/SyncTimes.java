@@ -20,7 +20,7 @@ public record SyncTimes(List<Directory> directories) {
   /**
    * One log directory.
    *
-   * @param isSlow whether its syncs have been slow for a while, whatever other brokers' are
+   * @param isSlow whether it hangs or has been slow for a while, whatever other brokers' do
    */
   public record Directory(String id, long syncMs, boolean isSlow, String path) {}
 
