@@ -140,17 +140,19 @@ public final class PartitionLeader implements Role {
     }
     return whole()
         .deleteRecordsBefore(offset)
-        .thenCompose(_ -> {
-          if (ended) {
-            return deposed();
-          }
-          feed.announceBounds();
-          boolean awaitsFollowers = inSync.commonStart(offset) < offset;
-          int waitMs = awaitsFollowers ? timeoutMs : Math.max(timeoutMs, DurableStart.MIN_WAIT_MS);
-          return commonStart() >= offset
-              ? CompletableFuture.completedStage(commonStart())
-              : deletions.add(offset, waitMs);
-        });
+        .thenCompose(
+            _ -> {
+              if (ended) {
+                return deposed();
+              }
+              feed.announceBounds();
+              boolean awaitsFollowers = inSync.commonStart(offset) < offset;
+              int waitMs =
+                  awaitsFollowers ? timeoutMs : Math.max(timeoutMs, DurableStart.MIN_WAIT_MS);
+              return commonStart() >= offset
+                  ? CompletableFuture.completedStage(commonStart())
+                  : deletions.add(offset, waitMs);
+            });
   }
 
   private static <T> CompletionStage<T> deposed() {
@@ -233,12 +235,13 @@ public final class PartitionLeader implements Role {
   /** Tells followers of an append. */
   CompletionStage<AppendResult> announce(CompletionStage<AppendResult> append) {
     CompletionStage<AppendResult> written =
-        append.thenApply(result -> {
-          if (!result.duplicate()) {
-            feed.onWritten(result.lastOffset());
-          }
-          return whole().withStart(result);
-        });
+        append.thenApply(
+            result -> {
+              if (!result.duplicate()) {
+                feed.onWritten(result.lastOffset());
+              }
+              return whole().withStart(result);
+            });
     if (inSync.size() > 1) {
       feed.announceEarly();
     }

@@ -145,12 +145,13 @@ public final class Replica {
     return PartitionLog.open(
             world.shard(), identity, terms.logConfig(), start, listening, owner.journal())
         .thenCompose(log -> wholeOf(log, owner))
-        .thenApply(whole -> {
-          whole.local().advanceHighWatermark(highWatermark);
-          Replica replica = new Replica(world, owner, whole, terms);
-          listening.replica = replica;
-          return replica;
-        });
+        .thenApply(
+            whole -> {
+              whole.local().advanceHighWatermark(highWatermark);
+              Replica replica = new Replica(world, owner, whole, terms);
+              listening.replica = replica;
+              return replica;
+            });
   }
 
   private static CompletionStage<WholeLog> wholeOf(PartitionLog log, Owner owner) {
@@ -367,17 +368,18 @@ public final class Replica {
     long highWatermark = log.highWatermark();
     return PartitionLog.open(world.shard(), identity, log.config(), start, listening, journal)
         .thenCompose(opened -> wholeOf(opened, owner))
-        .thenAccept(opened -> {
-          closeRemote();
-          listening.replica = this;
-          whole = opened;
-          whole.watchStart(this::signal);
-          log = opened.local();
-          log.advanceHighWatermark(highWatermark);
-          configureRemote();
-          signal();
-          role.onWritten();
-        });
+        .thenAccept(
+            opened -> {
+              closeRemote();
+              listening.replica = this;
+              whole = opened;
+              whole.watchStart(this::signal);
+              log = opened.local();
+              log.advanceHighWatermark(highWatermark);
+              configureRemote();
+              signal();
+              role.onWritten();
+            });
   }
 
   /**

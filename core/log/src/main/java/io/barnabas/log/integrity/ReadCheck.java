@@ -55,11 +55,12 @@ public final class ReadCheck {
   public CompletionStage<FileSlice> verify(Lane lane, FileSlice slice) {
     return lane.submit(volume -> run(volume, slice))
         .handle(
-            outcome((result, failure) ->
-                result == null
-                    ? intactPart(slice, 0, failure)
-                    : intactPart(
-                        slice, result.position() - slice.position(), result.corruption())));
+            outcome(
+                (result, failure) ->
+                    result == null
+                        ? intactPart(slice, 0, failure)
+                        : intactPart(
+                            slice, result.position() - slice.position(), result.corruption())));
   }
 
   /**

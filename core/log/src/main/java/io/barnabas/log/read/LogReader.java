@@ -128,10 +128,11 @@ public final class LogReader {
     return lane.submit(lookup::read)
         .thenApply(found::passingOver)
         .exceptionallyCompose(
-            recovery(error -> {
-              discard(found);
-              return onError(segment, request, error);
-            }));
+            recovery(
+                error -> {
+                  discard(found);
+                  return onError(segment, request, error);
+                }));
   }
 
   private static void discard(ReadResult found) {
@@ -245,10 +246,11 @@ public final class LogReader {
     return lane.submit(
             FileChange.work(volume -> check.requireNoGap(volume, request.offset(), cleaned)))
         .handle(
-            outcome((_, error) ->
-                error == null
-                    ? readAgain(request.from(nextBase))
-                    : onError(segment, request, error)))
+            outcome(
+                (_, error) ->
+                    error == null
+                        ? readAgain(request.from(nextBase))
+                        : onError(segment, request, error)))
         .thenCompose(stage -> stage);
   }
 
@@ -319,9 +321,11 @@ public final class LogReader {
     return settle
         .get()
         .exceptionallyCompose(
-            recovery(error ->
-                CompletableFuture.failedFuture(
-                    new LogException.StorageFailure("The log can't be written: " + error, error))));
+            recovery(
+                error ->
+                    CompletableFuture.failedFuture(
+                        new LogException.StorageFailure(
+                            "The log can't be written: " + error, error))));
   }
 
   private <T> CompletionStage<T> lookUpInFiles(Function<TimeLookup, DiskWork<T>> question) {
@@ -332,14 +336,15 @@ public final class LogReader {
             asked.stream().map(TimeLookup.Candidate::of).toList(), state.logStartOffset());
     return lane.submit(question.apply(lookup))
         .exceptionallyCompose(
-            recovery(error -> {
-              boolean deletedMeanwhile =
-                  error instanceof NoSuchFileException
-                      && !asked.stream().allMatch(state.segments()::holds);
-              return deletedMeanwhile
-                  ? lookUp(question)
-                  : CompletableFuture.failedFuture(failure(state.segments().active(), error));
-            }));
+            recovery(
+                error -> {
+                  boolean deletedMeanwhile =
+                      error instanceof NoSuchFileException
+                          && !asked.stream().allMatch(state.segments()::holds);
+                  return deletedMeanwhile
+                      ? lookUp(question)
+                      : CompletableFuture.failedFuture(failure(state.segments().active(), error));
+                }));
   }
 
   /** Takes over a reference to the file. */

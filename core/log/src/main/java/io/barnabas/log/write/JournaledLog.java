@@ -94,13 +94,14 @@ public final class JournaledLog {
   private CompletionStage<Long> underWay(CompletionStage<Long> entry) {
     isUsed = true;
     underWay++;
-    return entry.whenComplete((_, error) -> {
-      underWay--;
-      if (error != null) {
-        hasFailed = true;
-        onFlushed(flushedOffset); // no note follows
-      }
-    });
+    return entry.whenComplete(
+        (_, error) -> {
+          underWay--;
+          if (error != null) {
+            hasFailed = true;
+            onFlushed(flushedOffset); // no note follows
+          }
+        });
   }
 
   /** Notes that what the journal was found to have of the log is in segments, up to an offset. */
@@ -115,10 +116,11 @@ public final class JournaledLog {
   /** Durably notes that the log ends at an offset. */
   public CompletionStage<Void> cut(long offset) {
     return underWay(journal.cut(shard, key, offset))
-        .thenAccept(sequence -> {
-          limitTo(offset);
-          note(sequence, offset);
-        });
+        .thenAccept(
+            sequence -> {
+              limitTo(offset);
+              note(sequence, offset);
+            });
   }
 
   /** The log ends at an offset: what the journal has beyond it is of no use. */

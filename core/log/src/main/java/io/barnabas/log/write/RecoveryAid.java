@@ -46,15 +46,16 @@ public final class RecoveryAid {
     aidedBytes = active.sizeBytes();
     RecoveryMark mark = RecoveryMark.atEndOf(state, active, () -> index.upTo(active.fileBytes()));
     Optional<SegmentPaths> outdated = keep(mark.end());
-    return Optional.of(() -> {
-      FileChange change = mark.get();
-      return volume -> {
-        change.make(volume);
-        if (outdated.isPresent()) {
-          volume.delete(outdated.get().producerSnapshot());
-        }
-      };
-    });
+    return Optional.of(
+        () -> {
+          FileChange change = mark.get();
+          return volume -> {
+            change.make(volume);
+            if (outdated.isPresent()) {
+              volume.delete(outdated.get().producerSnapshot());
+            }
+          };
+        });
   }
 
   /**

@@ -77,10 +77,11 @@ public final class WriteQueue {
   private void startAfterThisTurn() {
     if (!isChanging && underWay.size() < MAX_UNDER_WAY && !startIsDue) {
       startIsDue = true;
-      laterOnShard.execute(() -> {
-        startIsDue = false;
-        startNext();
-      });
+      laterOnShard.execute(
+          () -> {
+            startIsDue = false;
+            startNext();
+          });
     }
   }
 

@@ -329,10 +329,11 @@ class LogCleanerTest {
     fixture.await(
         new CleaningSlices(
                 fixture.shard(), fixture.shard().disk().lane(77), () -> limits, () -> false)
-            .run((_, bytes) -> {
-              asked[0] = bytes;
-              return -1;
-            }));
+            .run(
+                (_, bytes) -> {
+                  asked[0] = bytes;
+                  return -1;
+                }));
     return asked[0];
   }
 

@@ -1150,13 +1150,14 @@ public final class ReplicaLifecycle {
         aside.folder(),
         assignment().leader());
 
-    discard(() -> {
-      evidence.setDamage(repaired);
-      evidence.clearDoubt();
-      patchedSegment = -1;
-      evidence.searchIn(0);
-      load(() -> setAside(aside, sought.ownFromOffset()));
-    });
+    discard(
+        () -> {
+          evidence.setDamage(repaired);
+          evidence.clearDoubt();
+          patchedSegment = -1;
+          evidence.searchIn(0);
+          load(() -> setAside(aside, sought.ownFromOffset()));
+        });
   }
 
   private CompletionStage<Void> setAside(Quarantine aside, long ownFromOffset) {

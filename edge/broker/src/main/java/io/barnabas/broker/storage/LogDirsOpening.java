@@ -64,18 +64,20 @@ final class LogDirsOpening {
     return shard
         .disk()
         .laneOf(node.logDirs().getFirst())
-        .submit(volume -> {
-          DirectorySurvey found = read(volume, node);
-          Stream.concat(node.logDirs().stream(), node.metadataDir().stream())
-              .forEach(it ->
-                  DirectoryOwner.check(
-                      it, found.owner(it), found.clusterId(), node.nodeId(), version));
-          DirectoryOwner.checkCluster(found.clusterId(), cluster);
-          if (node.metadataDir().isPresent()) {
-            requireMetadataLog(volume, node, found, node.metadataDir().get());
-          }
-          return found;
-        })
+        .submit(
+            volume -> {
+              DirectorySurvey found = read(volume, node);
+              Stream.concat(node.logDirs().stream(), node.metadataDir().stream())
+                  .forEach(
+                      it ->
+                          DirectoryOwner.check(
+                              it, found.owner(it), found.clusterId(), node.nodeId(), version));
+              DirectoryOwner.checkCluster(found.clusterId(), cluster);
+              if (node.metadataDir().isPresent()) {
+                requireMetadataLog(volume, node, found, node.metadataDir().get());
+              }
+              return found;
+            })
         .thenCompose(it -> new LogDirsOpening(shard, node, terms, cluster, version, it).openAll());
   }
 
@@ -106,17 +108,19 @@ final class LogDirsOpening {
 
   private CompletionStage<LogDirs> openAll() {
     return openEach(this::isOpenedAtStart)
-        .thenCompose(_ ->
-            logDirs.owned().isEmpty()
-                ? CompletableFuture.<LogDirs>failedStage(
-                    failures.values().stream()
-                        .findFirst()
-                        .orElseGet(
-                            () -> new ForeignDirectoryException(offline().getFirst().cause())))
-                : CompletableFuture.completedStage(logDirs))
+        .thenCompose(
+            _ ->
+                logDirs.owned().isEmpty()
+                    ? CompletableFuture.<LogDirs>failedStage(
+                        failures.values().stream()
+                            .findFirst()
+                            .orElseGet(
+                                () -> new ForeignDirectoryException(offline().getFirst().cause())))
+                    : CompletableFuture.completedStage(logDirs))
         .exceptionallyCompose(
-            recovery(failure ->
-                logDirs.giveBack().thenCompose(_ -> CompletableFuture.failedStage(failure))));
+            recovery(
+                failure ->
+                    logDirs.giveBack().thenCompose(_ -> CompletableFuture.failedStage(failure))));
   }
 
   /** A folder that stands in for a missing directory does not end the wait for that. */
@@ -157,15 +161,18 @@ final class LogDirsOpening {
   CompletionStage<Void> open(Path path, Function<OwnedDirectory, CompletionStage<Void>> user) {
     Journals journals = logDirs.journals();
     return LogDirectory.open(shard, path)
-        .thenCompose(directory ->
-            Stages.attempt(() -> identify(directory))
-                .thenCompose(owned -> journals.open(directory).thenCompose(_ -> user.apply(owned)))
-                .exceptionallyCompose(
-                    recovery(failure ->
-                        journals
-                            .close(path)
-                            .thenCompose(_ -> LogDirs.giveBack(List.of(directory)))
-                            .thenCompose(_ -> CompletableFuture.failedStage(failure)))))
+        .thenCompose(
+            directory ->
+                Stages.attempt(() -> identify(directory))
+                    .thenCompose(
+                        owned -> journals.open(directory).thenCompose(_ -> user.apply(owned)))
+                    .exceptionallyCompose(
+                        recovery(
+                            failure ->
+                                journals
+                                    .close(path)
+                                    .thenCompose(_ -> LogDirs.giveBack(List.of(directory)))
+                                    .thenCompose(_ -> CompletableFuture.failedStage(failure)))))
         .thenRun(() -> failures.remove(path));
   }
 
@@ -243,21 +250,22 @@ final class LogDirsOpening {
     return (unopened().isEmpty()
             ? shard.disk().coldLane(0)
             : shard.disk().laneOf(unopened().getFirst()))
-        .submit(volume -> {
-          DirectorySurvey next = read(volume, node);
-          // A disk that is mounted over an open directory has not returned until a restart.
-          if (open.stream()
-              .anyMatch(it -> !next.owner(it.path()).orElse(it.owner()).equals(it.owner()))) {
-            return earlier;
-          }
-          next.remember(earlier);
-          try {
-            next.record(volume, all, removed);
-          } catch (IOException e) {
-            log.debug("The roster of log directories can't be written", e);
-          }
-          return next;
-        })
+        .submit(
+            volume -> {
+              DirectorySurvey next = read(volume, node);
+              // A disk that is mounted over an open directory has not returned until a restart.
+              if (open.stream()
+                  .anyMatch(it -> !next.owner(it.path()).orElse(it.owner()).equals(it.owner()))) {
+                return earlier;
+              }
+              next.remember(earlier);
+              try {
+                next.record(volume, all, removed);
+              } catch (IOException e) {
+                log.debug("The roster of log directories can't be written", e);
+              }
+              return next;
+            })
         .thenAccept(next -> survey = next);
   }
 

@@ -85,10 +85,11 @@ public final class SlowDisks {
   /** Any thread. */
   public void onSlowWrite(Path directory) {
     if (suspects.add(directory)) {
-      home.execute(() -> {
-        probe(directory);
-        checks.runWithin(CHECK_MS);
-      });
+      home.execute(
+          () -> {
+            probe(directory);
+            checks.runWithin(CHECK_MS);
+          });
     }
   }
 

@@ -88,10 +88,11 @@ class FailureDomainTest {
             .replicationFactor((short) -1)
             .assignments(
                 Stream.of(0, 1)
-                    .map(it ->
-                        new CreatableReplicaAssignment()
-                            .partitionIndex(it)
-                            .brokerIds(List.of(replicas)))
+                    .map(
+                        it ->
+                            new CreatableReplicaAssignment()
+                                .partitionIndex(it)
+                                .brokerIds(List.of(replicas)))
                     .toList());
     topics.client().ask(7, new CreateTopicsRequest().topics(List.of(topic)));
     pass(3);
@@ -145,11 +146,12 @@ class FailureDomainTest {
             .topic("t")
             .partitions(
                 Stream.of(0, 1)
-                    .map(it ->
-                        new FetchPartition()
-                            .partition(it)
-                            .fetchOffset(offset)
-                            .partitionMaxBytes(1_000))
+                    .map(
+                        it ->
+                            new FetchPartition()
+                                .partition(it)
+                                .fetchOffset(offset)
+                                .partitionMaxBytes(1_000))
                     .toList());
     return new FetchRequest().maxWaitMs(500).minBytes(1).topics(List.of(topic));
   }
@@ -411,10 +413,11 @@ class FailureDomainTest {
             .name("t")
             .partitions(
                 Stream.of(0, 1)
-                    .map(it ->
-                        new ListOffsetsRequest.ListOffsetsPartition()
-                            .partitionIndex(it)
-                            .timestamp(0))
+                    .map(
+                        it ->
+                            new ListOffsetsRequest.ListOffsetsPartition()
+                                .partitionIndex(it)
+                                .timestamp(0))
                     .toList());
     ListOffsetsResponse found =
         within(5, () -> topics.client().ask(6, new ListOffsetsRequest().topics(List.of(topic))));

@@ -53,10 +53,11 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
     var response = cluster.ask(node, SyncTimes.request(), DescribeLogDirsResponse.class);
     return SyncTimes.in(response).directories().stream()
         .filter(SyncTimes.Directory::isSlow)
-        .map(it ->
-            Finding.fault(
-                "Broker %d has a slow or hung log directory %s: an operation has taken %d ms. Check the disk."
-                    .formatted(node, it.path(), it.syncMs())));
+        .map(
+            it ->
+                Finding.fault(
+                    "Broker %d has a slow or hung log directory %s: an operation has taken %d ms. Check the disk."
+                        .formatted(node, it.path(), it.syncMs())));
   }
 
   private static Stream<Finding> check(int node, RemoteStatus remote) {

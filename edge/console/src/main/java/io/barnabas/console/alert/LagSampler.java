@@ -91,10 +91,11 @@ final class LagSampler {
   private void record() throws IOException {
     List<GroupLag> known = new ArrayList<>(groups);
     known.removeIf(group -> !GroupCheck.isKnown(group));
-    history.ask(it -> {
-      it.add(System.currentTimeMillis(), known);
-      return true;
-    });
+    history.ask(
+        it -> {
+          it.add(System.currentTimeMillis(), known);
+          return true;
+        });
   }
 
   private interface Step {

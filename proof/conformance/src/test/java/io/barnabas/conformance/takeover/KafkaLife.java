@@ -219,14 +219,15 @@ final class KafkaLife implements AutoCloseable {
     List<Seen> read = new ArrayList<>();
     reader
         .poll(POLL)
-        .forEach(r ->
-            read.add(
-                new Seen(
-                    r.topic() + "-" + r.partition(),
-                    r.offset(),
-                    r.timestamp(),
-                    r.key(),
-                    r.value())));
+        .forEach(
+            r ->
+                read.add(
+                    new Seen(
+                        r.topic() + "-" + r.partition(),
+                        r.offset(),
+                        r.timestamp(),
+                        r.key(),
+                        r.value())));
     return read;
   }
 

@@ -135,10 +135,11 @@ final class Shop {
     try (KafkaConsumer<String, String> consumer =
         new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       consumer.subscribe(List.of(topic));
-      cluster.await(() -> {
-        consumer.poll(Duration.ofMillis(500)).forEach(record -> seen.add(record.value()));
-        return Set.copyOf(seen).containsAll(expected);
-      });
+      cluster.await(
+          () -> {
+            consumer.poll(Duration.ofMillis(500)).forEach(record -> seen.add(record.value()));
+            return Set.copyOf(seen).containsAll(expected);
+          });
       consumer.commitSync();
     }
     return seen;

@@ -203,12 +203,13 @@ final class SessionWitness {
     scans++;
     long startNs = clients.nowNs();
     List<FetchTopic> topics = new ArrayList<>();
-    positions.forEach((key, position) ->
-        topics.add(
-            new FetchTopic()
-                .topic(key.topic())
-                .topicId(key.topicId())
-                .partitions(List.of(copy(position).logStartOffset(-scans)))));
+    positions.forEach(
+        (key, position) ->
+            topics.add(
+                new FetchTopic()
+                    .topic(key.topic())
+                    .topicId(key.topicId())
+                    .partitions(List.of(copy(position).logStartOffset(-scans)))));
     scanner.ask(
         version,
         newRequest().sessionEpoch(-1).topics(topics),

@@ -207,15 +207,17 @@ public final class Site {
     return watchedTopics.stream()
         .map(image().topics()::find)
         .filter(Objects::nonNull)
-        .flatMap(topic ->
-            IntStream.range(0, topic.partitions().size())
-                .mapToObj(index ->
-                    new SimulatedPartition(
-                        cluster,
-                        topic.name(),
-                        topic.id(),
-                        index,
-                        historyOf(topic.name() + "-" + index))))
+        .flatMap(
+            topic ->
+                IntStream.range(0, topic.partitions().size())
+                    .mapToObj(
+                        index ->
+                            new SimulatedPartition(
+                                cluster,
+                                topic.name(),
+                                topic.id(),
+                                index,
+                                historyOf(topic.name() + "-" + index))))
         .toList();
   }
 
