@@ -5,10 +5,12 @@ import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.Standing;
+import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
@@ -18,6 +20,7 @@ public final class ReplicaFaults {
   private final Map<TopicPartition, ReplicaFault> faults = new ConcurrentHashMap<>();
   private final AtomicLong changes = new AtomicLong();
   private final AtomicLong incidents = new AtomicLong();
+  private final Map<Integer, Set<Path>> hungByShard = new ConcurrentHashMap<>();
   private volatile Runnable listener = () -> {};
   private volatile Supplier<SyncTimes> syncTimes = () -> new SyncTimes(List.of());
 
@@ -41,6 +44,16 @@ public final class ReplicaFaults {
     faults.compute(partition, (_, _) -> fault.orElse(null));
     changes.incrementAndGet();
     listener.run();
+  }
+
+  void setHung(int shard, Set<Path> directories) {
+    hungByShard.put(shard, Set.copyOf(directories));
+  }
+
+  /** Whether a write in a log directory has outlasted {@code log.disk.timeout.ms}. */
+  @Internal
+  public boolean isHung(Path directory) {
+    return hungByShard.values().stream().anyMatch(it -> it.contains(directory));
   }
 
   void countIncident() {

@@ -25,6 +25,7 @@ final class ShardHealth {
 
   private final Shard shard;
   private final ActivePartitions partitions;
+  private final ReplicaFaults faults;
   private final long diskTimeoutMs;
   private final Runnable onChecked;
   private Set<Path> hung = Set.of();
@@ -32,7 +33,13 @@ final class ShardHealth {
   /** The directories that were hung, full or failed at the last check. */
   private Set<Path> knownTroubled = Set.of();
 
-  ShardHealth(Shard shard, ActivePartitions partitions, long diskTimeoutMs, Runnable onChecked) {
+  ShardHealth(
+      Shard shard,
+      ActivePartitions partitions,
+      ReplicaFaults faults,
+      long diskTimeoutMs,
+      Runnable onChecked) {
+    this.faults = faults;
     this.onChecked = onChecked;
     this.shard = shard;
     this.partitions = partitions;
@@ -100,5 +107,6 @@ final class ShardHealth {
         .filter(it -> !directories.contains(it))
         .forEach(it -> LOG.info("Log directory {} completes writes again", it));
     hung = directories;
+    faults.setHung(shard.index(), hung);
   }
 }

@@ -177,7 +177,7 @@ public final class ShardPartitions {
 
   /** From now on has replicas step back whose disks are full or hang. */
   public void watchDisks(long timeoutMs) {
-    new ShardHealth(shard, active, timeoutMs, this::onChecked).start(tasks);
+    new ShardHealth(shard, active, faults, timeoutMs, this::onChecked).start(tasks);
   }
 
   private void onChecked() {

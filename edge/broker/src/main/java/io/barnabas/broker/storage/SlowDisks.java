@@ -105,13 +105,12 @@ public final class SlowDisks {
     return new SyncTimes(directories.values().stream().map(this::status).toList());
   }
 
-  /** A write that never ends is never reported as slow, so a call that is stuck counts too. */
+  /** A write that never ends is never reported as slow, so a hang counts too. */
   private SyncTimes.Directory status(Watched it) {
-    long callMs = home.disk().of(it.path()).longestCallMs();
-    boolean hangs = callMs >= config.storage().diskTimeoutMs();
+    boolean hangs = local.partitions().faults().isHung(it.path());
     return new SyncTimes.Directory(
         it.id().toString(),
-        hangs ? callMs : it.probe().syncMs(),
+        Math.max(it.probe().syncMs(), hangs ? config.storage().diskTimeoutMs() : 0),
         hangs || it.speed().isSlow(),
         it.path().toString());
   }

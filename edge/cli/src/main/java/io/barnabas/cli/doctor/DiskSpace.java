@@ -56,7 +56,7 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
         .map(
             it ->
                 Finding.fault(
-                    "Broker %d has a slow or hung log directory %s: an operation has taken %d ms. Check the disk."
+                    "Broker %d has a slow or hung log directory %s: a write has taken at least %d ms. Check the disk."
                         .formatted(node, it.path(), it.syncMs())));
   }
 
