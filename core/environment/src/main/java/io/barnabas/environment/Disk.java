@@ -1,6 +1,8 @@
 package io.barnabas.environment;
 
 import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
 
 /**
  * Keeps slow storage away from the shard (design rule 3). Work goes to a lane; a lane runs its work
@@ -53,6 +55,15 @@ public interface Disk {
   @Internal
   default boolean isStalled() {
     return false;
+  }
+
+  /** Does work on a thread of its own: one that spans two disks must hold up no third. */
+  @Internal
+  default <T> CompletionStage<T> runApart(Shard caller, DiskWork<T> work) {
+    CommitLane<DiskWork<T>, T> lane = commitLane((volume, all) -> List.of(work.run(volume)));
+    CompletionStage<T> done = lane.submit(caller, work);
+    lane.close();
+    return done;
   }
 
   /**

@@ -33,8 +33,7 @@ public record FutureEnd(LogIdentity source, LogIdentity copy, long endOffset)
     return source
         .close()
         .thenCompose(_ -> copy.close())
-        // It works in both directories: if one hangs, it must hold no thread of the other.
-        .thenCompose(_ -> shard.disk().lane(copy.identity().directory().hashCode()).submit(end))
+        .thenCompose(_ -> shard.disk().runApart(shard, end))
         .thenApply(_ -> new StartPoint(startOffset, end.endOffset(), cleanedOffset, true));
   }
 

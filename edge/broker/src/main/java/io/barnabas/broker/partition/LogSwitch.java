@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Backoff;
@@ -86,12 +85,7 @@ final class LogSwitch {
             start.logStartOffset(),
             replica.log().highWatermark(),
             start.cleanedOffset());
-    return listener.beforeMove(offsets).thenCompose(_ -> commonLane().submit(replacement));
-  }
-
-  /** For work in both directories: if one hangs, it must hold no thread of the other. */
-  private Lane commonLane() {
-    return shard.disk().lane(target.directory().hashCode());
+    return listener.beforeMove(offsets).thenCompose(_ -> shard.disk().runApart(shard, replacement));
   }
 
   /** Tries no more if it can't be opened: the broker stops. */
@@ -100,7 +94,7 @@ final class LogSwitch {
   }
 
   private CompletionStage<PartitionPlace> settle() {
-    return commonLane().submit(this::isInNewPlace).thenCompose(this::open);
+    return shard.disk().runApart(shard, this::isInNewPlace).thenCompose(this::open);
   }
 
   /**
