@@ -56,17 +56,17 @@ final class RefetchRoom {
   boolean reserve(TopicPartition partition) {
     List<LogDirectory> fit = logDirs.directories().stream().filter(logDirs::takesNewLogs).toList();
     List<LogDirectory> replacements = fit.stream().filter(this::isReplacement).toList();
-    boolean isUntold = refusing.contains(others.leaderOf(partition).orElse(-1));
-    List<LogDirectory> inTurn =
-        replacements.isEmpty() && isUntold
-            ? fit.stream().filter(it -> spareBytes(it) >= 0).toList()
-            : replacements;
-    if (!inTurn.isEmpty()) {
-      logDirs.wish(partition, inTurn.get(turn++ % inTurn.size()).path());
+    if (!replacements.isEmpty()) {
+      logDirs.wish(partition, replacements.get(turn++ % replacements.size()).path());
       return true;
     }
-    Long bytes = sizes.get(partition);
+    boolean isUntold = refusing.contains(others.leaderOf(partition).orElse(-1));
     LogDirectory roomiest = fit.stream().max(Comparator.comparing(this::spareBytes)).orElse(null);
+    // An untold size counts as a tenth of what is spare: it always fits, and the disks take turns.
+    Long bytes =
+        isUntold && roomiest != null
+            ? Long.valueOf(spareBytes(roomiest) / 10)
+            : sizes.get(partition);
     if (bytes != null && roomiest != null && bytes <= spareBytes(roomiest)) {
       promisedBytes.merge(roomiest, bytes, Long::sum);
       logDirs.wish(partition, roomiest.path());
