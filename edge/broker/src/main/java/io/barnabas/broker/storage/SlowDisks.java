@@ -107,10 +107,12 @@ public final class SlowDisks {
 
   /** A write that never ends is never reported as slow, so a hang counts too. */
   private SyncTimes.Directory status(Watched it) {
-    boolean hangs = local.partitions().faults().isHung(it.path());
+    long timeoutMs = config.storage().diskTimeoutMs();
+    boolean hangs =
+        local.partitions().faults().isHung(it.path()) || it.probe().runningMs() >= timeoutMs;
     return new SyncTimes.Directory(
         it.id().toString(),
-        Math.max(it.probe().syncMs(), hangs ? config.storage().diskTimeoutMs() : 0),
+        Math.max(it.probe().syncMs(), hangs ? timeoutMs : 0),
         hangs || it.speed().isSlow(),
         it.path().toString());
   }

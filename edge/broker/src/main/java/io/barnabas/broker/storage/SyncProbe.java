@@ -37,8 +37,13 @@ final class SyncProbe {
 
   /** Of the last sync, or of the one under way if that has lasted longer. Any thread. */
   long syncMs() {
+    return Math.max(runningMs(), lastMs);
+  }
+
+  /** Of the sync under way; 0 without one. Any thread. */
+  long runningMs() {
     long sinceNs = beganNs;
-    return sinceNs == NOT_RUNNING ? lastMs : Math.max(lastMs, msSince(sinceNs));
+    return sinceNs == NOT_RUNNING ? 0 : msSince(sinceNs);
   }
 
   /** Unless one is under way. A disk that fails is not slow: {@link LogDirWatch} sees to it. */

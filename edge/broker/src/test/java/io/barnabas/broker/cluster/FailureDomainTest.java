@@ -192,6 +192,15 @@ class FailureDomainTest {
     assertThat(slowDirectories()).isEmpty();
   }
 
+  @Test
+  void theDoctorsOwnProbeFindsAHungDiskThatIsIdle() {
+    start(1);
+    hang(true);
+    assertThat(slowDirectories()).isEmpty();
+    pass(11);
+    assertThat(slowDirectories()).containsExactly(BAD.toString());
+  }
+
   private Stream<String> slowDirectories() {
     return SyncTimes.in(cluster.connect(1).ask(4, SyncTimes.request())).directories().stream()
         .filter(SyncTimes.Directory::isSlow)

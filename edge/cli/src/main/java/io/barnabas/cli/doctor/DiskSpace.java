@@ -44,8 +44,18 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
                   remote.stream().flatMap(it -> check(node, it))))
           .toList();
     } catch (ClientException e) {
-      return List.of(
-          Finding.warning("The disks of broker " + node + " were not checked: " + e.getMessage()));
+      return ofSilentDisks(node, e);
+    }
+  }
+
+  /** A hung disk may be why no sizes came. Sync times wait for none. */
+  private List<Finding> ofSilentDisks(int node, ClientException cause) {
+    Finding unchecked =
+        Finding.warning("The disks of broker " + node + " were not checked: " + cause.getMessage());
+    try {
+      return Stream.concat(slowDirectories(node), Stream.of(unchecked)).toList();
+    } catch (ClientException e) {
+      return List.of(unchecked);
     }
   }
 
@@ -56,8 +66,8 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
         .map(
             it ->
                 Finding.fault(
-                    "Broker %d has a slow or hung log directory %s: a write has taken at least %d ms. Check the disk."
-                        .formatted(node, it.path(), it.syncMs())));
+                    "Broker %d has a slow or hung log directory %s. Check the disk."
+                        .formatted(node, it.path())));
   }
 
   private static Stream<Finding> check(int node, RemoteStatus remote) {
