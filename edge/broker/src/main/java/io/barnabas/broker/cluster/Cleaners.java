@@ -16,8 +16,6 @@ import java.util.concurrent.CompletionStage;
 
 /** Runs compaction on all shards under the {@code log.cleaner.*} settings. On the home shard. */
 final class Cleaners {
-  /** A slice streams through small buffers, but opens its files and changes threads twice. */
-  private static final long BUFFERS_PER_SLICE = 4;
 
   /** Far from the keys of logs, which have lanes of their own. */
   private static final int FIRST_LANE = 0x636c6561;
@@ -72,7 +70,7 @@ final class Cleaners {
         new CleanerLimits(
             Math.min(config.cleanerDedupeBufferSize(), maxDedupeBytes),
             config.cleanerIoBufferLoadFactor(),
-            Math.clamp(BUFFERS_PER_SLICE * config.cleanerIoBufferSize(), 0, Integer.MAX_VALUE),
+            config.cleanerIoBufferSize(),
             config.cleanerIoMaxBytesPerSecond(),
             config.cleanerBackoffMs());
     int threads =

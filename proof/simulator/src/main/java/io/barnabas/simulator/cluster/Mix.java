@@ -79,7 +79,7 @@ public record Mix(
           log.cleaner.backoff.ms=400
           log.cleaner.min.cleanable.ratio=0.1
           log.cleaner.dedupe.buffer.size=16384
-          log.cleaner.io.buffer.size=2048
+          log.cleaner.io.buffer.size=8192
           log.flush.offset.checkpoint.interval.ms=700
           metadata.log.max.record.bytes.between.snapshots=6000
           transaction.abort.timed.out.transaction.cleanup.interval.ms=500
