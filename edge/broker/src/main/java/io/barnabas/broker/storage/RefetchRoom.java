@@ -65,9 +65,9 @@ final class RefetchRoom {
     // An untold size counts as a tenth of what is spare: it always fits, and the disks take turns.
     Long bytes =
         isUntold && roomiest != null
-            ? Long.valueOf(spareBytes(roomiest) / 10)
+            ? Long.valueOf(Math.max(0, spareBytes(roomiest)) / 10)
             : sizes.get(partition);
-    if (bytes != null && roomiest != null && bytes <= spareBytes(roomiest)) {
+    if (bytes != null && roomiest != null && (isUntold || bytes <= spareBytes(roomiest))) {
       promisedBytes.merge(roomiest, bytes, Long::sum);
       logDirs.wish(partition, roomiest.path());
       return true;
