@@ -108,6 +108,24 @@ public interface VolumeFile extends Closeable {
   /** Cuts the file to a size not above its own. */
   void truncate(long sizeBytes) throws IOException;
 
+  /**
+   * Cuts and syncs. A failed sync may drop the cut for good, while the file still shows it. So a
+   * zero byte is left behind the cut then, which gives the next attempt something to cut.
+   */
+  @Internal
+  default void truncateDurably(long sizeBytes) throws IOException {
+    boolean cuts = size() > sizeBytes;
+    truncate(sizeBytes);
+    try {
+      sync();
+    } catch (IOException e) {
+      if (cuts) {
+        write(sizeBytes, ByteBuffer.allocate(1));
+      }
+      throw e;
+    }
+  }
+
   /** One more owner; each owner closes once. */
   VolumeFile retain();
 

@@ -148,12 +148,12 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
         end = batch.nextOffset();
         position = scanner.end();
       }
-      boolean isCorrupt = batch == null ? position < file.size() : batch.baseOffset() != end;
+      // One byte is what a failed cut leaves.
+      boolean isCorrupt = batch == null ? position + 1 < file.size() : batch.baseOffset() != end;
       if (position < file.size()) {
         copy(volume, file, position, target(volume, end));
       }
-      file.truncate(position);
-      file.sync();
+      file.truncateDurably(position);
       return isCorrupt ? offset : end;
     }
   }

@@ -272,8 +272,8 @@ final class SegmentsLoader {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.WRITE)) {
       if (log.size() > content.validBytes()) {
         reportCut(paths, log, content, endOffset);
-        log.truncate(content.validBytes());
-        log.sync(); // or what was cut off might be back after a crash, behind other batches
+        // Or what was cut off might be back after a crash, behind other batches.
+        log.truncateDurably(content.validBytes());
       }
       if (needsRewrite(content)) {
         rewrite(log, content.soundBytes(), content.validBytes());
