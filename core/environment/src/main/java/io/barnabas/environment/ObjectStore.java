@@ -2,6 +2,7 @@ package io.barnabas.environment;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
@@ -53,6 +54,11 @@ public interface ObjectStore extends AutoCloseable {
 
   /** Succeeds also where there is no such object. */
   CompletionStage<Void> delete(String key);
+
+  /** What is wrong although requests succeed, for the operator. */
+  default Optional<String> trouble() {
+    return Optional.empty();
+  }
 
   /** Fails what is under way, without waiting for the store. */
   @Override

@@ -6,6 +6,7 @@ import io.barnabas.environment.ObjectStoreException.Reason;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The blocking side of an {@link ObjectStore}, with the same meanings. Many threads call it, with
@@ -22,6 +23,11 @@ public interface Bucket {
   List<ObjectStore.Entry> list(String prefix, String after, int limit) throws IOException;
 
   void delete(String key) throws IOException;
+
+  /** It does not block. */
+  default Optional<String> trouble() {
+    return Optional.empty();
+  }
 
   default void close() {}
 

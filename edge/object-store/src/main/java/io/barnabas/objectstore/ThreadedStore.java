@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -47,7 +48,7 @@ final class ThreadedStore implements ObjectStore {
       new ScheduledThreadPoolExecutor(1, named("timer"));
 
   private final Set<Request<?>> pending = ConcurrentHashMap.newKeySet();
-  private @Nullable Bucket opened;
+  private volatile @Nullable Bucket opened;
 
   private interface Call<T> {
     T on(Bucket bucket) throws IOException;
@@ -138,6 +139,11 @@ final class ThreadedStore implements ObjectStore {
           return true;
         };
     return submit(writers, "delete " + key, 0, call).thenAccept(_ -> {});
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return Optional.ofNullable(opened).flatMap(Bucket::trouble);
   }
 
   @Override

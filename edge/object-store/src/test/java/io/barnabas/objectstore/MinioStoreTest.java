@@ -108,6 +108,7 @@ class MinioStoreTest extends CloudStoreContract {
   @Test
   void aLockedVersionFailsItsDeletionUnlessVersionsAreKept() {
     var settings = newBucket("locked", true);
+    settings.put("remote.storage.delete.versions", "true");
     ObjectStore erasing = open(settings);
     await(erasing.put("a", bytes("x")));
     admin.putObjectLegalHold(
@@ -122,6 +123,22 @@ class MinioStoreTest extends CloudStoreContract {
     assertThat(await(keeping.putIfAbsent("a", bytes("y")))).isTrue();
     assertThat(await(keeping.putIfAbsent("a", bytes("z")))).isFalse();
     assertThat(versionsIn("locked")).hasSize(3);
+  }
+
+  @Test
+  void byDefaultALockedVersionStaysAndIsReported() {
+    ObjectStore locked = open(newBucket("held", true));
+    await(locked.put("a", bytes("x")));
+    await(locked.put("b", bytes("x")));
+    admin.putObjectLegalHold(it -> it.bucket("held").key("a").legalHold(hold -> hold.status("ON")));
+
+    await(locked.delete("a"));
+
+    assertFails(locked.get("a", 1), Reason.MISSING, "no such object");
+    assertThat(locked.trouble().orElseThrow()).contains("object lock");
+    await(locked.delete("b"));
+    assertThat(versionsIn("held")).containsOnly("a");
+    assertThat(locked.trouble()).isEmpty();
   }
 
   @Test

@@ -247,6 +247,11 @@ class ScriptedS3Test extends StoreFixture {
           it.getResponseHeaders().add("x-amz-delete-marker", "true");
           answer(it, it.getRequestMethod().equals("DELETE") ? 204 : 403, "");
         };
+    ObjectStore lenient = open(settings);
+    await(lenient.delete("a"));
+    assertThat(lenient.trouble().orElseThrow()).contains("s3:ListBucketVersions");
+
+    settings.put("remote.storage.delete.versions", "true");
     assertFails(open(settings).delete("a"), Reason.DENIED, "s3:ListBucketVersions");
   }
 

@@ -5,13 +5,17 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** The {@code remote.storage.*} settings. A prefix is empty or ends with a slash. */
+/**
+ * The {@code remote.storage.*} settings. A prefix is empty or ends with a slash.
+ *
+ * @param versions {@code remote.storage.delete.versions}, if it is set
+ */
 @Internal
 public record ObjectStoreConfig(
     String url,
     Location location,
     Network network,
-    boolean deletesVersions,
+    Optional<Boolean> versions,
     int timeoutMs,
     int threads) {
   /** Where the objects are. */
@@ -62,6 +66,10 @@ public record ObjectStoreConfig(
     public String toString() {
       return "[hidden]";
     }
+  }
+
+  public boolean deletesVersions() {
+    return versions.orElse(true);
   }
 
   static Optional<ObjectStoreConfig> read(ConfigValues values) {

@@ -82,7 +82,7 @@ record ObjectStoreSettings(ConfigValues values) {
                     text(PROXY).map(ObjectStoreSettings::proxy),
                     keys(PROXY_USER, PROXY_PASSWORD),
                     text(TRUSTSTORE).map(this::truststore)),
-                !Objects.equals(values.find(VERSIONS), false),
+                Optional.ofNullable((Boolean) values.find(VERSIONS)),
                 values.intOf("remote.storage.request.timeout.ms"),
                 values.intOf("remote.storage.threads")));
   }

@@ -211,6 +211,7 @@ public final class Backup {
     }
     return Optional.of(misconfiguration)
         .filter(it -> !it.isEmpty())
+        .or(current.bucket().store()::trouble)
         .or(
             () ->
                 troubles.entrySet().stream()

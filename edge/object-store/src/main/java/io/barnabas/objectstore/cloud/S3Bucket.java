@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.core.exception.RetryableException;
@@ -33,6 +34,13 @@ public final class S3Bucket extends HttpBucket {
   private final String bucket;
   private final boolean isAlibaba;
   private final boolean deletesVersions;
+
+  /** Otherwise the permissions that were enough for 0.3.0 still delete, and leave the versions. */
+  private final boolean mustDeleteVersions;
+
+  /** Of the last attempt to erase versions. */
+  private volatile Optional<String> trouble = Optional.empty();
+
   private final UploadChecksums checksums = new UploadChecksums();
 
   /** Learnt from answers too, as asking takes a permission and versioning may begin later. */
@@ -49,6 +57,7 @@ public final class S3Bucket extends HttpBucket {
     bucket = s3.bucket();
     isAlibaba = s3.isAlibaba();
     deletesVersions = config.deletesVersions();
+    mustDeleteVersions = config.versions().orElse(false);
   }
 
   @Override
@@ -178,11 +187,14 @@ public final class S3Bucket extends HttpBucket {
   @Override
   public void delete(String key) {
     try {
-      if (deletesVersions && isKnownAsVersioned() && deleteVersions(base + key)) {
+      boolean triesVersions = deletesVersions && isKnownAsVersioned();
+      if (triesVersions && deleteVersions(base + key)) {
         return;
       }
       var answer = client.deleteObject(it -> it.bucket(bucket).key(base + key));
-      if (deletesVersions && Objects.equals(answer.deleteMarker(), true)) {
+      if (deletesVersions
+          && !(triesVersions && trouble.isPresent())
+          && Objects.equals(answer.deleteMarker(), true)) {
         isVersioned = true;
         deleteVersions(base + key);
       }
@@ -203,14 +215,25 @@ public final class S3Bucket extends HttpBucket {
       versions.stream()
           .sorted(Comparator.comparing(Version::isLatest))
           .forEach(this::deleteVersion);
+      trouble = trouble.filter(_ -> versions.isEmpty());
       return !versions.isEmpty();
     } catch (S3Exception e) {
       if (e.statusCode() != NOT_IMPLEMENTED) {
-        throw refusal(e)
-            .explainForVersions("s3:ListBucketVersions and s3:DeleteObjectVersion", ADDRESS);
+        ObjectStoreException failure =
+            refusal(e)
+                .explainForVersions("s3:ListBucketVersions and s3:DeleteObjectVersion", ADDRESS);
+        if (mustDeleteVersions || failure.reason() != Reason.DENIED) {
+          throw failure;
+        }
+        trouble = Optional.of("a deleted object stays in the bucket: " + failure.getMessage());
       }
       return false;
     }
+  }
+
+  @Override
+  public Optional<String> trouble() {
+    return trouble;
   }
 
   private void deleteVersion(Version version) {
