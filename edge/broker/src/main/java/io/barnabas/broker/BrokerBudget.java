@@ -114,11 +114,11 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
           "max.connections=%d does not fit the memory or ulimit -n and is clamped to %d"
               .formatted(wanted, connections()));
     }
-    if (current.cluster().isBroker()
-        && current.maxBrokerPartitions() > PartitionLimit.heldBy(resources)) {
+    long held = PartitionLimit.heldBy(resources, current);
+    if (current.cluster().isBroker() && current.maxBrokerPartitions() > held) {
       warnings.add(
           "max.broker.partitions=%d is more than the %d that this heap is budgeted for"
-              .formatted(current.maxBrokerPartitions(), PartitionLimit.heldBy(resources)));
+              .formatted(current.maxBrokerPartitions(), held));
     }
     int messageBytes = current.topicDefaults().maxMessageBytes();
     int requestBytes = current.sockets().requestMaxBytes();

@@ -51,6 +51,7 @@ final class DescriptorCache {
     private int leases = 1;
     private boolean opening = true;
     private boolean closed;
+    private boolean wasDetached;
 
     /** Whether its name may mean another file by now. */
     private boolean isNameless;
@@ -185,6 +186,11 @@ final class DescriptorCache {
     }
   }
 
+  /** Whether it still has its first descriptor. */
+  synchronized boolean hasStayedOpen(Handle handle) {
+    return !handle.wasDetached && handle.channel != null && handle.channel.isOpen();
+  }
+
   /** Leases of unknown length, as a slow socket's, get half of the capacity. */
   synchronized boolean allowsLongLease() {
     return openCount - idle.size() < capacity / 2;
@@ -210,6 +216,7 @@ final class DescriptorCache {
   private @Nullable FileChannel detach(Handle handle) {
     FileChannel channel = handle.channel;
     handle.channel = null;
+    handle.wasDetached = true;
     idle.remove(handle);
     openCount -= channel == null ? 0 : 1;
     return channel;

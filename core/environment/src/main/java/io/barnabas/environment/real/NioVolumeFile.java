@@ -29,7 +29,6 @@ public final class NioVolumeFile implements VolumeFile {
   private final Path path;
   private final DescriptorCache descriptors;
   private final DescriptorCache.Handle handle;
-  private final FileChannel firstChannel;
   private final boolean isDirect;
   private final AlignedBuffer aligned;
   private final HotChunks hot = new HotChunks();
@@ -50,8 +49,7 @@ public final class NioVolumeFile implements VolumeFile {
       DescriptorCache.Handle handle,
       boolean isDirect,
       AlignedBuffer aligned,
-      CachedFile.Memory verified)
-      throws IOException {
+      CachedFile.Memory verified) {
     this.path = path;
     owners = new Owners(path);
     this.descriptors = descriptors;
@@ -59,8 +57,6 @@ public final class NioVolumeFile implements VolumeFile {
     this.aligned = aligned;
     this.isDirect = isDirect;
     this.verified = verified;
-    firstChannel = descriptors.lease(handle, true);
-    descriptors.release(handle);
   }
 
   /** Keeps the file's descriptor open. Only positional calls may be made on it. Close it once. */
@@ -112,7 +108,17 @@ public final class NioVolumeFile implements VolumeFile {
     try {
       return lease().channel();
     } catch (ClosedChannelException e) {
-      return firstChannel;
+      return closedChannel();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Keeping the file's own would take 400 bytes for each file whose descriptor was evicted. */
+  private static FileChannel closedChannel() {
+    Path anyFile = Path.of(System.getProperty("java.home"), "lib", "modules");
+    try (FileChannel channel = FileChannel.open(anyFile)) {
+      return channel;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -352,7 +358,7 @@ public final class NioVolumeFile implements VolumeFile {
 
   @Override
   public boolean hasStayedOpen() {
-    return firstChannel.isOpen();
+    return descriptors.hasStayedOpen(handle);
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.StateMemory;
@@ -23,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 public final class PartitionLimit {
   /** A replica that has been written to, and its metadata, as the scale benchmark measures it. */
   public static final int REPLICA_BYTES = 5_120;
+
+  /** With its pieces in packs, and its entries in two restore points. */
+  private static final int BACKED_UP_REPLICA_BYTES = 9_216;
 
   /** Groups and transactions have to work on a full broker too. */
   private static final Set<String> EXEMPT = Set.of("__consumer_offsets", "__transaction_state");
@@ -49,17 +53,38 @@ public final class PartitionLimit {
     // A dedicated controller is usually given less memory than its brokers. It can't see what they
     // use, so it counts on the share that they do not lend.
     return config.cluster().isBroker()
-        ? heldBy(memory)
-        : budget.of(Share.PARTITIONS) / REPLICA_BYTES * 2;
+        ? heldBy(memory, replicaBytes(config))
+        : budget.of(Share.PARTITIONS) / replicaBytes(config) * 2;
   }
 
-  /** The replicas that a budget has room for, without other state. */
+  /** The heap that is reckoned for each replica. */
+  @Internal
+  public static int replicaBytes(boolean isBackedUp) {
+    return isBackedUp ? BACKED_UP_REPLICA_BYTES : REPLICA_BYTES;
+  }
+
+  private static int replicaBytes(BrokerConfig config) {
+    return replicaBytes(config.backup().isEnabled());
+  }
+
+  /**
+   * The replicas that a budget has room for, without other state.
+   *
+   * @deprecated It does not know of a backup, which takes heap for each replica.
+   */
+  @Deprecated
   public static long heldBy(ResourceBudget budget) {
-    return heldBy(new StateMemory(budget));
+    return heldBy(new StateMemory(budget), REPLICA_BYTES);
   }
 
-  private static long heldBy(StateMemory memory) {
-    return memory.of(StateMemory.Kind.PARTITIONS).limitBytes() / REPLICA_BYTES;
+  /** The replicas that a broker's budget has room for, without other state. */
+  @Internal
+  public static long heldBy(ResourceBudget budget, BrokerConfig config) {
+    return heldBy(new StateMemory(budget), replicaBytes(config));
+  }
+
+  private static long heldBy(StateMemory memory, int replicaBytes) {
+    return memory.of(StateMemory.Kind.PARTITIONS).limitBytes() / replicaBytes;
   }
 
   /** The replicas of the fullest broker. */

@@ -3,6 +3,9 @@ package io.barnabas.metadata.controller;
 import static io.barnabas.metadata.controller.ControllerFixture.topic;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
@@ -43,6 +46,23 @@ class PartitionLimitTest {
                 topic("c", 1, 1),
                 topic("__consumer_offsets", 50, 1)))
         .containsExactly(OK, REFUSED, OK, OK);
+  }
+
+  @Test
+  void aBackupLeavesRoomForFewerReplicas() {
+    Map<String, String> backup =
+        Map.of(
+            "remote.storage.url",
+            "s3://bucket",
+            "remote.backup.enable",
+            "true",
+            "remote.backup.key",
+            "A".repeat(43));
+    var host = new HostDefaults(1, "data");
+    long without = PartitionLimit.of(BrokerConfig.parse(Map.of(), host), ResourceBudget.DEFAULT);
+
+    assertThat(PartitionLimit.of(BrokerConfig.parse(backup, host), ResourceBudget.DEFAULT))
+        .isBetween(without / 2, without * 6 / 10);
   }
 
   @Test

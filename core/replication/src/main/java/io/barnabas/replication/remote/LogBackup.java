@@ -58,8 +58,13 @@ final class LogBackup {
     return cut;
   }
 
+  /** An ended cut would keep its result on the heap until the next point. */
+  void onCutEnded() {
+    cut = null;
+  }
+
   Optional<LogCut> cut() {
-    return Optional.ofNullable(cut).filter(LogCut::isOpen);
+    return Optional.ofNullable(cut);
   }
 
   long mergeEnd() {

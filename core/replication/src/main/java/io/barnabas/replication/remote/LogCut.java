@@ -148,6 +148,7 @@ public final class LogCut {
 
   private void release() {
     if (isOpen()) {
+      backup.onCutEnded();
       log.tier().cleanUpTo(Long.MAX_VALUE);
     }
   }

@@ -35,12 +35,14 @@ final class LogHeapLimits {
   private final Shard home;
   private final Partitions partitions;
   private final StateMemory.Account replicas;
+  private final int replicaBytes;
   private final Limit producers;
   private final Limit segments;
 
   LogHeapLimits(BrokerConfig config, Shard home, Partitions partitions) {
     this.home = home;
     this.partitions = partitions;
+    replicaBytes = PartitionLimit.replicaBytes(config.backup().isEnabled());
     StateMemory memory = home.stateMemory();
     replicas = memory.of(StateMemory.Kind.PARTITIONS);
     if (!config.cluster().isController()) {
@@ -96,7 +98,7 @@ final class LogHeapLimits {
   /** Returns the pause before the next check. */
   private long limit(List<Usage> byShard) {
     Usage used = byShard.stream().reduce(Usage.NONE, Usage::plus);
-    replicas.set(used.logs() * PartitionLimit.REPLICA_BYTES);
+    replicas.set(used.logs() * replicaBytes);
     Allowance ofProducers = producers.allowance(used.logs(), used.producerBytes());
     Allowance ofSegments = segments.allowance(used.logs(), used.segmentBytes());
     partitions.orderAll(
