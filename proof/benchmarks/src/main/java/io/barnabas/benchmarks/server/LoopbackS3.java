@@ -44,6 +44,9 @@ public final class LoopbackS3 implements AutoCloseable {
   private static final Duration DELAY = Duration.ofMillis(30);
   private static final int RANGE_BYTES = 1 << 20;
 
+  /** More than a backup reads back in a run. */
+  private static final long KEPT_BYTES = 600_000_000;
+
   private final ServerSocketChannel listener = ServerSocketChannel.open();
   private final NavigableMap<String, Path> objects = new ConcurrentSkipListMap<>();
   private final LongAdder requests = new LongAdder();
@@ -177,9 +180,7 @@ public final class LoopbackS3 implements AutoCloseable {
     Path file = Files.createTempFile(folder, "", "");
     String probe = fields.containsKey("content-md5") ? fields.get("x-amz-checksum-crc32c") : null;
     try (FileChannel out = FileChannel.open(file, StandardOpenOption.WRITE)) {
-      long sizeBytes =
-          connection.body(
-              fields, !keepsRecords && probe == null && key.endsWith(".log") ? null : out);
+      long sizeBytes = connection.body(fields, probe == null && isDropped(key) ? null : out);
       receivedBytes.add(sizeBytes);
       if (out.size() < sizeBytes) {
         // A backup checks the listed sizes.
@@ -195,6 +196,11 @@ public final class LoopbackS3 implements AutoCloseable {
       objects.put(key, file);
       connection.respond(200, "");
     }
+  }
+
+  private boolean isDropped(String key) {
+    boolean isReadBack = receivedBytes() < KEPT_BYTES && pointsAfter(0) > 0;
+    return !keepsRecords && key.endsWith(".log") && !isReadBack;
   }
 
   private static boolean hasCrc(Path file, String base64) throws IOException {
