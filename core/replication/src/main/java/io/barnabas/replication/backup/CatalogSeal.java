@@ -35,9 +35,18 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
   public enum Ending {
     /** For a mirror, which gets the markers from its source. */
     NOTHING,
+    /**
+     * For a tiered mirror. A remote segment has no undecided transaction, and a marker would take
+     * an offset of the source. So the log ends earlier, and the rest is copied again.
+     */
+    DECIDED,
     MARKERS,
     /** For a log that may hold producers of a mirror's source, and takes writes. */
-    MARKERS_AND_RESET
+    MARKERS_AND_RESET;
+
+    public static Ending ofMirror(boolean isTiered) {
+      return isTiered ? DECIDED : NOTHING;
+    }
   }
 
   /** Sees what is sealed, and may add to it. */
@@ -49,7 +58,10 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
 
     default void read(RecordBatch batch) {}
 
-    default void onGap(long fromOffset, long toOffset, int abortedTransactions) {}
+    default void onGap(long fromOffset, long toOffset) {}
+
+    /** A producer's records in a range are aborted, as their transaction may reach into a gap. */
+    default void onTorn(long producerId, long fromOffset, long toOffset) {}
 
     /** What to append at the end. */
     default List<ByteBuffer> amendments() {
@@ -112,6 +124,24 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
             });
   }
 
+  /** Leaves an empty catalog that any leader of the generation may follow. It may be repeated. */
+  public static CompletionStage<Void> abandon(
+      Shard shard, RemotePartition objects, long generation) {
+    return objects
+        .latestOrBlank()
+        .thenCompose(
+            old -> {
+              if (old.author().generation() >= generation) {
+                return Stages.done();
+              }
+              var attempt = new Attempt(old.number() + 1, shard.randomness().nextLong());
+              var author = new Catalog.Author(attempt, generation, -1, shard.clock().wallMs());
+              return objects
+                  .commitBeside(old.emptyAt(0, attempt.number()).by(author))
+                  .thenCompose(_ -> abandon(shard, objects, generation));
+            });
+  }
+
   private RefusedException fenced() {
     return new RefusedException(
         ErrorCode.FENCED_LEADER_EPOCH, "another restore has taken over " + objects.prefix());
@@ -119,6 +149,17 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
 
   /** Writes all but the catalog. Another topic's records, and salvaged ones, are copied. */
   public CompletionStage<Catalog> successor(
+      Catalog old, SavedBatches source, int leaderEpoch, Observer observer) {
+    return (isCutBack(source) ? source.decided() : completedStage(source))
+        .thenCompose(it -> write(old, it, leaderEpoch, observer));
+  }
+
+  /** A mirror with gaps differs from its source anyway. */
+  private boolean isCutBack(SavedBatches source) {
+    return ending == Ending.DECIDED && source.damage() == SavedBatches.Damage.NONE;
+  }
+
+  private CompletionStage<Catalog> write(
       Catalog old, SavedBatches source, int leaderEpoch, Observer observer) {
     Shard shard = source.shard();
     boolean copies =
@@ -140,12 +181,15 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
                         ? source.merged(copies ? writer : shown)
                         : Stages.done())
                     .thenCompose(_ -> source.tail(writer))
-                    .thenCompose(_ -> end(writer, source.saved(), observer)));
+                    .thenCompose(_ -> end(writer, source, observer)));
   }
 
-  private CompletionStage<Catalog> end(SegmentWriter writer, SavedLog saved, Observer observer) {
-    writer.endAt(saved.endOffset());
-    writer.amend(ending == Ending.NOTHING ? List.of() : writer.markers(saved.committed()));
+  private CompletionStage<Catalog> end(
+      SegmentWriter writer, SavedBatches source, Observer observer) {
+    writer.endAt(source.saved().endOffset());
+    if (ending != Ending.NOTHING && !isCutBack(source)) {
+      writer.amend(writer.markers(source.saved().committed()));
+    }
     writer.amend(ending == Ending.MARKERS_AND_RESET ? writer.reset() : List.of());
     writer.amend(observer.amendments());
     return writer.finish();

@@ -87,7 +87,7 @@ public record SavedBatches(
   /**
    * A transaction that begins below a catalog's end is decided. Manifests name the aborted ones.
    */
-  private static CompletionStage<SavedBatches> of(
+  public static CompletionStage<SavedBatches> of(
       Shard shard, RemotePartition objects, Catalog catalog) {
     long end = catalog.endOffset();
     Set<Long> committed = new TreeSet<>();
@@ -137,6 +137,24 @@ public record SavedBatches(
     return new SavedBatches(shard, objects, catalog, saved, Damage.PACKS);
   }
 
+  /** Up to the last offset of the tail at which no transaction is open. */
+  CompletionStage<SavedBatches> decided() {
+    long[] end = {Math.max(saved.startOffset(), saved.merged().endOffset())};
+    return producers()
+        .thenCompose(
+            producers ->
+                tail(
+                    batches -> {
+                      for (RecordBatch batch : batches) {
+                        producers.update(batch);
+                        end[0] =
+                            producers.openTransactionCount() == 0 ? batch.nextOffset() : end[0];
+                      }
+                      return Stages.done();
+                    }))
+        .thenApply(_ -> new SavedBatches(shard, objects, catalog, saved.endingAt(end[0]), damage));
+  }
+
   /** As of the catalog's end. */
   public CompletionStage<ProducerStates> producers() {
     return producers(objects, catalog);
@@ -175,7 +193,8 @@ public record SavedBatches(
               }
               List<RecordBatch> batches = new ArrayList<>();
               RecordBatches.whole(bytes).forEach(batches::add);
-              batches.removeIf(it -> it.nextOffset() <= from);
+              batches.removeIf(
+                  it -> it.nextOffset() <= from || it.baseOffset() >= saved.endOffset());
               return sink.add(batches);
             });
   }

@@ -102,6 +102,10 @@ public record SavedLog(
     return new SavedLog(cutMs, startOffset, endOffset, merged, tail, producers);
   }
 
+  SavedLog endingAt(long offset) {
+    return new SavedLog(timeMs, startOffset, offset, merged, tail, committed);
+  }
+
   public void write(DataOutput out) throws IOException {
     out.writeLong(timeMs);
     out.writeLong(startOffset);

@@ -33,6 +33,7 @@ final class SegmentWriter implements SavedBatches.Sink {
   private final RemotePartition objects;
   private final ProducerStates producers;
   private final CatalogSeal.Observer observer;
+  private final TornTransactions torn;
   private final LeaderEpochs epochs;
   private final List<RecordBatch> unwritten = new ArrayList<>();
   private final List<Manifest.Block> blocks = new ArrayList<>();
@@ -42,7 +43,6 @@ final class SegmentWriter implements SavedBatches.Sink {
   private long nextOffset;
   private int unwrittenBytes;
   private long gapOffset = NO_GAP;
-  private int abortedInGap;
 
   /**
    * @param producers as of the catalog's end
@@ -56,6 +56,7 @@ final class SegmentWriter implements SavedBatches.Sink {
     this.catalog = catalog;
     this.producers = producers;
     this.observer = observer;
+    torn = new TornTransactions(producers);
     epochs = catalog.epochsBelow(catalog.endOffset(), new LeaderEpochs());
     nextOffset = catalog.endOffset();
   }
@@ -65,10 +66,34 @@ final class SegmentWriter implements SavedBatches.Sink {
     for (RecordBatch batch : batches) {
       if (gapOffset == NO_GAP || batch.baseOffset() >= nextOffset) {
         endGap(batch.baseOffset());
-        append(batch);
+        append(torn.isEndedBy(batch) ? asAbort(batch) : batch);
       }
     }
     return awaitPuts(PARALLEL_PUTS);
+  }
+
+  private RecordBatch asAbort(RecordBatch control) {
+    EndTransactionMarker marker = EndTransactionMarker.in(control);
+    if (marker == null || !marker.committed() || !reportAbort(control.producerId())) {
+      return control;
+    }
+    ByteBuffer abort =
+        new EndTransactionMarker(false, marker.coordinatorEpoch())
+            .toBatch(control.producerId(), control.producerEpoch(), control.maxTimestamp());
+    return placed(abort, control.baseOffset(), control.partitionLeaderEpoch());
+  }
+
+  /** False if the producer has no open transaction. */
+  private boolean reportAbort(long producerId) {
+    long firstOffset =
+        producers
+            .activeProducer(producerId)
+            .map(it -> it.currentTransactionStartOffset())
+            .orElse(-1L);
+    if (firstOffset >= 0) {
+      observer.onTorn(producerId, firstOffset, nextOffset);
+    }
+    return firstOffset >= 0;
   }
 
   /** A lost abort marker would let the producer's next commit expose aborted records. */
@@ -76,9 +101,9 @@ final class SegmentWriter implements SavedBatches.Sink {
   public void gap() {
     if (gapOffset == NO_GAP) {
       gapOffset = nextOffset;
-      List<ByteBuffer> markers = markers(List.of());
-      abortedInGap = markers.size();
-      markers.forEach(it -> append(it, epochs.latest().orElse(0)));
+      torn.onGap();
+      producers.activeProducers().forEach(it -> reportAbort(it.producerId()));
+      markers(List.of()).forEach(it -> append(it, epochs.latest().orElse(0)));
     }
   }
 
@@ -93,7 +118,7 @@ final class SegmentWriter implements SavedBatches.Sink {
           new RecordBatchBuilder().endingAt(last, RecordBatch.NO_TIMESTAMP).build(),
           epochs.latest().orElse(0));
     }
-    observer.onGap(gapOffset, nextOffset, abortedInGap);
+    observer.onGap(gapOffset, nextOffset);
     gapOffset = NO_GAP;
   }
 
@@ -110,9 +135,14 @@ final class SegmentWriter implements SavedBatches.Sink {
         .map(
             it ->
                 new EndTransactionMarker(
-                        committed.contains(it.producerId()), Math.max(0, it.coordinatorEpoch()))
+                        committed.contains(it.producerId()) && !isTorn(it.producerId()),
+                        Math.max(0, it.coordinatorEpoch()))
                     .toBatch(it.producerId(), it.producerEpoch(), it.lastTimestampMs()))
         .toList();
+  }
+
+  private boolean isTorn(long producerId) {
+    return torn.contains(producerId) && reportAbort(producerId);
   }
 
   /** The marker that makes a log forget its producers, if it has any. */
@@ -131,10 +161,14 @@ final class SegmentWriter implements SavedBatches.Sink {
   }
 
   private void append(ByteBuffer bytes, int leaderEpoch) {
+    append(placed(bytes, nextOffset, leaderEpoch));
+  }
+
+  private static RecordBatch placed(ByteBuffer bytes, long offset, int leaderEpoch) {
     RecordBatch batch = RecordBatch.at(bytes, 0);
-    batch.assignOffset(nextOffset);
+    batch.assignOffset(offset);
     batch.assignPartitionLeaderEpoch(leaderEpoch);
-    append(batch);
+    return batch;
   }
 
   private void append(RecordBatch batch) {

@@ -2,6 +2,7 @@ package io.barnabas.replication.remote;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
+import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -13,11 +14,13 @@ import io.barnabas.record.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Queue;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
@@ -143,6 +146,49 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
                               ? Stages.done()
                               : requireListed(segments.getLast().endOffset());
                         }));
+  }
+
+  /**
+   * Deletes the segments among those of this catalog that neither it nor the latest names: what a
+   * restore to an earlier time has dropped. No earlier catalog may be needed.
+   */
+  public CompletionStage<Void> deleteDropped() {
+    Set<String> named = new HashSet<>();
+    List<String> dropped = new ArrayList<>();
+    String folder = objects.dataPrefix();
+    String end = folder + Attempt.digits(catalog.number() + 1);
+    int attemptEnd = folder.length() + catalog.author().attempt().prefix().length();
+    Predicate<ObjectStore.Entry> sort =
+        it -> {
+          String key = it.key();
+          if (key.compareTo(end) < 0
+              && key.length() > attemptEnd
+              && !named.contains(key.substring(folder.length(), attemptEnd))) {
+            dropped.add(key);
+          }
+          return key.compareTo(end) < 0;
+        };
+    return objects
+        .latest()
+        .thenCompose(latest -> noteAttempts(latest.extents(), named))
+        .thenCompose(_ -> noteAttempts(catalog.extents(), named))
+        .thenCompose(
+            _ ->
+                store()
+                    .visit(
+                        folder + "0", folder + Attempt.digits(catalog.expiredNumber() + 1), sort))
+        .thenCompose(_ -> objects.delete(dropped));
+  }
+
+  private CompletionStage<Void> noteAttempts(List<Extent> extents, Set<String> prefixes) {
+    return inOrder(
+        extents,
+        objects::segments,
+        (extent, segments) -> {
+          prefixes.add(extent.attempt().prefix());
+          segments.forEach(it -> prefixes.add(it.attempt().prefix()));
+          return Stages.done();
+        });
   }
 
   String lackOf(Extent segment) {

@@ -72,8 +72,8 @@ public final class LogDownload {
   public static CompletionStage<Boolean> seal(
       RemoteShard remote, LogIdentity log, int leaderEpoch, boolean isMirror) {
     var ending =
-        isMirror && !remote.host().termsOf(log.topicId()).isTiered()
-            ? CatalogSeal.Ending.NOTHING
+        isMirror
+            ? CatalogSeal.Ending.ofMirror(remote.host().termsOf(log.topicId()).isTiered())
             : CatalogSeal.Ending.MARKERS;
     Function<SavedBatches, CompletionStage<Boolean>> seal =
         saved ->

@@ -4,27 +4,43 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Looks for a leader's objects in the bucket, a stretch at a time, and uploads lost ones again. */
+/**
+ * Uploads a leader's lost and corrupt objects again. Each run lists a long stretch of them, and
+ * reads a short one back.
+ */
 final class ObjectRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectRepair.class);
 
   /** About what one listing covers. */
   private static final long STRETCH_BYTES = 4L << 30;
 
+  // What one run reads back.
+  private static final int READ_BYTES = 1 << 20;
+  private static final int READ_SEGMENTS = 4;
+
   private final TieredLog log;
   private final CatalogWriter writer;
   private long nextOffset;
+  private long readOffset;
+  private int unreadBytes;
 
-  // A loss of records that are remote only.
-  private long lostEnd = -1;
-  private String loss = "";
+  private Loss missing = Loss.NONE;
+  private Loss corrupt = Loss.NONE;
+
+  /** Of records that are remote only. */
+  private record Loss(long endOffset, String cause) {
+    static final Loss NONE = new Loss(-1, "");
+  }
 
   ObjectRepair(TieredLog log, CatalogWriter writer) {
     this.log = log;
@@ -32,7 +48,10 @@ final class ObjectRepair {
   }
 
   Optional<String> trouble() {
-    return Optional.of(loss).filter(_ -> lostEnd > log.startOffset());
+    return Stream.of(missing, corrupt)
+        .filter(it -> it.endOffset > log.startOffset())
+        .findFirst()
+        .map(it -> it.cause + ", which are remote only: put it back, or delete those records");
   }
 
   CompletionStage<Void> run() {
@@ -60,13 +79,74 @@ final class ObjectRepair {
             .thenCompose(
                 segments -> {
                   nextOffset = segments.isEmpty() ? 0 : segments.getLast().endOffset();
-                  lostEnd = lostEnd > from && lostEnd <= nextOffset ? -1 : lostEnd;
+                  boolean isListed = missing.endOffset > from && missing.endOffset <= nextOffset;
+                  missing = isListed ? Loss.NONE : missing;
                   return scan.incomplete(segments);
                 });
     Supplier<List<Extent>> page =
         () -> catalog.extents().stream().filter(it -> it.endOffset() > from).limit(1).toList();
     return ObjectStoreException.ifLost(incomplete, _ -> completedStage(page.get()))
-        .thenCompose(found -> Stages.each(scan.shard(), found, 1, it -> repair(scan, it)));
+        .thenCompose(found -> Stages.each(scan.shard(), found, 1, it -> onMissing(scan, it)))
+        .thenCompose(_ -> readBack(scan));
+  }
+
+  private CompletionStage<Void> onMissing(CatalogScan scan, Extent extent) {
+    nextOffset = Math.max(nextOffset, extent.endOffset());
+    return repair(scan, extent, scan.lackOf(extent), it -> missing = it);
+  }
+
+  /** It stays at a corrupt block until that is whole again, so the alert ends with the repair. */
+  private CompletionStage<Void> readBack(CatalogScan scan) {
+    long start = Math.max(scan.catalog().startOffset(), log.startOffset());
+    readOffset = Math.max(readOffset >= scan.catalog().endOffset() ? 0 : readOffset, start);
+    unreadBytes = READ_BYTES;
+    // The listing deals with a lost page.
+    return ObjectStoreException.ifLost(
+            scan.segmentsFrom(readOffset), _ -> completedStage(List.<Extent>of()))
+        .thenApply(all -> all.stream().limit(READ_SEGMENTS).toList())
+        .thenCompose(
+            segments ->
+                Stages.each(
+                    scan.shard(),
+                    segments,
+                    1,
+                    it -> unreadBytes > 0 ? readBack(scan, it) : Stages.done()));
+  }
+
+  private CompletionStage<Void> readBack(CatalogScan scan, Extent segment) {
+    readOffset = Math.max(readOffset, segment.baseOffset());
+    CompletionStage<Void> read =
+        wholeManifest(segment)
+            .thenCompose(
+                all -> Stages.each(scan.shard(), all.blocks(), 1, it -> readBack(segment, it)))
+            .thenRun(
+                () -> {
+                  corrupt = Loss.NONE;
+                  readOffset = unreadBytes > 0 ? segment.endOffset() : readOffset;
+                });
+    return ObjectStoreException.ifLost(
+        read,
+        failure -> {
+          unreadBytes = 0;
+          String cause =
+              "%s. It has the offsets %d to %d"
+                  .formatted(failure.getMessage(), readOffset, segment.endOffset() - 1);
+          return repair(scan, segment, cause, it -> corrupt = it);
+        });
+  }
+
+  private CompletionStage<Void> readBack(Extent segment, Manifest.Block block) {
+    long end = Math.min(block.endOffset(), segment.endOffset());
+    if (end <= readOffset || unreadBytes <= 0) {
+      return Stages.done();
+    }
+    unreadBytes -= block.sizeBytes();
+    return log.objects().block(segment, block).thenRun(() -> readOffset = end);
+  }
+
+  /** Verifies the producer snapshot behind it too. */
+  private CompletionStage<Manifest> wholeManifest(Extent segment) {
+    return log.objects().producers(segment).thenCompose(_ -> log.objects().manifest(segment));
   }
 
   private static List<Extent> stretch(List<Extent> segments) {
@@ -77,20 +157,18 @@ final class ObjectRepair {
     return segments.subList(0, count);
   }
 
-  private CompletionStage<Void> repair(CatalogScan scan, Extent extent) {
-    nextOffset = Math.max(nextOffset, extent.endOffset());
+  private CompletionStage<Void> repair(
+      CatalogScan scan, Extent extent, String cause, Consumer<Loss> remoteOnly) {
     if (log.summary().head().number() != scan.catalog().number()) {
       return Stages.done(); // it was cut at an earlier loss
     }
     if (log.isRemote(Math.max(extent.baseOffset(), log.startOffset()))) {
-      lostEnd = extent.endOffset();
-      loss = scan.lackOf(extent) + ", which are remote only: put it back, or delete those records";
+      remoteOnly.accept(new Loss(extent.endOffset(), cause));
       return Stages.done();
     }
-    LOG.warn("{}; uploading them again", scan.lackOf(extent));
+    LOG.warn("{}; uploading them again", cause);
     CompletionStage<Void> exact =
-        log.objects()
-            .manifest(extent)
+        wholeManifest(extent)
             .thenApply(it -> BlockRange.from(it, -1, Integer.MAX_VALUE, Integer.MAX_VALUE))
             .thenCompose(all -> Stages.each(scan.shard(), all, 1, it -> putIfLost(extent, it)));
     return ObjectStoreException.ifLost(
@@ -103,7 +181,13 @@ final class ObjectRepair {
     String key = log.objects().key(segment, last);
     ShardStore store = log.remote().store();
     CompletionStage<Void> probe =
-        store.getRange(key, object.sizeBytes() - 1, 1).thenAccept(_ -> {});
+        object.blocks().stream()
+            .filter(it -> it.objectOffset() <= readOffset && readOffset < it.endOffset())
+            .findFirst()
+            .map(it -> log.objects().block(segment, it))
+            .orElseGet(() -> completedStage(ByteBuffer.allocate(0)))
+            .thenCompose(_ -> store.getRange(key, object.sizeBytes() - 1, 1))
+            .thenAccept(_ -> {});
     Supplier<CompletionStage<Void>> upload =
         () ->
             LocalBatches.read(log, last.objectOffset(), last.endOffset(), object.sizeBytes())

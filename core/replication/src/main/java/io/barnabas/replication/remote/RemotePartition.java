@@ -121,6 +121,30 @@ public record RemotePartition(ObjectStore store, String prefix) {
                     it -> Catalog.EMPTY.by(new Catalog.Author(new Attempt(it, 0), 0, -1, 0))));
   }
 
+  /** The last that was written up to a time. If all those are deleted, the oldest that is left. */
+  public CompletionStage<Catalog> asOf(long timeMs) {
+    return latestUnlessLost()
+        .thenCompose(
+            it ->
+                it.author().timeMs() <= timeMs
+                    ? completedStage(it)
+                    : search(timeMs, 0, Catalog.EMPTY, it));
+  }
+
+  /** A binary search above a number, in which a lost catalog counts as too old. */
+  private CompletionStage<Catalog> search(long timeMs, long low, Catalog before, Catalog after) {
+    if (after.number() <= low + 1) {
+      return completedStage(before.number() > 0 || low == 0 ? before : after);
+    }
+    long middle = (low + after.number()) / 2;
+    return ObjectStoreException.ifLost(catalog(middle), _ -> completedStage(before))
+        .thenCompose(
+            it ->
+                it.author().timeMs() <= timeMs
+                    ? search(timeMs, middle, it, after)
+                    : search(timeMs, low, before, it));
+  }
+
   /** One that a restore point or a replica knows. */
   public CompletionStage<Catalog> catalog(Attempt attempt) {
     return catalog(attempt.number())
@@ -161,7 +185,8 @@ public record RemotePartition(ObjectStore store, String prefix) {
         .thenCompose(highest -> highest > number ? latest(highest) : read);
   }
 
-  private CompletionStage<Catalog> catalog(long number) {
+  /** One that nobody may have deleted, or a late write could have taken its number. */
+  public CompletionStage<Catalog> catalog(long number) {
     String key = catalogKey(number);
     return store.get(key, MAX_METADATA_BYTES).thenApply(bytes -> Catalog.decode(key, bytes));
   }

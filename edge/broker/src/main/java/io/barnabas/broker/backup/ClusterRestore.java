@@ -240,7 +240,12 @@ public final class ClusterRestore {
                         inspected
                             .thenCompose(_ -> claim(owner))
                             .thenCompose(
-                                _ -> logs.seal(topics, owner.generation(), staysMirror, out));
+                                _ -> logs.seal(topics, owner.generation(), staysMirror, out))
+                            .thenCompose(
+                                _ ->
+                                    backup.point().isEmpty()
+                                        ? Stages.done()
+                                        : logs.abandonLater(topics, owner.generation()));
                   };
               return done.thenApply(
                   _ -> {

@@ -7,6 +7,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.backup.Packs;
 import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.Attempt;
+import io.barnabas.replication.remote.CatalogScan;
 import io.barnabas.replication.remote.ShardStore;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -60,6 +61,7 @@ final class History {
     final Map<SavedLog.Key, Floor> spared = new HashMap<>();
 
     long metadata = Long.MAX_VALUE;
+    long generation = Long.MAX_VALUE;
 
     void add(RestorePoint point) {
       if (pack == Long.MAX_VALUE) {
@@ -76,7 +78,13 @@ final class History {
       point.logs().forEach((key, log) -> spared.put(key, Floor.of(log)));
     }
 
+    long oldestCatalog(SavedLog.Key key) {
+      Floor floor = floors.getOrDefault(key, Floor.ALL);
+      return floor.min(spared.getOrDefault(key, floor)).catalog();
+    }
+
     private void addKeys(RestorePoint point) {
+      generation = Math.min(generation, point.name().generation());
       topics.addAll(point.topicIds());
       keys.add(point.metadataName().key());
       point.packs().forEach(it -> keys.add(Packs.keyOf(it)));
@@ -114,14 +122,14 @@ final class History {
         .thenCompose(_ -> deleted.outlive(expired, needs.topics))
         .thenCompose(_ -> delete(expired.names().stream().map(RestorePoint.Name::key).toList()))
         .thenCompose(_ -> deletePacks(needs))
-        .thenCompose(_ -> deleteMetadata(needs, kept))
         .thenCompose(
             _ ->
                 deleted.purge(
                     it ->
                         it.timeMs() < names.getLast().timeMs()
                             && !needs.topics.contains(it.topic().id())))
-        .thenCompose(_ -> sweep(needs));
+        .thenCompose(_ -> sweep(needs))
+        .thenCompose(_ -> deleteMetadata(needs, kept));
   }
 
   /**
@@ -169,11 +177,64 @@ final class History {
     return new MetadataCopies(store, config)
         .list()
         .thenCompose(
-            names ->
-                delete(names.stream().filter(isUnused).map(MetadataCopies.Name::key).toList()));
+            names -> {
+              List<MetadataCopies.Name> unused = names.stream().filter(isUnused).toList();
+              // An earlier owner's last copy goes last, so an interrupted clean-up is repeated.
+              long generation = kept.names().getLast().generation();
+              boolean endsOwner =
+                  needs.generation == generation
+                      && unused.stream()
+                          .anyMatch(it -> it.id() != 0 && it.generation() < generation);
+              return (endsOwner ? deleteDropped(needs) : Stages.done())
+                  .thenCompose(_ -> delete(unused.stream().map(MetadataCopies.Name::key).toList()));
+            });
+  }
+
+  /** The records and partitions that a restore to an earlier time has left behind. */
+  private CompletionStage<Void> deleteDropped(Needs needs) {
+    return current
+        .get()
+        .thenApply(
+            image -> image.topics().all().stream().map(it -> SavedTopic.of(image, it)).toList())
+        .thenCompose(new Listing(store)::surplus)
+        .thenCompose(
+            keys ->
+                Stages.each(
+                    store.shard(), keys, PARALLEL, it -> unlessDamaged(deleteAbandoned(it))))
+        .thenCompose(
+            _ ->
+                Stages.each(
+                    store.shard(),
+                    needs.floors.keySet(),
+                    PARALLEL,
+                    it -> unlessDamaged(deleteDropped(it, needs.oldestCatalog(it)))));
+  }
+
+  /** Its empty catalog stays: the topic may just be growing again. */
+  private CompletionStage<Void> deleteAbandoned(SavedLog.Key key) {
+    return key.in(store)
+        .latest()
+        .thenCompose(
+            it ->
+                it.author().leaderEpoch() >= 0
+                    ? Stages.done()
+                    : sweep(key, 0, new Floor(it.number(), it.expiredNumber())));
+  }
+
+  private CompletionStage<Void> deleteDropped(SavedLog.Key key, long catalog) {
+    return catalog == 0
+        ? Stages.done()
+        : current
+            .generation()
+            .thenCompose(_ -> key.in(store).catalog(catalog))
+            .thenCompose(it -> new CatalogScan(store.shard(), key.in(store), it).deleteDropped());
   }
 
   /** A damaged partition keeps its objects, and holds up no other. */
+  private static CompletionStage<Void> unlessDamaged(CompletionStage<Void> deletion) {
+    return ObjectStoreException.ifLost(deletion, _ -> Stages.done());
+  }
+
   private CompletionStage<Void> sweep(Needs needs) {
     swept.keySet().retainAll(needs.floors.keySet());
     return Stages.each(
@@ -181,10 +242,11 @@ final class History {
         needs.floors.entrySet(),
         PARALLEL,
         it ->
-            ObjectStoreException.ifLost(
+            unlessDamaged(
                 sweep(
-                    it.getKey(), needs.spared.getOrDefault(it.getKey(), Floor.ALL), it.getValue()),
-                _ -> Stages.done()));
+                    it.getKey(),
+                    needs.spared.getOrDefault(it.getKey(), Floor.ALL),
+                    it.getValue())));
   }
 
   /** Below the spared catalog, and between it and the window. */

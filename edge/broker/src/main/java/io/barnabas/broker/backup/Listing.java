@@ -2,13 +2,16 @@ package io.barnabas.broker.backup;
 
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.RemotePartition;
 import io.barnabas.replication.remote.ShardStore;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
+import java.util.stream.IntStream;
 
 /** Lists more than one request gives. The store's stages complete on the shard. */
 record Listing(ShardStore store) {
@@ -69,5 +72,19 @@ record Listing(ShardStore store) {
                         .filter(it -> it.matches("\\d{1,6}"))
                         .mapToInt(it -> Integer.parseInt(it) + 1)
                         .reduce(topic.partitions(), Math::max)));
+  }
+
+  /** The partitions that the bucket has beyond those of some topics. */
+  CompletionStage<List<SavedLog.Key>> surplus(List<SavedTopic> topics) {
+    List<SavedLog.Key> keys = new ArrayList<>();
+    Function<SavedTopic, CompletionStage<?>> look =
+        topic ->
+            grown(topic)
+                .thenAccept(
+                    stored ->
+                        IntStream.range(topic.partitions(), stored.partitions())
+                            .forEach(
+                                it -> keys.add(new SavedLog.Key(topic.name(), topic.id(), it))));
+    return Stages.each(store.shard(), topics, 8, look).thenApply(_ -> keys);
   }
 }

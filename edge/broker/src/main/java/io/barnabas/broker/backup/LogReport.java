@@ -52,17 +52,21 @@ final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
   }
 
   @Override
-  public void onGap(long fromOffset, long toOffset, int aborted) {
+  public void onGap(long fromOffset, long toOffset) {
     gaps.accept(
-        "Gap: %s lacks %s%s"
+        "Gap: %s lacks %s"
             .formatted(
                 partition,
                 toOffset > fromOffset
                     ? "the offsets " + fromOffset + " to " + (toOffset - 1)
-                    : "any records from offset " + fromOffset + " on",
-                aborted == 0
-                    ? ""
-                    : ". Open transactions whose earlier records are aborted: " + aborted));
+                    : "any records from offset " + fromOffset + " on"));
+  }
+
+  @Override
+  public void onTorn(long producerId, long fromOffset, long toOffset) {
+    gaps.accept(
+        "Aborted: the records of producer %d at the offsets %d to %d of %s, as their transaction may reach into a gap"
+            .formatted(producerId, fromOffset, toOffset - 1, partition));
   }
 
   @Override

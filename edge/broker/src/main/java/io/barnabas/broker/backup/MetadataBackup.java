@@ -41,8 +41,7 @@ final class MetadataBackup {
             && essence(image).equals(copied);
     Supplier<CompletionStage<Void>> write = () -> write(image, generation, pointNumber);
     return (isCurrent
-            ? ObjectStoreException.ifLost(
-                copies.store().getRange(last.key(), 0, 1).thenAccept(_ -> {}), _ -> write.get())
+            ? ObjectStoreException.ifLost(copies.verifyChecksum(last), _ -> write.get())
             : write.get())
         .thenApply(_ -> new Attempt(last.number(), last.id()));
   }

@@ -3,6 +3,7 @@ package io.barnabas.broker.backup;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.replication.backup.Packs;
@@ -16,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -29,11 +31,24 @@ final class PackWriter implements Packs {
   private static final Logger LOG = LoggerFactory.getLogger(PackWriter.class);
   private static final int MAX_PACK_BYTES = 8 << 20;
 
+  /** A pack ends with a whole batch. */
+  private static final int MAX_READ_BYTES = 1 << 30;
+
+  // What is read back for each point, on average.
+  private static final int READ_BYTES = 1 << 20;
+  private static final int READ_PACKS = 2;
+
   private final ShardStore store;
   private final int packBytes;
   private final Permits uploads;
   private final Set<Attempt> intact = ConcurrentHashMap.newKeySet();
   private final Map<Attempt, CompletionStage<?>> uploading = new LinkedHashMap<>();
+
+  /** Of the stored packs, in the order in which they are read back. */
+  private final SequencedMap<Attempt, Integer> checksums = new LinkedHashMap<>();
+
+  private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
+  private long unreadBytes;
   private final List<ByteBuffer> filling = new ArrayList<>();
   private Attempt pack = new Attempt(0, 0);
   private int sizeBytes;
@@ -56,6 +71,7 @@ final class PackWriter implements Packs {
    */
   CompletionStage<Void> begin(long pointNumber) {
     number = pointNumber;
+    readBack();
     if (intact.isEmpty() || ++checks % (1 + intact.size() / 100) != 0) {
       return Stages.done();
     }
@@ -65,13 +81,45 @@ final class PackWriter implements Packs {
     return store
         .visit(FOLDER, after, it -> sought.remove(it.key()) == null || !sought.isEmpty())
         .thenRun(
-            () ->
-                sought.forEach(
-                    (key, lost) -> {
-                      LOG.info(
-                          "The bucket no longer has {}; what is still needed is packed again", key);
-                      intact.remove(lost);
-                    }));
+            () -> sought.forEach((key, lost) -> drop(lost, "The bucket no longer has " + key)));
+  }
+
+  private void drop(Attempt lost, String cause) {
+    if (intact.remove(lost)) {
+      LOG.info("{}; what is still needed is packed again", cause);
+    }
+  }
+
+  /** No point waits for it. */
+  private void readBack() {
+    checksums.keySet().retainAll(intact);
+    if (reading.isDone()) {
+      unreadBytes = Math.min(unreadBytes, 0) + READ_BYTES;
+      List<Attempt> due = checksums.keySet().stream().limit(READ_PACKS).toList();
+      reading =
+          Stages.settled(Stages.each(store.shard(), due, 1, this::readBack)).toCompletableFuture();
+    }
+  }
+
+  private CompletionStage<Void> readBack(Attempt due) {
+    Integer crc = checksums.get(due);
+    if (crc == null || unreadBytes <= 0) {
+      return Stages.done();
+    }
+    checksums.putLast(due, crc);
+    String key = Packs.keyOf(due);
+    CompletionStage<Void> read =
+        store
+            .get(key, MAX_READ_BYTES)
+            .thenAccept(
+                bytes -> {
+                  unreadBytes -= bytes.remaining();
+                  if (Frame.crc(bytes) != crc) {
+                    throw Frame.corrupt(key);
+                  }
+                });
+    return ObjectStoreException.ifLost(
+        read, it -> Stages.done().thenRun(() -> drop(due, String.valueOf(it.getMessage()))));
   }
 
   @Override
@@ -98,6 +146,7 @@ final class PackWriter implements Packs {
   private void send() {
     Attempt full = pack;
     ByteBuffer bytes = Frame.join(filling);
+    int crc = Frame.crc(bytes);
     filling.clear();
     sizeBytes = 0;
     CompletableFuture<Void> turn = new CompletableFuture<>();
@@ -117,6 +166,7 @@ final class PackWriter implements Packs {
                     trouble = String.valueOf(failure.getMessage());
                     intact.remove(full);
                   }
+                  checksums.put(full, crc);
                   uploading.remove(full);
                   return null;
                 })));

@@ -150,6 +150,22 @@ final class RestoredLogs {
         topics, out, part -> seal(part, part, generation, staysMirror.test(part.topic()), out));
   }
 
+  /**
+   * Empties the partitions that were added after the point. A topic that grows again would get
+   * their records back.
+   */
+  CompletionStage<Void> abandonLater(List<SavedTopic> topics, long generation) {
+    return new Listing(store)
+        .surplus(topics)
+        .thenCompose(
+            keys ->
+                Stages.each(
+                    store.shard(),
+                    keys,
+                    PARALLEL,
+                    it -> CatalogSeal.abandon(store.shard(), it.in(store), generation)));
+  }
+
   /** Seals a topic's records as those of another. */
   CompletionStage<Void> seal(
       SavedTopic source, SavedTopic target, long generation, Consumer<String> out) {
@@ -159,14 +175,13 @@ final class RestoredLogs {
         part -> seal(part, new Part(target, part.number()), generation, false, out));
   }
 
-  /** A remote segment has no open transaction, so those of a tiered mirror end too. */
   private CompletionStage<String> seal(
       Part source, Part target, long generation, boolean staysMirror, Consumer<String> out) {
     SavedTopic topic = target.topic();
     CatalogSeal.Ending ending =
-        staysMirror && !Tiering.isEnabled(topic.configs())
-            ? CatalogSeal.Ending.NOTHING
-            : topic.mayHaveBeenMirror() && !staysMirror
+        staysMirror
+            ? CatalogSeal.Ending.ofMirror(Tiering.isEnabled(topic.configs()))
+            : topic.mayHaveBeenMirror()
                 ? CatalogSeal.Ending.MARKERS_AND_RESET
                 : CatalogSeal.Ending.MARKERS;
     var seal = new CatalogSeal(target.key().in(store), generation, ending);
@@ -201,6 +216,14 @@ final class RestoredLogs {
     return saved
         .filter(it -> isOfCut(it) || choice.at().isPresent())
         .map(it -> SavedBatches.of(store.shard(), objects, it))
+        .or(
+            () ->
+                choice
+                    .at()
+                    .map(it -> objects.asOf(it.toEpochMilli()))
+                    .map(
+                        found ->
+                            found.thenCompose(it -> SavedBatches.of(store.shard(), objects, it))))
         .orElseGet(() -> SavedBatches.newest(store.shard(), objects, saved, 0))
         .thenApply(it -> damage == Damage.PACKS ? it.withoutLostPacks() : it);
   }
@@ -259,7 +282,7 @@ final class RestoredLogs {
   private static void requireNone(List<String> losses) {
     if (!losses.isEmpty()) {
       throw ClusterRestore.refusal(
-          "the bucket is damaged. Put the objects back, choose another point with --at, or save the rest with --allow-gaps. A running cluster uploads a corrupt object again once you delete it, if its disks have the records. Damaged partitions: %d%n%s"
+          "the bucket is damaged. Put the objects back, choose another point with --at, or save the rest with --allow-gaps. A running cluster uploads a corrupt object again if its disks have the records, and sooner if you delete it. Damaged partitions: %d%n%s"
               .formatted(
                   losses.size(),
                   losses.stream().sorted().limit(MAX_NAMED).collect(Collectors.joining("\n"))));

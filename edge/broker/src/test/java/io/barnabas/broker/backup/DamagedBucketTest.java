@@ -13,8 +13,10 @@ import io.barnabas.replication.backup.Packs;
 import io.barnabas.replication.remote.Frame;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -52,6 +54,32 @@ class DamagedBucketTest {
 
     assertThat(node.problems()).isEmpty();
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log", "manifest", "catalog", "pack", "metadata/"})
+  void theBrokerUploadsACorruptObjectAgain(String kind) throws IOException {
+    var records = backUp();
+    node.bucket.corrupt(key(kind));
+    node.awaitBackup();
+    node.awaitBackup();
+
+    assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
+  }
+
+  @Test
+  void aCorruptObjectIsFoundBehindManyOthersAndEarlierPointsHeal() throws IOException {
+    node.topics.create("t", 1);
+    for (int i = 0; i < 12; i++) {
+      node.put("t", "k", "x".repeat(600_000));
+      node.put("t", "k", "x".repeat(600_000) + "record " + i);
+      node.awaitBackup();
+    }
+    node.chooseNow();
+    node.bucket.corrupt(node.keysWith("record 10").getLast());
+    node.broker.runForMs(BackedUpNode.WINDOW_MS - 1_000);
+
+    assertThat(node.restore().start().read("t", 0)).hasSize(24);
   }
 
   @ParameterizedTest
@@ -152,6 +180,57 @@ class DamagedBucketTest {
     node.bucket.remove(marker);
 
     assertThat(node.allowGaps().restore().start().read("t", 0)).containsOnlyKeys(2L);
+  }
+
+  /** Each record and marker has a pack of its own. Returns the offsets that a restore shows. */
+  private Set<Long> committedWithout(int lost) throws IOException {
+    node.broker.set("remote.backup.retention.ms", "3600000").crash();
+    node.start().topics.create("t", 1);
+    var producer = new TransactionalProducer(node.broker, "p");
+    List<String> packs = new ArrayList<>();
+    for (char step : "wwwcwc".toCharArray()) {
+      if (step == 'w') {
+        assertThat(producer.write("t", 0)).isEqualTo(ErrorCode.NONE);
+      } else {
+        producer.end(true);
+      }
+      node.awaitBackup();
+      packs.add(node.keys(Packs.FOLDER).getLast());
+    }
+    node.bucket.remove(packs.get(lost));
+    return node.allowGaps().restore().start().read("t", 0).keySet();
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 1, 2, 3})
+  void aTransactionThatReachesIntoAGapIsAbortedAsAWhole(int lost) throws IOException {
+    assertThat(committedWithout(lost)).containsExactly(4L);
+    assertThat(node.report)
+        .anyMatch(it -> it.matches("Aborted: .* offsets [012] to [012] of t-0.*"));
+  }
+
+  @Test
+  void aTransactionThatEndsBeforeAGapStays() throws IOException {
+    assertThat(committedWithout(4)).containsExactly(0L, 1L, 2L);
+    assertThat(node.report).noneMatch(it -> it.startsWith("Aborted"));
+  }
+
+  @Test
+  void corruptRemoteOnlyRecordsAreReportedUntilTheyArePutBack() {
+    node.createTopic("t", true);
+    node.put("t", "k", "record 1");
+    node.fill("t", 8);
+    node.awaitBackup();
+    String key = key("log");
+    ByteBuffer whole = node.bucket.content(key).orElseThrow();
+
+    node.bucket.corrupt(key);
+    node.awaitMerge();
+    assertThat(node.troubles()).singleElement().asString().contains(key, "remote only");
+
+    node.await(node.store().put(key, whole));
+    node.awaitBackup();
+    assertThat(node.troubles()).isEmpty();
   }
 
   @Test

@@ -8,7 +8,13 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.CreatePartitionsRequest;
+import io.barnabas.protocol.message.CreatePartitionsResponse;
+import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -152,6 +158,92 @@ class HistoryTest {
 
     node.choice = right;
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
+  }
+
+  /** The second partition is newer than the restored point. */
+  private Map<Long, String> restoreBeforeGrowth(boolean isTiered) throws IOException {
+    var records = backUp(isTiered);
+    node.chooseNow();
+    grow();
+    ByteBuffer large = StandardCharsets.UTF_8.encode("dropped".repeat(100_000));
+    for (int i = 0; i < 6; i++) {
+      node.topics.produce(
+          "t", i % 2, new RecordBatchBuilder().add(0, null, large.duplicate()).build());
+    }
+    node.awaitBackup();
+    assertThat(node.keysWith("dropped"))
+        .anyMatch(it -> it.contains("/0/data/"))
+        .anyMatch(it -> it.contains("/1/data/"));
+    node.restore().start();
+    node.choice = RestorePoints.Choice.NEWEST;
+    return records;
+  }
+
+  private void grow() {
+    var two =
+        new CreatePartitionsRequest.CreatePartitionsTopic().name("t").count(2).assignments(null);
+    CreatePartitionsResponse response =
+        node.client.ask(3, new CreatePartitionsRequest().topics(List.of(two)));
+    assertThat(response.results().getFirst().errorCode()).isZero();
+    node.broker.runForMs(1_000);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void whatARestoreHasDroppedLeavesTheBucketAfterTheWindow(boolean isTiered) throws IOException {
+    var records = restoreBeforeGrowth(isTiered);
+    node.broker.runForMs(BackedUpNode.WINDOW_MS - BackedUpNode.LAG_MS);
+    assertThat(node.keysWith("dropped")).isNotEmpty();
+
+    node.awaitMerge();
+
+    assertThat(node.keysWith("dropped")).isEmpty();
+    assertThat(node.troubles()).isEmpty();
+    assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"false,0", "true,0", "false,60000", "true,60000"})
+  void aTopicThatGrowsAgainAfterARestoreGetsAnEmptyPartition(boolean isTiered, int laterMs)
+      throws IOException {
+    restoreBeforeGrowth(isTiered);
+    node.broker.runForMs(laterMs);
+
+    grow();
+
+    assertThat(node.topics.produce("t", 1, Topics.batch(1)))
+        .extracting(it -> it.errorCode(), it -> it.baseOffset())
+        .containsExactly((short) 0, 0L);
+    node.awaitMerge();
+    node.awaitMerge();
+    assertThat(node.troubles()).isEmpty();
+    assertThat(node.keysWith("dropped")).isEmpty();
+    node.plan(Mode.REHEARSAL);
+    assertThat(node.report).anyMatch(it -> it.contains("t-1: start offset 0, end offset 1,"));
+  }
+
+  @Test
+  void aPartitionThatIsInNoPointHasNoRecordsFromAfterTheChosenTime() throws IOException {
+    node.topics.create("t", 1);
+    for (int i = 0; i < 4; i++) {
+      node.put("t", "k", "x".repeat(600_000));
+      node.put("t", "k", "x".repeat(600_000));
+      node.awaitBackup();
+      if (i == 1) {
+        node.chooseNow();
+      }
+    }
+    node.broker.crash();
+    for (String key : node.keys(RestorePoint.FOLDER)) {
+      RestorePoint point =
+          node.await(RestorePoint.Name.of(key, 0).orElseThrow().read(node.store()));
+      node.bucket.remove(key);
+      node.await(
+          new RestorePoint(point.name(), point.metadata(), Map.of(), List.of("t-0"))
+              .write(node.store()));
+    }
+
+    assertThat(node.allowGaps().restore().start().read("t", 0)).hasSize(4);
   }
 
   /** As Kafka Streams purges its repartition topics after each commit. */

@@ -3,6 +3,7 @@ package io.barnabas.broker.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.ErrorCode;
@@ -80,6 +81,21 @@ class MirrorRestoreTest {
         .isOne();
   }
 
+  @Test
+  void aTieredMirrorEndsBeforeItsOpenTransactionAndGetsNoMarker() throws IOException {
+    BackedUpNode node = linkedNode();
+    Uuid id = node.topics.create("orders", 1, Map.of("remote.storage.enable", "true"));
+    node.fill("orders", 2);
+    new TransactionalProducer(node.broker, "p").write("orders", 0);
+    node.fill("orders", 1);
+    cut(node, id, 4);
+
+    var restored = node.restore().start().fetch("orders", 2);
+
+    assertThat(restored.highWatermark()).isEqualTo(2);
+    assertThat(node.read("orders", 0)).containsOnlyKeys(0L, 1L);
+  }
+
   private static RestorePoint point(BackedUpNode node, String key) {
     return node.await(RestorePoint.Name.of(key, 0).orElseThrow().read(node.store()));
   }
@@ -104,15 +120,19 @@ class MirrorRestoreTest {
                         .build())
                 .errorCode())
         .isZero();
+    cut(node, id, 1);
+    return node;
+  }
+
+  private static void cut(BackedUpNode node, Uuid id, long offset) {
     command(
         node,
         new MirrorCommand.Cut(
             List.of(
                 new MirrorCommand.TopicCut(
-                    new MirrorCommand.Seen(id, 0), Uuid.ZERO, 0, Map.of(0, 1L)))));
+                    new MirrorCommand.Seen(id, 0), Uuid.ZERO, 0, Map.of(0, offset)))));
     node.awaitBackup();
     node.awaitBackup();
-    return node;
   }
 
   private static BackedUpNode linkedNode() {
