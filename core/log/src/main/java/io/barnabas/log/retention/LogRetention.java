@@ -61,14 +61,17 @@ public final class LogRetention {
       return CompletableFuture.completedFuture(startAfter(committed, tooMany));
     }
     long endOffset = state.logEndOffset();
+    // Old segments may wait for their upload, and this is asked again after each.
+    int known = (int) committed.stream().takeWhile(it -> it.isKnownOlderThan(oldestMs)).count();
     return lane.submit(
             volume -> {
-              int old = countOlder(volume, sealed, oldestMs);
+              int old = countOlder(volume, sealed, known, oldestMs);
               boolean activeToo = old == sealed.size() && isOld(volume, active.paths(), oldestMs);
               return new Old(old, activeToo);
             })
         .thenApply(
             old -> {
+              committed.subList(0, old.sealed()).forEach(it -> it.noteOlderThan(oldestMs));
               boolean activeToo =
                   old.sealed() == sealed.size()
                       && committed.contains(active)
@@ -123,9 +126,9 @@ public final class LogRetention {
     return excess < 0 ? 0 : count;
   }
 
-  private static int countOlder(Volume volume, List<SegmentPaths> sealed, long oldestMs)
+  private static int countOlder(Volume volume, List<SegmentPaths> sealed, int known, long oldestMs)
       throws IOException {
-    int count = 0;
+    int count = known;
     while (count < sealed.size() && isSealedOld(volume, sealed.get(count), oldestMs)) {
       count++;
     }

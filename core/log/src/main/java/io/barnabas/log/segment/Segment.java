@@ -25,6 +25,7 @@ public final class Segment {
   private IntConsumer tailWatcher = _ -> {};
   private boolean retired;
   private int syncsUnderWay;
+  private long olderThanMs = Long.MAX_VALUE;
 
   /**
    * A segment whose bytes are all written.
@@ -105,6 +106,17 @@ public final class Segment {
 
   public void indexIsInFiles() {
     index = null;
+  }
+
+  /** Whether its files were found to be older than this time. Only a sealed one is ever noted. */
+  @Internal
+  public boolean isKnownOlderThan(long timeMs) {
+    return olderThanMs <= timeMs;
+  }
+
+  @Internal
+  public void noteOlderThan(long timeMs) {
+    olderThanMs = Math.min(olderThanMs, timeMs);
   }
 
   /** The aborted transactions that ended in it. */

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.environment.Volume;
 import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.AppendResult;
+import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogFixture;
 import io.barnabas.log.PartitionLog;
@@ -48,6 +49,19 @@ class LogRetentionTest {
     assertThat(files(".log.deleted")).hasSize(6);
     fixture.world.runFor(61 * SECOND_NS);
     assertThat(files(".deleted")).isEmpty();
+  }
+
+  @Test
+  void oldSegmentsThatStayAreNotReadAgain() {
+    LocalTier tier = new LocalTier(filled(new LogConfig.Retention(-1, -1, false)));
+    long before = fixture.volume.operations();
+    assertThat(fixture.await(tier.endOfExpired(2_500, -1))).isEqualTo(8);
+    long first = fixture.volume.operations() - before;
+
+    assertThat(fixture.await(tier.endOfExpired(2_500, -1))).isEqualTo(8);
+
+    assertThat(fixture.volume.operations() - before - first).isLessThan(first / 4);
+    assertThat(fixture.await(tier.endOfExpired(6_500, -1))).isEqualTo(4);
   }
 
   @Test
