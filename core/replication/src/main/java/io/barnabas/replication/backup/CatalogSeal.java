@@ -63,6 +63,9 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
     /** A producer's records in a range are aborted, as their transaction may reach into a gap. */
     default void onTorn(long producerId, long fromOffset, long toOffset) {}
 
+    /** See {@link Ending#DECIDED}. */
+    default void onLeftOut(long fromOffset, long toOffset) {}
+
     /** What to append at the end. */
     default List<ByteBuffer> amendments() {
       return List.of();
@@ -150,13 +153,14 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
   /** Writes all but the catalog. Another topic's records, and salvaged ones, are copied. */
   public CompletionStage<Catalog> successor(
       Catalog old, SavedBatches source, int leaderEpoch, Observer observer) {
-    return (isCutBack(source) ? source.decided() : completedStage(source))
-        .thenCompose(it -> write(old, it, leaderEpoch, observer));
-  }
-
-  /** A mirror with gaps differs from its source anyway. */
-  private boolean isCutBack(SavedBatches source) {
-    return ending == Ending.DECIDED && source.damage() == SavedBatches.Damage.NONE;
+    return (ending == Ending.DECIDED ? source.decided() : completedStage(source))
+        .thenCompose(
+            it -> {
+              if (it.saved().endOffset() < source.saved().endOffset()) {
+                observer.onLeftOut(it.saved().endOffset(), source.saved().endOffset());
+              }
+              return write(old, it, leaderEpoch, observer);
+            });
   }
 
   private CompletionStage<Catalog> write(
@@ -181,14 +185,13 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
                         ? source.merged(copies ? writer : shown)
                         : Stages.done())
                     .thenCompose(_ -> source.tail(writer))
-                    .thenCompose(_ -> end(writer, source, observer)));
+                    .thenCompose(_ -> end(writer, source.saved(), observer)));
   }
 
-  private CompletionStage<Catalog> end(
-      SegmentWriter writer, SavedBatches source, Observer observer) {
-    writer.endAt(source.saved().endOffset());
-    if (ending != Ending.NOTHING && !isCutBack(source)) {
-      writer.amend(writer.markers(source.saved().committed()));
+  private CompletionStage<Catalog> end(SegmentWriter writer, SavedLog saved, Observer observer) {
+    writer.endAt(saved.endOffset());
+    if (ending != Ending.NOTHING && ending != Ending.DECIDED) {
+      writer.amend(writer.markers(saved.committed()));
     }
     writer.amend(ending == Ending.MARKERS_AND_RESET ? writer.reset() : List.of());
     writer.amend(observer.amendments());

@@ -1,10 +1,13 @@
 package io.barnabas.replication.backup;
 
+import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.LeaderEpochs;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.remote.Attempt;
+import io.barnabas.replication.remote.Frame;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -12,13 +15,18 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 
-/** Reads what is left of a damaged catalog's records, by their objects' names. To be used once. */
+/**
+ * Reads what is left of a damaged catalog's records, by their objects' names. No checksum is left
+ * for a batch's offset and leader epoch, so neither is believed by itself. To be used once.
+ */
 final class Salvage {
   private static final Pattern NAME =
-      Pattern.compile("(0\\d{19})-\\w{16}-(0\\d{19})\\.(log|manifest|diverged)");
+      Pattern.compile("((0\\d{19})-\\w{16}-)(0\\d{19})\\.(log|manifest|diverged)");
   private static final int MAX_OBJECT_BYTES = 1 << 30;
 
   private final SavedBatches source;
@@ -28,6 +36,10 @@ final class Salvage {
   /** Keys by offset. Each object begins where the one before ends, also in a compacted log. */
   private final NavigableMap<Long, String> keys = new TreeMap<>();
 
+  /** Whether the catalog names an attempt's prefix. Without the catalog, any counts. */
+  private Predicate<String> isNamed = _ -> true;
+
+  private LeaderEpochs epochs = new LeaderEpochs();
   private long nextOffset;
 
   Salvage(SavedBatches source, SavedBatches.Sink sink) {
@@ -39,10 +51,9 @@ final class Salvage {
 
   CompletionStage<Void> run() {
     String prefix = source.objects().dataPrefix();
-    return source
-        .scan()
-        .store()
-        .visit(prefix, prefix + Attempt.digits(merged.expiredNumber() + 1), it -> note(it.key()))
+    String after = prefix + Attempt.digits(merged.expiredNumber() + 1);
+    return ObjectStoreException.ifLost(readCatalog(), _ -> Stages.done())
+        .thenCompose(_ -> source.scan().store().visit(prefix, after, it -> note(it.key())))
         .thenCompose(
             _ ->
                 Stages.each(
@@ -50,11 +61,25 @@ final class Salvage {
         .thenRun(() -> expect(merged.endOffset()));
   }
 
+  private CompletionStage<Void> readCatalog() {
+    return source
+        .objects()
+        .catalog(merged.catalog())
+        .thenCompose(
+            catalog -> {
+              epochs = catalog.epochsBelow(catalog.endOffset(), new LeaderEpochs());
+              return source.scan().attemptsOf(catalog);
+            })
+        .thenAccept(named -> isNamed = named::contains);
+  }
+
   /** A later attempt that begins at an earlier offset has replaced what followed there. */
   private boolean note(String key) {
     Matcher name = NAME.matcher(key.substring(source.objects().dataPrefix().length()));
-    if (name.matches() && Long.parseLong(name.group(1)) <= merged.catalog().number()) {
-      long offset = Long.parseLong(name.group(2));
+    if (name.matches()
+        && isNamed.test(name.group(1))
+        && Long.parseLong(name.group(2)) <= merged.catalog().number()) {
+      long offset = Long.parseLong(name.group(3));
       String own = key.substring(0, key.lastIndexOf('.')) + ".log";
       keys.tailMap(offset).values().removeIf(it -> !it.equals(own));
       if (key.equals(own)) {
@@ -79,13 +104,44 @@ final class Salvage {
         .objects()
         .store()
         .get(Objects.requireNonNull(keys.get(offset)), MAX_OBJECT_BYTES)
-        .thenCompose(bytes -> Stages.each(source.shard(), framed(bytes), 1, it -> take(it, end)));
+        .thenCompose(bytes -> take(framed(Frame.join(List.of(bytes))), offset, end));
   }
 
-  private CompletionStage<?> take(RecordBatch batch, long endOffset) {
-    boolean isValid = batch.isCrcValid() && batch.nextOffset() <= endOffset;
+  private CompletionStage<Void> take(List<RecordBatch> batches, long offset, long endOffset) {
+    long[] expected = {offset};
+    return Stages.each(
+        source.shard(),
+        IntStream.range(0, batches.size()).boxed().toList(),
+        1,
+        index -> {
+          RecordBatch batch = batches.get(index);
+          long following =
+              index + 1 < batches.size() ? batches.get(index + 1).baseOffset() : endOffset;
+          boolean isValid =
+              batch.isCrcValid()
+                  && batch.nextOffset() <= endOffset
+                  && fits(batch, expected[0], following, index == 0);
+          expected[0] = isValid ? batch.nextOffset() : expected[0];
+          return take(batch, isValid, endOffset);
+        });
+  }
+
+  /** Compaction leaves holes between batches, and a log may start inside its first one. */
+  private static boolean fits(RecordBatch batch, long expected, long following, boolean isFirst) {
+    return batch.baseOffset() == expected
+        || (batch.nextOffset() > batch.baseOffset()
+            && batch.baseOffset() > expected
+            && batch.nextOffset() <= following)
+        || (isFirst && batch.nextOffset() > expected && batch.nextOffset() == following);
+  }
+
+  private CompletionStage<?> take(RecordBatch batch, boolean isValid, long endOffset) {
     if (isValid && batch.nextOffset() > nextOffset) {
       nextOffset = batch.nextOffset();
+      if (!batch.isLegacy()) {
+        // A lower epoch misleads no consumer: it ends no earlier.
+        batch.assignPartitionLeaderEpoch(epochs.epochAt(batch.lastOffset()).orElse(0));
+      }
       return sink.add(List.of(batch));
     }
     if (!isValid || nextOffset > source.saved().startOffset()) {

@@ -28,6 +28,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Supplier;
 
 /**
  * Reads a partition as a restore point has it. One shard.
@@ -121,14 +122,17 @@ public record SavedBatches(
 
   /** What is left of a damaged partition. Without a point and a catalog, all its objects count. */
   public static CompletionStage<SavedBatches> salvaged(
-      Shard shard, RemotePartition objects, Optional<SavedLog> saved) {
+      Shard shard,
+      RemotePartition objects,
+      Optional<SavedLog> saved,
+      Supplier<CompletionStage<Catalog>> otherwise) {
     var all = new SavedLog.Merged(new Attempt(Long.MAX_VALUE, 0), Long.MAX_VALUE, 0);
     return saved
         .map(CompletableFuture::completedStage)
         .orElseGet(
             () ->
                 ObjectStoreException.ifLost(
-                    objects.latestUnlessLost().thenApply(it -> whole(it, Set.of())),
+                    otherwise.get().thenApply(it -> whole(it, Set.of())),
                     _ -> completedStage(new SavedLog(0, 0, 0, all, List.of(), List.of()))))
         .thenApply(it -> new SavedBatches(shard, objects, Catalog.EMPTY, it, Damage.ANY));
   }
@@ -137,22 +141,43 @@ public record SavedBatches(
     return new SavedBatches(shard, objects, catalog, saved, Damage.PACKS);
   }
 
-  /** Up to the last offset of the tail at which no transaction is open. */
+  /** Up to the last offset at which no transaction is open. Manifests decide those below a tail. */
   CompletionStage<SavedBatches> decided() {
-    long[] end = {Math.max(saved.startOffset(), saved.merged().endOffset())};
+    boolean hasManifests = damage != Damage.ANY;
+    long start = Math.max(saved.startOffset(), hasManifests ? saved.merged().endOffset() : 0);
     return producers()
+        .thenApply(it -> new QuietOffset(it, start))
         .thenCompose(
-            producers ->
-                tail(
-                    batches -> {
-                      for (RecordBatch batch : batches) {
-                        producers.update(batch);
-                        end[0] =
-                            producers.openTransactionCount() == 0 ? batch.nextOffset() : end[0];
-                      }
-                      return Stages.done();
-                    }))
-        .thenApply(_ -> new SavedBatches(shard, objects, catalog, saved.endingAt(end[0]), damage));
+            found ->
+                (hasManifests ? Stages.done() : merged(found))
+                    .thenCompose(_ -> tail(found))
+                    .thenApply(_ -> saved.endingAt(found.offset)))
+        .thenApply(it -> new SavedBatches(shard, objects, catalog, it, damage));
+  }
+
+  private static final class QuietOffset implements Sink {
+    private ProducerStates producers;
+    private long offset;
+
+    QuietOffset(ProducerStates producers, long offset) {
+      this.producers = producers;
+      this.offset = offset;
+    }
+
+    @Override
+    public CompletionStage<?> add(List<RecordBatch> batches) {
+      for (RecordBatch batch : batches) {
+        producers.update(batch);
+        offset = producers.openTransactionCount() == 0 ? batch.nextOffset() : offset;
+      }
+      return Stages.done();
+    }
+
+    /** The seal aborts what is open at a gap. */
+    @Override
+    public void gap() {
+      producers = new ProducerStates();
+    }
   }
 
   /** As of the catalog's end. */
@@ -187,8 +212,8 @@ public record SavedBatches(
         .inOrder(
             saved.tail(),
             this::load,
-            (_, bytes) -> {
-              if (!bytes.hasRemaining()) {
+            (piece, bytes) -> {
+              if (!bytes.hasRemaining() && piece.endOffset() <= saved.endOffset()) {
                 sink.gap();
               }
               List<RecordBatch> batches = new ArrayList<>();

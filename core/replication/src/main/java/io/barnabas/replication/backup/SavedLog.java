@@ -103,7 +103,8 @@ public record SavedLog(
   }
 
   SavedLog endingAt(long offset) {
-    return new SavedLog(timeMs, startOffset, offset, merged, tail, committed);
+    var kept = new Merged(merged.catalog, Math.min(merged.endOffset, offset), merged.expiredNumber);
+    return new SavedLog(timeMs, startOffset, offset, kept, tail, committed);
   }
 
   public void write(DataOutput out) throws IOException {

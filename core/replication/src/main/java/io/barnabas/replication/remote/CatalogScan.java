@@ -2,7 +2,6 @@ package io.barnabas.replication.remote;
 
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
@@ -30,6 +29,9 @@ import java.util.function.Supplier;
 
 /** Reads all batches of a catalog in order, a few requests ahead. One shard. */
 public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog) {
+  /** Ends the key of a catalog from before its end was cut off. */
+  static final String DIVERGED = ".diverged";
+
   private static final int AHEAD = 8;
   private static final Backoff RETRY = new Backoff(200, 15_000);
   private static final int ATTEMPTS = 8;
@@ -149,46 +151,58 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
   }
 
   /**
-   * Deletes the segments among those of this catalog that neither it nor the latest names: what a
-   * restore to an earlier time has dropped. No earlier catalog may be needed.
+   * Deletes the segments among those of this catalog that a restore to an earlier time has dropped.
+   * No earlier catalog may be needed. What an unclean election has cut off stays.
    */
   public CompletionStage<Void> deleteDropped() {
     Set<String> named = new HashSet<>();
-    List<String> dropped = new ArrayList<>();
+    List<String> keys = new ArrayList<>();
     String folder = objects.dataPrefix();
+    String after = folder + Attempt.digits(catalog.expiredNumber() + 1);
     String end = folder + Attempt.digits(catalog.number() + 1);
     int attemptEnd = folder.length() + catalog.author().attempt().prefix().length();
-    Predicate<ObjectStore.Entry> sort =
-        it -> {
-          String key = it.key();
-          if (key.compareTo(end) < 0
-              && key.length() > attemptEnd
-              && !named.contains(key.substring(folder.length(), attemptEnd))) {
-            dropped.add(key);
-          }
-          return key.compareTo(end) < 0;
-        };
-    return objects
-        .latest()
-        .thenCompose(latest -> noteAttempts(latest.extents(), named))
-        .thenCompose(_ -> noteAttempts(catalog.extents(), named))
+    Predicate<String> isUnnamed =
+        key ->
+            key.length() > attemptEnd
+                && !named.contains(key.substring(folder.length(), attemptEnd));
+    Function<CompletionStage<Catalog>, CompletionStage<?>> keep =
+        read -> read.thenCompose(this::attemptsOf).thenAccept(named::addAll);
+    return keep.apply(objects.latest())
+        .thenCompose(_ -> keep.apply(completedStage(catalog)))
         .thenCompose(
             _ ->
                 store()
                     .visit(
-                        folder + "0", folder + Attempt.digits(catalog.expiredNumber() + 1), sort))
-        .thenCompose(_ -> objects.delete(dropped));
+                        folder + "0",
+                        after,
+                        it -> {
+                          if (it.key().endsWith(DIVERGED)
+                              || (it.key().compareTo(end) < 0 && isUnnamed.test(it.key()))) {
+                            keys.add(it.key());
+                          }
+                          return it.key().compareTo(end) < 0;
+                        }))
+        .thenCompose(
+            _ -> {
+              List<String> diverged = keys.stream().filter(it -> it.endsWith(DIVERGED)).toList();
+              keys.removeAll(diverged);
+              return Stages.each(shard, diverged, 1, it -> keep.apply(objects.catalog(it)));
+            })
+        .thenCompose(_ -> objects.delete(keys.stream().filter(isUnnamed).toList()));
   }
 
-  private CompletionStage<Void> noteAttempts(List<Extent> extents, Set<String> prefixes) {
+  /** The prefixes of the attempts whose objects some catalog of this partition names. */
+  public CompletionStage<Set<String>> attemptsOf(Catalog other) {
+    Set<String> prefixes = new HashSet<>();
     return inOrder(
-        extents,
-        objects::segments,
-        (extent, segments) -> {
-          prefixes.add(extent.attempt().prefix());
-          segments.forEach(it -> prefixes.add(it.attempt().prefix()));
-          return Stages.done();
-        });
+            other.extents(),
+            objects::segments,
+            (extent, segments) -> {
+              prefixes.add(extent.attempt().prefix());
+              segments.forEach(it -> prefixes.add(it.attempt().prefix()));
+              return Stages.done();
+            })
+        .thenApply(_ -> prefixes);
   }
 
   String lackOf(Extent segment) {

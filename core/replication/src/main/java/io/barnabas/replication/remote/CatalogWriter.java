@@ -263,18 +263,21 @@ final class CatalogWriter {
    */
   private CompletionStage<Void> cut(Catalog catalog, long start, long common) {
     LOG.warn(
-        "Partition {} matches remote storage up to offset {} of {}, and goes on at {}: records were lost, as in an unclean election. The old catalog is kept as {}*.diverged",
+        "Partition {} matches remote storage up to offset {} of {}, and goes on at {}: {}. The old catalog is kept as {}*.diverged",
         local.topicPartition(),
         common,
         catalog.endOffset(),
         Math.max(common, local.logStartOffset()),
+        catalog.author().generation() < generation && common >= local.logStartOffset()
+            ? "an earlier owner of the bucket wrote the rest, and this log replaces it"
+            : "records were lost, as in an unclean election",
         log.objects().dataPrefix());
     return truncate(catalog, start, common);
   }
 
   CompletionStage<Void> truncate(Catalog catalog, long start, long common) {
     Attempt attempt = attemptAfter(catalog);
-    String aside = log.objects().key(attempt, common, ".diverged");
+    String aside = log.objects().key(attempt, common, CatalogScan.DIVERGED);
     long resumed = Math.max(common, local.logStartOffset());
     CompletionStage<Void> kept = log.remote().store().put(aside, catalog.encode());
     if (common <= start) {

@@ -4,7 +4,6 @@ import static java.util.concurrent.CompletableFuture.completedStage;
 
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -36,6 +35,9 @@ final class ObjectRepair {
 
   private Loss missing = Loss.NONE;
   private Loss corrupt = Loss.NONE;
+
+  /** The read that found {@link #corrupt}. It is repeated until the object is put back. */
+  private Supplier<CompletionStage<?>> failedRead = Stages::done;
 
   /** Of records that are remote only. */
   private record Loss(long endOffset, String cause) {
@@ -87,6 +89,7 @@ final class ObjectRepair {
         () -> catalog.extents().stream().filter(it -> it.endOffset() > from).limit(1).toList();
     return ObjectStoreException.ifLost(incomplete, _ -> completedStage(page.get()))
         .thenCompose(found -> Stages.each(scan.shard(), found, 1, it -> onMissing(scan, it)))
+        .thenCompose(_ -> recheck())
         .thenCompose(_ -> readBack(scan));
   }
 
@@ -95,7 +98,13 @@ final class ObjectRepair {
     return repair(scan, extent, scan.lackOf(extent), it -> missing = it);
   }
 
-  /** It stays at a corrupt block until that is whole again, so the alert ends with the repair. */
+  private CompletionStage<Void> recheck() {
+    return ObjectStoreException.ifLost(
+        (corrupt.endOffset > log.startOffset() ? failedRead.get() : Stages.done())
+            .thenRun(() -> corrupt = Loss.NONE),
+        _ -> Stages.done());
+  }
+
   private CompletionStage<Void> readBack(CatalogScan scan) {
     long start = Math.max(scan.catalog().startOffset(), log.startOffset());
     readOffset = Math.max(readOffset >= scan.catalog().endOffset() ? 0 : readOffset, start);
@@ -119,11 +128,7 @@ final class ObjectRepair {
         wholeManifest(segment)
             .thenCompose(
                 all -> Stages.each(scan.shard(), all.blocks(), 1, it -> readBack(segment, it)))
-            .thenRun(
-                () -> {
-                  corrupt = Loss.NONE;
-                  readOffset = unreadBytes > 0 ? segment.endOffset() : readOffset;
-                });
+            .thenRun(() -> readOffset = unreadBytes > 0 ? segment.endOffset() : readOffset);
     return ObjectStoreException.ifLost(
         read,
         failure -> {
@@ -131,8 +136,29 @@ final class ObjectRepair {
           String cause =
               "%s. It has the offsets %d to %d"
                   .formatted(failure.getMessage(), readOffset, segment.endOffset() - 1);
-          return repair(scan, segment, cause, it -> corrupt = it);
+          return repair(scan, segment, cause, it -> passOver(segment, it));
         });
+  }
+
+  /** The objects behind it may still be healed. One alert is enough. */
+  private void passOver(Extent segment, Loss loss) {
+    long offset = readOffset;
+    readOffset = segment.endOffset();
+    if (corrupt.endOffset < 0) {
+      corrupt = loss;
+      failedRead =
+          () -> wholeManifest(segment).thenCompose(it -> readAt(segment, it.blocks(), offset));
+    }
+  }
+
+  /** Reads the one of some blocks that has an offset, if any does. */
+  private CompletionStage<?> readAt(Extent segment, List<Manifest.Block> blocks, long offset) {
+    return Stages.all(
+        blocks.stream()
+            .filter(it -> it.objectOffset() <= offset && offset < it.endOffset())
+            .limit(1)
+            .toList(),
+        it -> log.objects().block(segment, it));
   }
 
   private CompletionStage<Void> readBack(Extent segment, Manifest.Block block) {
@@ -181,11 +207,7 @@ final class ObjectRepair {
     String key = log.objects().key(segment, last);
     ShardStore store = log.remote().store();
     CompletionStage<Void> probe =
-        object.blocks().stream()
-            .filter(it -> it.objectOffset() <= readOffset && readOffset < it.endOffset())
-            .findFirst()
-            .map(it -> log.objects().block(segment, it))
-            .orElseGet(() -> completedStage(ByteBuffer.allocate(0)))
+        readAt(segment, object.blocks(), readOffset)
             .thenCompose(_ -> store.getRange(key, object.sizeBytes() - 1, 1))
             .thenAccept(_ -> {});
     Supplier<CompletionStage<Void>> upload =

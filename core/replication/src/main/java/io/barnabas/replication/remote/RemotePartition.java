@@ -187,7 +187,10 @@ public record RemotePartition(ObjectStore store, String prefix) {
 
   /** One that nobody may have deleted, or a late write could have taken its number. */
   public CompletionStage<Catalog> catalog(long number) {
-    String key = catalogKey(number);
+    return catalog(catalogKey(number));
+  }
+
+  CompletionStage<Catalog> catalog(String key) {
     return store.get(key, MAX_METADATA_BYTES).thenApply(bytes -> Catalog.decode(key, bytes));
   }
 

@@ -216,9 +216,9 @@ public final class ClusterRestore {
       ChosenBackup backup, Target target, BucketOwner owner, Mode mode) {
     long nowMs = store.shard().clock().wallMs();
     backup.describe(nowMs, out);
-    RestoredLogs logs = new RestoredLogs(store, backup.point(), target.choice());
     Predicate<SavedTopic> staysMirror =
         it -> MirrorTopic.isReadOnly(backup.metadata().image(), it.name());
+    RestoredLogs logs = new RestoredLogs(store, backup.point(), target.choice(), staysMirror);
     return topics(backup, target.without())
         .thenCompose(
             topics -> {
@@ -239,8 +239,7 @@ public final class ClusterRestore {
                     case RESTORE, TAKE_OVER ->
                         inspected
                             .thenCompose(_ -> claim(owner))
-                            .thenCompose(
-                                _ -> logs.seal(topics, owner.generation(), staysMirror, out))
+                            .thenCompose(_ -> logs.seal(topics, owner.generation(), out))
                             .thenCompose(
                                 _ ->
                                     backup.point().isEmpty()

@@ -209,10 +209,13 @@ final class DeletedTopics {
     List<SavedTopic> own = topics.stream().filter(it -> ids.contains(it.id())).toList();
     RestoredLogs logs =
         new RestoredLogs(
-            store, Optional.of(point), new RestorePoints.Choice(Optional.empty(), true));
+            store,
+            Optional.of(point),
+            new RestorePoints.Choice(Optional.empty(), true),
+            _ -> false);
     return logs.inspect(own, _ -> {})
         .thenCompose(_ -> current.generation())
-        .thenCompose(it -> logs.seal(own, it, _ -> false, LOG::info));
+        .thenCompose(it -> logs.seal(own, it, LOG::info));
   }
 
   /** Purges the topics whose time is up. */

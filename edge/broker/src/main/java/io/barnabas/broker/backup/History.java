@@ -4,6 +4,7 @@ import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.backup.CatalogSeal;
 import io.barnabas.replication.backup.Packs;
 import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.Attempt;
@@ -212,8 +213,10 @@ final class History {
 
   /** Its empty catalog stays: the topic may just be growing again. */
   private CompletionStage<Void> deleteAbandoned(SavedLog.Key key) {
-    return key.in(store)
-        .latest()
+    return current
+        .generation()
+        .thenCompose(it -> CatalogSeal.abandon(store.shard(), key.in(store), it))
+        .thenCompose(_ -> key.in(store).latest())
         .thenCompose(
             it ->
                 it.author().leaderEpoch() >= 0

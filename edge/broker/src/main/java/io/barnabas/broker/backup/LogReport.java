@@ -70,6 +70,13 @@ final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
   }
 
   @Override
+  public void onLeftOut(long fromOffset, long toOffset) {
+    gaps.accept(
+        "Left out: the offsets %d to %d of the tiered mirror %s, which copies them again. If its source is lost, --topic with --as restores them"
+            .formatted(fromOffset, toOffset - 1, partition));
+  }
+
+  @Override
   public List<ByteBuffer> amendments() {
     return rewinding.map(Rewinding::batches).orElse(List.of());
   }

@@ -25,6 +25,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -42,6 +43,7 @@ final class RestoredLogs {
   private final ShardStore store;
   private final Optional<RestorePoint> point;
   private final RestorePoints.Choice choice;
+  private final Predicate<SavedTopic> staysMirror;
   private final Map<SavedLog.Key, Damage> damages = new HashMap<>();
   private final Map<String, Uuid> ids = new HashMap<>();
   private final Map<Uuid, long[]> ends = new HashMap<>();
@@ -60,7 +62,12 @@ final class RestoredLogs {
   /**
    * @param point empty for a bucket that has only catalogs
    */
-  RestoredLogs(ShardStore store, Optional<RestorePoint> point, RestorePoints.Choice choice) {
+  RestoredLogs(
+      ShardStore store,
+      Optional<RestorePoint> point,
+      RestorePoints.Choice choice,
+      Predicate<SavedTopic> staysMirror) {
+    this.staysMirror = staysMirror;
     this.store = store;
     this.point = point;
     this.choice = choice;
@@ -130,7 +137,7 @@ final class RestoredLogs {
 
   private CompletionStage<String> rehearse(Part part, Consumer<String> out) {
     LogReport report = report(part, true, out);
-    var seal = new CatalogSeal(part.key().in(new Unwritten(store)), 0, CatalogSeal.Ending.MARKERS);
+    var seal = new CatalogSeal(part.key().in(new Unwritten(store)), 0, endingOf(part.topic()));
     return open(part)
         .thenCompose(source -> seal.successor(Catalog.EMPTY, source, Integer.MAX_VALUE, report))
         .thenApply(
@@ -141,13 +148,8 @@ final class RestoredLogs {
             });
   }
 
-  CompletionStage<Void> seal(
-      List<SavedTopic> topics,
-      long generation,
-      Predicate<SavedTopic> staysMirror,
-      Consumer<String> out) {
-    return visit(
-        topics, out, part -> seal(part, part, generation, staysMirror.test(part.topic()), out));
+  CompletionStage<Void> seal(List<SavedTopic> topics, long generation, Consumer<String> out) {
+    return visit(topics, out, part -> seal(part, part, generation, out));
   }
 
   /**
@@ -170,21 +172,13 @@ final class RestoredLogs {
   CompletionStage<Void> seal(
       SavedTopic source, SavedTopic target, long generation, Consumer<String> out) {
     return visit(
-        List.of(source),
-        out,
-        part -> seal(part, new Part(target, part.number()), generation, false, out));
+        List.of(source), out, part -> seal(part, new Part(target, part.number()), generation, out));
   }
 
   private CompletionStage<String> seal(
-      Part source, Part target, long generation, boolean staysMirror, Consumer<String> out) {
+      Part source, Part target, long generation, Consumer<String> out) {
     SavedTopic topic = target.topic();
-    CatalogSeal.Ending ending =
-        staysMirror
-            ? CatalogSeal.Ending.ofMirror(Tiering.isEnabled(topic.configs()))
-            : topic.mayHaveBeenMirror()
-                ? CatalogSeal.Ending.MARKERS_AND_RESET
-                : CatalogSeal.Ending.MARKERS;
-    var seal = new CatalogSeal(target.key().in(store), generation, ending);
+    var seal = new CatalogSeal(target.key().in(store), generation, endingOf(topic));
     return open(source)
         .thenCompose(
             it ->
@@ -195,6 +189,15 @@ final class RestoredLogs {
               epochs.merge(topic.id(), it.author().leaderEpoch(), Math::max);
               return note(source, CatalogSeal.recordsEnd(it), it.summary());
             });
+  }
+
+  private CatalogSeal.Ending endingOf(SavedTopic topic) {
+    if (staysMirror.test(topic)) {
+      return CatalogSeal.Ending.ofMirror(Tiering.isEnabled(topic.configs()));
+    }
+    return topic.mayHaveBeenMirror()
+        ? CatalogSeal.Ending.MARKERS_AND_RESET
+        : CatalogSeal.Ending.MARKERS;
   }
 
   private Optional<SavedLog> savedOf(Part part) {
@@ -210,21 +213,23 @@ final class RestoredLogs {
     RemotePartition objects = part.key().in(store);
     Optional<SavedLog> saved = savedOf(part);
     Damage damage = damages.getOrDefault(part.key(), Damage.NONE);
+    Supplier<CompletionStage<Catalog>> catalog =
+        () ->
+            choice
+                .at()
+                .map(it -> objects.asOf(it.toEpochMilli()))
+                .orElseGet(objects::latestUnlessLost);
     if (damage == Damage.ANY) {
-      return SavedBatches.salvaged(store.shard(), objects, saved);
+      return SavedBatches.salvaged(store.shard(), objects, saved, catalog);
     }
     return saved
         .filter(it -> isOfCut(it) || choice.at().isPresent())
         .map(it -> SavedBatches.of(store.shard(), objects, it))
-        .or(
+        .orElseGet(
             () ->
-                choice
-                    .at()
-                    .map(it -> objects.asOf(it.toEpochMilli()))
-                    .map(
-                        found ->
-                            found.thenCompose(it -> SavedBatches.of(store.shard(), objects, it))))
-        .orElseGet(() -> SavedBatches.newest(store.shard(), objects, saved, 0))
+                choice.at().isPresent()
+                    ? catalog.get().thenCompose(it -> SavedBatches.of(store.shard(), objects, it))
+                    : SavedBatches.newest(store.shard(), objects, saved, 0))
         .thenApply(it -> damage == Damage.PACKS ? it.withoutLostPacks() : it);
   }
 

@@ -124,7 +124,7 @@ public final class TopicRestore {
                 out.accept(
                     "Topic %s at the restore point of %s"
                         .formatted(topic.name(), it.name().time())));
-    RestoredLogs logs = new RestoredLogs(store, source.point(), choice);
+    RestoredLogs logs = new RestoredLogs(store, source.point(), choice, _ -> false);
     Plan plan =
         new Plan() {
           @Override

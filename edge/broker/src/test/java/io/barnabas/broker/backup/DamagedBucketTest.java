@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -166,6 +167,60 @@ class DamagedBucketTest {
   }
 
   @Test
+  void droppedRecordsDoNotReplaceASegmentThatIsLostWithItsManifest() throws IOException {
+    node.topics.create("t", 1);
+    putLarge("first");
+    node.chooseNow();
+    putLarge("dropped");
+    node.restore().start();
+    putLarge("record 1");
+    node.broker.crash();
+    node.bucket.remove(key("manifest"));
+    node.bucket.remove(key("log"));
+    node.choice = RestorePoints.Choice.NEWEST;
+
+    assertThat(node.allowGaps().restore().start().read("t", 0)).containsOnlyKeys(0L, 1L);
+    assertThat(node.report).contains("Gap: t-0 lacks the offsets 2 to 3");
+  }
+
+  /** Two records, which get a remote segment at once. */
+  private void putLarge(String text) {
+    node.put("t", "k", text + "x".repeat(600_000));
+    node.put("t", "k", text + "x".repeat(600_000));
+    node.awaitBackup();
+  }
+
+  /** No batch's checksum covers the first 16 bytes: its offset, length and leader epoch. */
+  @ParameterizedTest
+  @CsvSource({
+    "0,7,1", "0,0,128", "1,7,1", "2,7,1", "2,7,2", "2,3,64", "2,12,64", "4,7,1", "4,12,64", "4,15,1"
+  })
+  void aSalvagedBatchWithAWrongHeaderIsMendedOrNamed(int batch, int at, int bit)
+      throws IOException {
+    node.topics.create("t", 1);
+    IntStream.range(0, 5).forEach(it -> node.put("t", "k", "record " + it));
+    node.awaitMerge();
+    var records = node.read("t", 0);
+    node.broker.crash();
+    String key = key("log");
+    ByteBuffer changed = Frame.join(List.of(node.bucket.content(key).orElseThrow()));
+    int position = batch * changed.limit() / 5 + at;
+    node.await(node.store().put(key, changed.put(position, (byte) (changed.get(position) ^ bit))));
+
+    node.allowGaps().restore().start().awaitBackup();
+
+    records.keySet().removeIf(it -> it == batch && at < 8);
+    assertThat(node.read("t", 0)).isEqualTo(records);
+    assertThat(node.report)
+        .filteredOn(it -> it.startsWith("Gap"))
+        .isEqualTo(
+            at < 8
+                ? List.of("Gap: t-0 lacks the offsets %d to %d".formatted(batch, batch))
+                : List.of());
+    assertThat(node.keys("topics/")).noneMatch(it -> it.endsWith(".diverged"));
+  }
+
+  @Test
   void aLostAbortMarkerExposesNoRecord() throws IOException {
     node.topics.create("t", 1);
     var producer = new TransactionalProducer(node.broker, "p");
@@ -226,6 +281,15 @@ class DamagedBucketTest {
 
     node.bucket.corrupt(key);
     node.awaitMerge();
+    node.configure("t", "local.retention.bytes", "-2");
+    node.put("t", "k", "still local");
+    node.fill("t", 4);
+    node.awaitBackup();
+    String local = node.keysWith("still local").getLast();
+    ByteBuffer healed = node.bucket.content(local).orElseThrow();
+    node.bucket.corrupt(local);
+    node.awaitMerge();
+    assertThat(node.bucket.content(local)).contains(healed);
     assertThat(node.troubles()).singleElement().asString().contains(key, "remote only");
 
     node.await(node.store().put(key, whole));

@@ -223,6 +223,27 @@ class HistoryTest {
   }
 
   @Test
+  void aRestoreLeavesWhatWasSetAsideAsDiverged() throws IOException {
+    node.topics.create("t", 1);
+    node.put("t", "k", "x".repeat(600_000));
+    node.put("t", "k", "x".repeat(600_000));
+    node.awaitBackup();
+    node.chooseNow();
+    node.put("t", "k", "set aside" + "x".repeat(600_000));
+    node.put("t", "k", "x".repeat(600_000));
+    node.awaitBackup();
+    node.broker.crash();
+    String data = node.keysWith("set aside").getLast();
+    ByteBuffer catalog = node.bucket.content(node.keys("topics/t-").getFirst()).orElseThrow();
+    node.await(node.store().put(data.replace(".log", ".diverged"), catalog));
+
+    node.restore().start().broker.runForMs(3 * BackedUpNode.WINDOW_MS);
+
+    assertThat(node.keys("")).contains(data, data.replace(".log", ".diverged"));
+    assertThat(node.keys("metadata/")).noneMatch(it -> it.matches("metadata/0*1-.*"));
+  }
+
+  @Test
   void aPartitionThatIsInNoPointHasNoRecordsFromAfterTheChosenTime() throws IOException {
     node.topics.create("t", 1);
     for (int i = 0; i < 4; i++) {

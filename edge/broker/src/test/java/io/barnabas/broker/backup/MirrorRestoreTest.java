@@ -20,6 +20,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class MirrorRestoreTest {
   @Test
@@ -81,14 +83,26 @@ class MirrorRestoreTest {
         .isOne();
   }
 
-  @Test
-  void aTieredMirrorEndsBeforeItsOpenTransactionAndGetsNoMarker() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aTieredMirrorEndsBeforeItsOpenTransactionAndGetsNoMarker(boolean isDamaged)
+      throws IOException {
     BackedUpNode node = linkedNode();
     Uuid id = node.topics.create("orders", 1, Map.of("remote.storage.enable", "true"));
     node.fill("orders", 2);
+    node.awaitMerge();
     new TransactionalProducer(node.broker, "p").write("orders", 0);
     node.fill("orders", 1);
     cut(node, id, 4);
+
+    if (isDamaged) {
+      node.broker.crash();
+      node.allowGaps().keys("topics/orders").stream()
+          .filter(it -> it.endsWith(".manifest"))
+          .forEach(node.bucket::remove);
+    }
+    node.plan(ClusterRestore.Mode.REHEARSAL);
+    assertThat(node.report).anyMatch(it -> it.startsWith("Left out: the offsets 2 to 3"));
 
     var restored = node.restore().start().fetch("orders", 2);
 

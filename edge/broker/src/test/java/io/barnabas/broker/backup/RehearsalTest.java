@@ -73,6 +73,11 @@ class RehearsalTest {
     node.fill("t", 20);
     node.awaitBackup();
     node.plan(Mode.TAKE_OVER);
+    // As if the other cluster had added a partition.
+    for (String key : node.keys("topics/t-")) {
+      node.await(
+          node.store().put(key.replace("/0/", "/1/"), node.bucket.content(key).orElseThrow()));
+    }
     node.fill("t", 5);
     node.awaitMerge();
     assertThat(node.troubles())
@@ -85,6 +90,7 @@ class RehearsalTest {
 
     assertThat(node.troubles()).isEmpty();
     assertThat(node.read("t", 0)).hasSize(30);
+    assertThat(node.keys("topics/t-")).noneMatch(it -> it.contains("/1/data/"));
     node.choice = RestorePoints.Choice.NEWEST;
     assertThat(node.restore().start().read("t", 0)).hasSize(30);
   }
