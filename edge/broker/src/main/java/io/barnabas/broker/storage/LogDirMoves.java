@@ -122,6 +122,12 @@ public final class LogDirMoves {
       logDirs.wish(partition, path);
       return ErrorCode.REPLICA_NOT_AVAILABLE;
     }
+    // To the directory that has the log, it only cancels a move.
+    if (watch.isFull(path)
+        && logDirs.placement().directoriesOf(partition).stream()
+            .noneMatch(it -> it.path().equals(path))) {
+      return ErrorCode.KAFKA_STORAGE_ERROR;
+    }
     logDirs.directories().stream()
         .filter(directory -> directory.path().equals(path))
         .forEach(directory -> onOrdered.accept(order(directory, partition, topic, copyName.get())));

@@ -1,14 +1,19 @@
 package io.barnabas.broker.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDirTopic;
+import io.barnabas.protocol.message.AlterReplicaLogDirsResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -37,6 +42,29 @@ class FailedMoveTest {
 
       topic.assertHealed();
     }
+  }
+
+  @Test
+  void aMoveIntoAFullDirectoryIsRefused() {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(Map.of(), Map.of("log.dirs", BOTH.getFirst() + "," + BOTH.getLast()));
+    topic.produce(3);
+    List<Path> way = topic.disk(2).exists(ReplicatedTopic.FOLDER) ? BOTH : BOTH.reversed();
+    topic.disk(2).setCapacity(0);
+    topic.pass(2);
+
+    assertThat(errorOfMove(topic, way.getLast())).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+
+    topic.disk(2).setCapacity(1L << 40);
+    topic.assertHealed();
+    assertThat(errorOfMove(topic, way.getLast())).isEqualTo(ErrorCode.NONE);
+    topic.pass(2);
+    assertThat(topic.disk(2).exists(way.getLast().resolve("t-0"))).isTrue();
+  }
+
+  private static ErrorCode errorOfMove(ReplicatedTopic topic, Path directory) {
+    AlterReplicaLogDirsResponse response = topic.cluster.connect(2).ask(2, moveTo(directory));
+    return ErrorCode.forCode(response.results().getFirst().partitions().getFirst().errorCode());
   }
 
   private static AlterReplicaLogDirsRequest moveTo(Path directory) {
