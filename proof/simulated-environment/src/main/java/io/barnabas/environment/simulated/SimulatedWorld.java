@@ -19,6 +19,7 @@ public final class SimulatedWorld {
   private final Delays delays;
   private final SimulatedNetwork network;
   private long nowNs;
+  private long tracedInEvents;
   private ResourceBudget budget = ResourceBudget.DEFAULT;
   private int diskThreads = 8;
   private long scheduled;
@@ -86,6 +87,7 @@ public final class SimulatedWorld {
     }
     nowNs = event.dueNs;
     observer.accept(event.owner);
+    long tracedBefore = trace.count();
     if (event.owner == null) {
       trace.note(nowNs, event.what, -1);
       event.task.run();
@@ -95,7 +97,14 @@ public final class SimulatedWorld {
       trace.note(nowNs, event.what, event.owner.id());
       event.owner.run(event.task);
     }
+    tracedInEvents += trace.count() - tracedBefore;
     return true;
+  }
+
+  /** What the trace has counted, without what a test did between events, such as copying a disk. */
+  @Internal
+  public long tracedInEvents() {
+    return tracedInEvents;
   }
 
   /** Lets the time pass, with all that happens in it. */

@@ -107,7 +107,7 @@ public final class Site {
 
   public void start(List<CreatableTopic> topics, List<String> internalTopics) {
     LOG.info("{}", mix);
-    requireNoLivelock(world.trace().count());
+    requireNoLivelock(world.tracedInEvents());
     cluster.nodes().forEach(ClusterNode::start);
     awaitHealth();
     quorum.start(500 * MS);
@@ -149,7 +149,7 @@ public final class Site {
 
   /** A retry without a back-off must fail its seed, not just make it slow. */
   private void requireNoLivelock(long eventsBefore) {
-    long events = world.trace().count();
+    long events = world.tracedInEvents();
     if (events - eventsBefore > (long) clustersInWorld * MAX_EVENTS_IN_WINDOW) {
       throw new Violation(
           "Livelock: %d events in %d ms".formatted(events - eventsBefore, WINDOW_NS / MS));
