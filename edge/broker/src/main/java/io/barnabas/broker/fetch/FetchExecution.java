@@ -136,7 +136,7 @@ final class FetchExecution {
         target.inTime(batch.ask(partition, question), it -> it.data().data()),
         (result, failure) -> {
           if (failure == null) {
-            target.succeed(result, question.advice());
+            target.succeed(result, question.advice(result));
           } else {
             target.fail(failure);
           }

@@ -1,11 +1,13 @@
 package io.barnabas.broker.fetch;
 
 import io.barnabas.broker.partition.PartitionQuestion;
+import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.Reading;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.Subscription;
@@ -23,6 +25,7 @@ final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
   private final FetchLimits limits;
   private final @Nullable Subscription subscription;
   private Advice advice = Advice.POLL;
+  private boolean isInOlderSegment;
 
   ReadQuestion(
       FetchPartition wanted,
@@ -36,8 +39,8 @@ final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
   }
 
   /** Known once the answer has come. */
-  Advice advice() {
-    return advice;
+  Advice advice(ReplicaRead result) {
+    return isInOlderSegment && !result.data().isEmpty() ? Advice.RESPOND : advice;
   }
 
   @Override
@@ -71,6 +74,18 @@ final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
     subscription.disarm();
     CompletionStage<ReplicaRead> read = attempt(role);
     advice = role.subscribe(subscription, wanted, limits.reader());
+    isInOlderSegment = limits.minBytes() > 1 && isInOlderSegment(role);
     return read;
+  }
+
+  /** A read ends with its segment, so no wait would bring more. Kafka answers at once too. */
+  private boolean isInOlderSegment(Role role) {
+    PartitionLog log =
+        switch (role) {
+          case PartitionLeader it -> it.log();
+          case PartitionFollower it -> it.log();
+        };
+    long end = limits.reading() == Reading.COMMITTED ? log.lastStableOffset() : log.highWatermark();
+    return wanted.fetchOffset() < log.segments().floor(end).baseOffset();
   }
 }

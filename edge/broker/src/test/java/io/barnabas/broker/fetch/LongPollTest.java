@@ -9,6 +9,9 @@ import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.record.RecordBatchBuilder;
+import java.nio.ByteBuffer;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -105,6 +108,28 @@ class LongPollTest {
     broker.runForMs(100);
 
     assertThat(consumer.hasAnswer()).isTrue();
+  }
+
+  @Test
+  void aReadThatEndsWithItsSegmentWaitsForNoMoreBytes() {
+    topics.create("rolling", 1, Map.of("segment.ms", "1000"));
+    topics.produce("rolling", 0, batchOfNow());
+    FetchRequest request =
+        Fetching.of("rolling", from(0, 0)).maxWaitMs(MAX_WAIT_MS).minBytes(10_000);
+    sendAndWait(request);
+    broker.runForMs(2_000);
+
+    topics.produce("rolling", 0, batchOfNow());
+    broker.runForMs(100);
+
+    assertThat(consumer.hasAnswer()).isTrue();
+    assertThat(Fetching.offsets(Fetching.partitions(answerTo(request)).getFirst()))
+        .containsExactly(0L);
+    sendAndWait(Fetching.of("rolling", from(0, 1)).maxWaitMs(MAX_WAIT_MS).minBytes(10_000));
+  }
+
+  private ByteBuffer batchOfNow() {
+    return new RecordBatchBuilder().add(broker.world().wallMs(), null, null).build();
   }
 
   @Test
