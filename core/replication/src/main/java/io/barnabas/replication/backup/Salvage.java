@@ -11,11 +11,12 @@ import io.barnabas.replication.remote.Frame;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -33,11 +34,14 @@ final class Salvage {
   private final SavedLog.Merged merged;
   private final SavedBatches.Sink sink;
 
-  /** Keys by offset. Each object begins where the one before ends, also in a compacted log. */
-  private final NavigableMap<Long, String> keys = new TreeMap<>();
+  /** By offset. Each object begins where the one before ends, also in a compacted log. */
+  private final NavigableMap<Long, Stored> objects = new TreeMap<>();
 
-  /** Whether the catalog names an attempt's prefix. Without the catalog, any counts. */
-  private Predicate<String> isNamed = _ -> true;
+  /** An object of records. An unclean election may have cut off those from an offset on. */
+  private record Stored(String key, long endOffset) {}
+
+  /** Where the catalog ends an attempt's segment; -1 if it has none. Without it, any counts. */
+  private ToLongFunction<String> endOfAttempt = _ -> Long.MAX_VALUE;
 
   private LeaderEpochs epochs = new LeaderEpochs();
   private long nextOffset;
@@ -57,7 +61,7 @@ final class Salvage {
         .thenCompose(
             _ ->
                 Stages.each(
-                    source.shard(), keys.headMap(merged.endOffset()).keySet(), 1, this::read))
+                    source.shard(), objects.headMap(merged.endOffset()).keySet(), 1, this::read))
         .thenRun(() -> expect(merged.endOffset()));
   }
 
@@ -68,22 +72,26 @@ final class Salvage {
         .thenCompose(
             catalog -> {
               epochs = catalog.epochsBelow(catalog.endOffset(), new LeaderEpochs());
-              return source.scan().attemptsOf(catalog);
+              return source.scan().endsByAttempt(catalog);
             })
-        .thenAccept(named -> isNamed = named::contains);
+        .thenAccept(ends -> endOfAttempt = it -> ends.getOrDefault(it, -1L));
   }
 
   /** A later attempt that begins at an earlier offset has replaced what followed there. */
   private boolean note(String key) {
     Matcher name = NAME.matcher(key.substring(source.objects().dataPrefix().length()));
     if (name.matches()
-        && isNamed.test(name.group(1))
+        && endOfAttempt.applyAsLong(name.group(1)) >= 0
         && Long.parseLong(name.group(2)) <= merged.catalog().number()) {
       long offset = Long.parseLong(name.group(3));
       String own = key.substring(0, key.lastIndexOf('.')) + ".log";
-      keys.tailMap(offset).values().removeIf(it -> !it.equals(own));
+      objects.tailMap(offset).values().removeIf(it -> !it.key.equals(own));
+      Map.Entry<Long, Stored> before = objects.lowerEntry(offset);
+      if (before != null && before.getValue().endOffset > offset) {
+        objects.put(before.getKey(), new Stored(before.getValue().key, offset));
+      }
       if (key.equals(own)) {
-        keys.put(offset, key);
+        objects.put(offset, new Stored(key, endOfAttempt.applyAsLong(name.group(1))));
       }
     }
     return true;
@@ -96,14 +104,13 @@ final class Salvage {
   }
 
   private CompletionStage<?> read(long offset) {
-    long end =
-        Math.min(
-            merged.endOffset(), Objects.requireNonNullElse(keys.higherKey(offset), Long.MAX_VALUE));
+    Stored object = Objects.requireNonNull(objects.get(offset));
+    long end = Math.min(merged.endOffset(), object.endOffset);
     expect(offset);
     return source
         .objects()
         .store()
-        .get(Objects.requireNonNull(keys.get(offset)), MAX_OBJECT_BYTES)
+        .get(object.key, MAX_OBJECT_BYTES)
         .thenCompose(bytes -> take(framed(Frame.join(List.of(bytes))), offset, end));
   }
 

@@ -13,6 +13,7 @@ import io.barnabas.record.RecordBatches;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Iterator;
 import java.util.List;
@@ -166,7 +167,7 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
             key.length() > attemptEnd
                 && !named.contains(key.substring(folder.length(), attemptEnd));
     Function<CompletionStage<Catalog>, CompletionStage<?>> keep =
-        read -> read.thenCompose(this::attemptsOf).thenAccept(named::addAll);
+        read -> read.thenCompose(this::endsByAttempt).thenAccept(it -> named.addAll(it.keySet()));
     return keep.apply(objects.latest())
         .thenCompose(_ -> keep.apply(completedStage(catalog)))
         .thenCompose(
@@ -191,18 +192,21 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
         .thenCompose(_ -> objects.delete(keys.stream().filter(isUnnamed).toList()));
   }
 
-  /** The prefixes of the attempts whose objects some catalog of this partition names. */
-  public CompletionStage<Set<String>> attemptsOf(Catalog other) {
-    Set<String> prefixes = new HashSet<>();
+  /**
+   * The prefixes of the attempts whose objects some catalog of this partition names, each with the
+   * end of its segments.
+   */
+  public CompletionStage<Map<String, Long>> endsByAttempt(Catalog other) {
+    Map<String, Long> ends = new HashMap<>();
     return inOrder(
             other.extents(),
             objects::segments,
             (extent, segments) -> {
-              prefixes.add(extent.attempt().prefix());
-              segments.forEach(it -> prefixes.add(it.attempt().prefix()));
+              ends.putIfAbsent(extent.attempt().prefix(), -1L); // a page may come alone
+              segments.forEach(it -> ends.merge(it.attempt().prefix(), it.endOffset(), Math::max));
               return Stages.done();
             })
-        .thenApply(_ -> prefixes);
+        .thenApply(_ -> ends);
   }
 
   String lackOf(Extent segment) {

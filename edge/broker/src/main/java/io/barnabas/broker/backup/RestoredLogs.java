@@ -234,6 +234,12 @@ final class RestoredLogs {
   }
 
   private LogReport report(Part part, boolean countsRecords, Consumer<String> out) {
+    if (damages.get(part.key()) == Damage.ANY
+        && part.topic().configs().getOrDefault("cleanup.policy", "").contains("compact")) {
+      out.accept(
+          "Unproven: %s is compacted and damaged, so a batch may have moved into offsets that compaction had freed. The order of its records holds"
+              .formatted(part.key()));
+    }
     return new LogReport(
         part.key().toString(),
         rewindOf(part.topic()).map(it -> new Rewinding(it, store.shard().clock().wallMs())),

@@ -9,6 +9,7 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.record.RecordBatch;
 import io.barnabas.replication.backup.Packs;
 import io.barnabas.replication.remote.Frame;
 import java.io.IOException;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -181,6 +183,39 @@ class DamagedBucketTest {
 
     assertThat(node.allowGaps().restore().start().read("t", 0)).containsOnlyKeys(0L, 1L);
     assertThat(node.report).contains("Gap: t-0 lacks the offsets 2 to 3");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"log", "log manifest", "log catalog"})
+  void recordsThatWereCutOffFillNoGap(String lost) throws IOException {
+    node.topics.create("t", 1);
+    putLarge("first");
+    putLarge("record 1");
+    putLarge("later");
+    node.broker.crash();
+    // An unclean election leaves the dropped records at the end of their object.
+    String first = node.keysWith("first").getLast();
+    ByteBuffer dropped = Topics.batch(1);
+    RecordBatch.at(dropped, 0).assignOffset(2);
+    node.await(
+        node.store()
+            .put(first, Frame.join(List.of(node.bucket.content(first).orElseThrow(), dropped))));
+    Stream.of(lost.split(" ")).map(this::key).toList().forEach(node.bucket::remove);
+
+    assertThat(node.allowGaps().restore().start().read("t", 0)).containsOnlyKeys(0L, 1L, 4L, 5L);
+    assertThat(node.report).contains("Gap: t-0 lacks the offsets 2 to 3");
+  }
+
+  @Test
+  void theOffsetsOfASalvagedCompactedLogAreCalledUnproven() throws IOException {
+    node.topics.create("t", 1, Map.of("cleanup.policy", "compact"));
+    putLarge("record 1");
+    node.broker.crash();
+    node.bucket.corrupt(key("log"));
+
+    node.allowGaps().restore();
+
+    assertThat(node.report).anyMatch(it -> it.startsWith("Unproven: t-0"));
   }
 
   /** Two records, which get a remote segment at once. */
