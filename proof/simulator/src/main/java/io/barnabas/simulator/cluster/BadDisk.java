@@ -86,12 +86,13 @@ final class BadDisk {
         && (kind != Kind.FAILED || holds(partition));
   }
 
+  /** A replica that was taken away and given back lies elsewhere, beside its undeletable folder. */
   private boolean holds(SimulatedPartition partition) {
-    return node.volume().fileSizes().keySet().stream()
-        .anyMatch(
-            it ->
-                it.startsWith(directory)
-                    && String.valueOf(it.getParent()).endsWith("/" + partition));
+    List<Path> files =
+        node.volume().fileSizes().keySet().stream()
+            .filter(it -> String.valueOf(it.getParent()).endsWith("/" + partition))
+            .toList();
+    return !files.isEmpty() && files.stream().allMatch(it -> it.startsWith(directory));
   }
 
   /** Whether the damage is in a partition's folder, where only the scrub may come across it. */
