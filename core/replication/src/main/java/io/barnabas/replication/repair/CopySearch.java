@@ -204,7 +204,15 @@ final class CopySearch {
     }
     boolean wouldLead =
         assignment.leader() == world.brokers().self() && assignment.isr().contains(peer);
-    if (serves(error) && (isLeader || wouldLead)) {
+    // It has all that is committed, and can never catch up with a log that begins behind its end.
+    boolean isStranded =
+        assignment.leader() == world.brokers().self()
+            && assignment.eligibility().eligible().contains(peer)
+            && range.place() == Place.BEFORE_START
+            && error == ErrorCode.NONE
+            && trial.nextOffset() > range.start()
+            && trial.nextOffset() < range.end();
+    if (serves(error) && (isLeader || wouldLead || isStranded)) {
       return Optional.of(new Result.Replaceable());
     }
     if (error == ErrorCode.CORRUPT_MESSAGE

@@ -7,6 +7,7 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.log.integrity.Corruption;
 import io.barnabas.log.integrity.Quarantine;
 import io.barnabas.replication.Assignment;
+import io.barnabas.replication.Eligibility;
 import io.barnabas.replication.Reader;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.fetch.FetchPartition;
@@ -44,6 +45,9 @@ final class Evidence {
 
   /** The leader epoch in which this log may lack what others have: by request, or as compared. */
   private int lossAcceptedEpoch = -1;
+
+  /** The leader epoch in which it hands over to an eligible replica that has its lost start. */
+  private int yieldingEpoch = -1;
 
   private long nextSearchNs;
 
@@ -167,7 +171,8 @@ final class Evidence {
       return;
     }
     Peers peers = Peers.of(assignment, self);
-    if (damage.isAtStart() && !hasInSyncPeer()) {
+    boolean yields = yieldingEpoch == assignment.leaderEpoch() && hasEligiblePeer();
+    if (damage.isAtStart() && !hasInSyncPeer() && !yields) {
       damage = damage.as(Finding.KEPT); // it has all recent records, so it waits for nobody
     } else if (damage.finding() == Finding.KEPT) {
       if (damage.corruption() instanceof Corruption.InSegment(long base, String _)
@@ -274,6 +279,18 @@ final class Evidence {
   boolean hasInSyncPeer() {
     return assignment.isr().stream()
         .anyMatch(id -> id != self && !assignment.eligibility().isOffline(id));
+  }
+
+  private boolean hasEligiblePeer() {
+    Eligibility all = assignment.eligibility();
+    return all.eligible().stream()
+        .anyMatch(id -> id != self && !all.isOffline(id) && world.brokers().isInService(id));
+  }
+
+  /** For the only in-sync replica. False if no eligible replica can take over. */
+  boolean yieldToEligible() {
+    yieldingEpoch = hasEligiblePeer() ? assignment.leaderEpoch() : -1;
+    return yieldingEpoch >= 0;
   }
 
   Finding finding() {

@@ -1061,7 +1061,11 @@ public final class ReplicaLifecycle {
         search.reportEmpty();
       }
     } else if (sought.finding() == Finding.KEPT) {
-      if (evidence.hasInSyncPeer() && (!sought.isAtStart() || isSpare() || blocksFollower())) {
+      if (evidence.hasInSyncPeer()
+          ? !sought.isAtStart() || isSpare() || blocksFollower()
+          : sought.isAtStart()
+              && result instanceof Result.Replaceable
+              && evidence.yieldToEligible()) {
         evidence.setDamage(sought.as(Finding.DAMAGED));
         evidence.searchIn(0);
       }

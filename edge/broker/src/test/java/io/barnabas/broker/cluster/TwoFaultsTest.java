@@ -4,10 +4,12 @@ import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.Warnings;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ProduceResponse;
 import java.io.IOException;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -90,6 +92,35 @@ class TwoFaultsTest {
 
     topic.start(2, 3);
     topic.assertHealed();
+  }
+
+  /** Broker 2 has all committed records, and they end within the lost segment. */
+  @Test
+  void aLastCopyThatLostItsFirstSegmentHandsOverToAnEligibleReplica() throws IOException {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(Map.of("segment.ms", "10000", "min.insync.replicas", "2"), Map.of());
+    topic.stop(3);
+    topic.produce(5);
+    topic.stop(2);
+    writeUncommitted(topic);
+    topic.pass(11);
+    writeUncommitted(topic);
+    topic.stop(1);
+    topic.damage(1, FIRST_SEGMENT, "delete");
+    topic.start(1);
+    topic.pass(2);
+    assertThat(topic.partition().leader()).isOne();
+
+    topic.start(2, 3);
+
+    topic.assertHealed();
+  }
+
+  private static void writeUncommitted(ReplicatedTopic topic) {
+    ProduceResponse response =
+        topic.cluster.connect(1).ask(9, Topics.request(1, "t", Map.of(0, topic.nextBatch())));
+    assertThat(response.responses().getFirst().partitionResponses().getFirst().errorCode())
+        .isZero();
   }
 
   /** Broker 3 has nothing yet. It must not lead with a log that begins behind the loss. */
