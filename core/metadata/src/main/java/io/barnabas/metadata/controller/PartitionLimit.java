@@ -25,8 +25,8 @@ public final class PartitionLimit {
   /** A replica that has been written to, and its metadata, as the scale benchmark measures it. */
   public static final int REPLICA_BYTES = 5_120;
 
-  /** With its pieces in packs, and its entries in two restore points. */
-  private static final int BACKED_UP_REPLICA_BYTES = 9_216;
+  /** With its pieces in packs and its entries in restore points, as backup-heap measures it. */
+  public static final int BACKED_UP_REPLICA_BYTES = 2 * REPLICA_BYTES;
 
   /** Groups and transactions have to work on a full broker too. */
   private static final Set<String> EXEMPT = Set.of("__consumer_offsets", "__transaction_state");
@@ -59,12 +59,8 @@ public final class PartitionLimit {
 
   /** The heap that is reckoned for each replica. */
   @Internal
-  public static int replicaBytes(boolean isBackedUp) {
-    return isBackedUp ? BACKED_UP_REPLICA_BYTES : REPLICA_BYTES;
-  }
-
-  private static int replicaBytes(BrokerConfig config) {
-    return replicaBytes(config.backup().isEnabled());
+  public static int replicaBytes(BrokerConfig config) {
+    return config.backup().isEnabled() ? BACKED_UP_REPLICA_BYTES : REPLICA_BYTES;
   }
 
   /**

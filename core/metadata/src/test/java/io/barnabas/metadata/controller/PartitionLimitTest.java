@@ -62,7 +62,7 @@ class PartitionLimitTest {
     long without = PartitionLimit.of(BrokerConfig.parse(Map.of(), host), ResourceBudget.DEFAULT);
 
     assertThat(PartitionLimit.of(BrokerConfig.parse(backup, host), ResourceBudget.DEFAULT))
-        .isBetween(without / 2, without * 6 / 10);
+        .isEqualTo(without / 2);
   }
 
   @Test

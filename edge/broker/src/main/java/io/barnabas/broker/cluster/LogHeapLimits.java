@@ -42,7 +42,7 @@ final class LogHeapLimits {
   LogHeapLimits(BrokerConfig config, Shard home, Partitions partitions) {
     this.home = home;
     this.partitions = partitions;
-    replicaBytes = PartitionLimit.replicaBytes(config.backup().isEnabled());
+    replicaBytes = PartitionLimit.replicaBytes(config);
     StateMemory memory = home.stateMemory();
     replicas = memory.of(StateMemory.Kind.PARTITIONS);
     if (!config.cluster().isController()) {

@@ -36,7 +36,8 @@ record BackupHeapRow() implements Row {
           Metric.BACKUP_HEAP,
           addedBytes(session, backingUp, () -> Tiering.awaitPoint(store)) / 1e6);
     }
-    session.record(Metric.BACKUP_HEAP_BUDGET, PARTITIONS * PartitionLimit.replicaBytes(true) / 1e6);
+    session.record(
+        Metric.BACKUP_HEAP_BUDGET, PARTITIONS * PartitionLimit.BACKED_UP_REPLICA_BYTES / 1e6);
   }
 
   private long addedBytes(Session session, Contestant contestant, Runnable awaitSaved)
