@@ -222,14 +222,16 @@ class MovedLogTest {
   @Test
   void aMoveToADirectoryWithoutRoomIsGivenUp() throws IOException {
     broker.set("log.disk.reserve.bytes", Long.toString(1L << 32));
+    broker.set("replica.alter.log.dirs.io.max.bytes.per.second", "100000");
     startWithRecords();
-    broker.volume().setCapacity(1L << 32);
-    broker.runForMs(2_000);
-
     assertThat(alter(TOPIC, B)).isEqualTo(ErrorCode.NONE);
-    broker.runForMs(10_000);
+
+    broker.volume().setCapacity(1L << 32);
+    broker.runForMs(20_000);
 
     assertIsIn(A);
+    assertThat(alter(TOPIC, B)).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
+    assertThat(alter(TOPIC, A)).isEqualTo(ErrorCode.NONE);
   }
 
   @Test
