@@ -119,8 +119,12 @@ public interface VolumeFile extends Closeable {
     try {
       sync();
     } catch (IOException e) {
-      if (cuts) {
-        write(sizeBytes, ByteBuffer.allocate(1));
+      try {
+        if (cuts) {
+          write(sizeBytes, ByteBuffer.allocate(1));
+        }
+      } catch (IOException unmarked) {
+        e.addSuppressed(unmarked);
       }
       throw e;
     }

@@ -188,8 +188,7 @@ public final class SegmentPatch {
     for (Map.Entry<Long, Long> size : files.entrySet()) {
       SegmentPaths paths = new SegmentPaths(folder, size.getKey());
       try (VolumeFile file = volume.open(paths.log(), OpenMode.WRITE)) {
-        file.truncate(size.getValue());
-        file.sync();
+        file.truncateDurably(size.getValue());
       }
       volume.delete(paths.offsetIndex());
       volume.delete(paths.timeIndex());

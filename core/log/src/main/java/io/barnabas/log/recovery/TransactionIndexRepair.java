@@ -132,8 +132,7 @@ final class TransactionIndexRepair {
         || sizeBytes != fileBytes
         || !expected.equals(Optional.of(index.checksum()))) {
       try (VolumeFile file = volume.open(paths.transactionIndex(), OpenMode.WRITE)) {
-        file.truncate(sizeBytes);
-        file.sync();
+        file.truncateDurably(sizeBytes);
       }
       writeDurably(index.checksum());
     }

@@ -83,8 +83,7 @@ final class UnreadableEnds {
       try (VolumeFile file = volume.open(path, OpenMode.WRITE)) {
         if (!path.equals(paths.log()) || offsetAt(file, paths, end.getValue()) >= journaledOffset) {
           LOG.warn("Truncating {} to {} bytes: the rest can't be read", path, end.getValue());
-          file.truncate(end.getValue());
-          file.sync();
+          file.truncateDurably(end.getValue());
           volume.delete(paths.timeIndex()); // so that all indexes are rebuilt
           isChanged = true;
         }
