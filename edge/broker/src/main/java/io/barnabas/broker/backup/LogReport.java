@@ -72,7 +72,7 @@ final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
   @Override
   public void onLeftOut(long fromOffset, long toOffset) {
     gaps.accept(
-        "Left out: the offsets %d to %d of the tiered mirror %s, which copies them again. If its source is lost, --topic with --as restores them"
+        "Left out: the offsets %d to %d of the tiered mirror %s, which copies them again. If its source is lost, --topic with --as and --at restores them"
             .formatted(fromOffset, toOffset - 1, partition));
   }
 

@@ -19,6 +19,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -94,6 +95,7 @@ class MirrorRestoreTest {
     new TransactionalProducer(node.broker, "p").write("orders", 0);
     node.fill("orders", 1);
     cut(node, id, 4);
+    node.chooseNow();
 
     if (isDamaged) {
       node.broker.crash();
@@ -108,6 +110,10 @@ class MirrorRestoreTest {
 
     assertThat(restored.highWatermark()).isEqualTo(2);
     assertThat(node.read("orders", 0)).containsOnlyKeys(0L, 1L);
+
+    node.awaitBackup();
+    assertThat(node.create(node.prepare("orders", Optional.of("all")))).isEqualTo(ErrorCode.NONE);
+    assertThat(node.read("all", 0)).containsKey(3L);
   }
 
   private static RestorePoint point(BackedUpNode node, String key) {
