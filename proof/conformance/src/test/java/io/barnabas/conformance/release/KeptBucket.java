@@ -203,8 +203,16 @@ final class KeptBucket {
     appendAndAwaitOffload(round);
     checkTiered(round);
     awaitBackupOf(COMPACTED);
-    Eventually.holds(
-        () -> keys("sequence").getLast().compareTo(sequence) > 0, () -> keys("sequence"));
+    // 0.3.0 raises the number only for an append that comes a second or more after the last rise.
+    try (var producer = cluster.producer(Map.of())) {
+      var again = new ProducerRecord<>(COMPACTED.topic(), "round", "" + round);
+      Eventually.holds(
+          () -> {
+            producer.send(again, (_, _) -> {});
+            return keys("sequence").getLast().compareTo(sequence) > 0;
+          },
+          () -> keys("sequence"));
+    }
     assertThat(keys("owner")).isEqualTo(owners);
   }
 
