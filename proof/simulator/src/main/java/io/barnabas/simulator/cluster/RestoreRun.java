@@ -148,9 +148,17 @@ final class RestoreRun {
   /** The tool must report the offsets that the audit then reads. */
   private void requireReported(SimulatedPartition old) {
     SavedLog saved = point.saved(old.key());
+    // A tiered mirror leaves out what lies behind an open transaction, and says so.
+    long stable = point.log(old.key()).stableOffset(saved.endOffset());
+    String leftOut =
+        "Left out: the offsets %d to %d of the tiered mirror %s,"
+            .formatted(stable, saved.endOffset() - 1, old);
+    boolean endsEarlier =
+        MirrorTopic.isReadOnly(cluster.image(), old.topic())
+            && report.stream().anyMatch(it -> it.startsWith(leftOut));
     String line =
         "] %s: start offset %d, end offset %d,"
-            .formatted(old, saved.startOffset(), saved.endOffset());
+            .formatted(old, saved.startOffset(), endsEarlier ? stable : saved.endOffset());
     if (!InternalTopics.contains(old.topic())
         && report.stream().noneMatch(it -> it.contains(line))) {
       throw new Violation("The restore does not report '%s': %s".formatted(line, report));
