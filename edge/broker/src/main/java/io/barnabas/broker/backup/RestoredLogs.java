@@ -234,10 +234,9 @@ final class RestoredLogs {
   }
 
   private LogReport report(Part part, boolean countsRecords, Consumer<String> out) {
-    if (damages.get(part.key()) == Damage.ANY
-        && part.topic().configs().getOrDefault("cleanup.policy", "").contains("compact")) {
+    if (damages.get(part.key()) == Damage.ANY) {
       out.accept(
-          "Unproven: %s is compacted and damaged, so a batch may have moved into offsets that compaction had freed. The order of its records holds"
+          "Unproven: %s is salvaged. If it was ever compacted, a batch may have moved into freed offsets, in order. If its catalog is lost, records that an unclean election cut off may be back"
               .formatted(part.key()));
     }
     return new LogReport(

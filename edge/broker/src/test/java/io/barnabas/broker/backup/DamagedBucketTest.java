@@ -207,8 +207,8 @@ class DamagedBucketTest {
   }
 
   @Test
-  void theOffsetsOfASalvagedCompactedLogAreCalledUnproven() throws IOException {
-    node.topics.create("t", 1, Map.of("cleanup.policy", "compact"));
+  void aSalvagedLogIsCalledUnprovenWhateverItsPolicyIsNow() throws IOException {
+    node.topics.create("t", 1);
     putLarge("record 1");
     node.broker.crash();
     node.bucket.corrupt(key("log"));
