@@ -1,5 +1,6 @@
 package io.barnabas.broker.storage;
 
+import org.slf4j.LoggerFactory;
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.broker.partition.MoveListener;
 import io.barnabas.broker.partition.MoveOrder;
@@ -68,7 +69,14 @@ public final class LogDirMoves {
   public void resume() {
     Map<TopicPartition, CompletionStage<Void>> recorded = new HashMap<>();
     Map<TopicPartition, Path> wishes = logDirs.takeWishes();
-    wishes.forEach((partition, path) -> begin(partition, path, it -> recorded.put(partition, it)));
+    wishes.forEach(
+        (partition, path) -> {
+          ErrorCode error = begin(partition, path, it -> recorded.put(partition, it));
+          if (error != ErrorCode.NONE && logDirs.has(partition)) {
+            LoggerFactory.getLogger(LogDirMoves.class)
+                .warn("The move of {} to {} is given up: {}", partition, path, error);
+          }
+        });
     for (LogDirectory directory : logDirs.directories()) {
       for (PartitionFolder folder : directory.partitionFolders()) {
         TopicPartition name = folder.topicPartition();
@@ -113,6 +121,12 @@ public final class LogDirMoves {
     if (logDirs.isCordoned(path)) {
       return ErrorCode.INVALID_REPLICA_ASSIGNMENT;
     }
+    // To the directory that has the log, it only cancels a move.
+    if (watch.isFull(path)
+        && logDirs.placement().directoriesOf(partition).stream()
+            .noneMatch(it -> it.path().equals(path))) {
+      return ErrorCode.KAFKA_STORAGE_ERROR;
+    }
     TopicImage topic = image.get().topics().find(partition.topic());
     if (topic == null || topic.partition(partition.partition()) == null) {
       logDirs.wish(partition, path);
@@ -121,12 +135,6 @@ public final class LogDirMoves {
     if (!logDirs.has(partition)) {
       logDirs.wish(partition, path);
       return ErrorCode.REPLICA_NOT_AVAILABLE;
-    }
-    // To the directory that has the log, it only cancels a move.
-    if (watch.isFull(path)
-        && logDirs.placement().directoriesOf(partition).stream()
-            .noneMatch(it -> it.path().equals(path))) {
-      return ErrorCode.KAFKA_STORAGE_ERROR;
     }
     logDirs.directories().stream()
         .filter(directory -> directory.path().equals(path))
