@@ -85,7 +85,9 @@ final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
           case PartitionLeader it -> it.log();
           case PartitionFollower it -> it.log();
         };
-    long end = limits.reading() == Reading.COMMITTED ? log.lastStableOffset() : log.highWatermark();
+    long visible =
+        limits.reading() == Reading.COMMITTED ? log.lastStableOffset() : log.highWatermark();
+    long end = limits.reader().isFollower() ? log.writtenOffset() : visible;
     return wanted.fetchOffset() < log.segments().floor(end).baseOffset();
   }
 }
