@@ -1,5 +1,7 @@
 package io.barnabas.replication;
 
+import java.util.HashMap;
+import java.util.Map;
 import static io.barnabas.replication.PartitionLeader.refused;
 
 import io.barnabas.log.LeaderEpochs.EpochEnd;
@@ -13,6 +15,8 @@ import java.util.function.Supplier;
 
 /** Decides what a leader answers to a read, and notes followers' progress by theirs. One shard. */
 final class LeaderReads {
+  private static final long ELIGIBLE_PATIENCE_NS = 30_000_000_000L;
+
   private final Replica replica;
   private final PartitionLeader leader;
   private final LeaderEpoch leaderEpoch;
@@ -20,6 +24,9 @@ final class LeaderReads {
   private final InSyncReplicas inSync;
   private final FollowerFeed feed;
   private final LeaderIsolation isolation;
+
+  /** When each eligible follower first asked for the lost start. */
+  private Map<Integer, Long> askedForStartNs = Map.of();
 
   LeaderReads(
       Replica replica,
@@ -49,16 +56,33 @@ final class LeaderReads {
       return serve(wanted, reading, reader);
     }
     // Followers may have what was lost here, and would delete all before this log's start.
+    if (reader.isFollower() && isLost(wanted.fetchOffset()) && mayTakeOver(reader.brokerId())) {
+      return startIsMissing();
+    }
     return unlessAwaited(wanted.fetchOffset(), () -> serve(wanted, reading, reader))
         .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
   }
 
+  /** However late an eligible replica returns, the repair gets time to look at its log. */
+  private boolean mayTakeOver(int follower) {
+    if (!replica.terms().assignment().eligibility().eligible().contains(follower)) {
+      return false;
+    }
+    long nowNs = replica.world().shard().clock().monotonicNs();
+    askedForStartNs = new HashMap<>(askedForStartNs);
+    return nowNs - askedForStartNs.computeIfAbsent(follower, _ -> nowNs) < ELIGIBLE_PATIENCE_NS;
+  }
+
   <T> CompletionStage<T> unlessAwaited(long offset, Supplier<CompletionStage<T>> read) {
-    return replica.awaitsLostStart()
-            && offset >= replica.whole().tieredEndOffset()
-            && offset < replica.log().logStartOffset()
-        ? refused(ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing")
-        : read.get();
+    return replica.awaitsLostStart() && isLost(offset) ? startIsMissing() : read.get();
+  }
+
+  private boolean isLost(long offset) {
+    return offset >= replica.whole().tieredEndOffset() && offset < replica.log().logStartOffset();
+  }
+
+  private static <T> CompletionStage<T> startIsMissing() {
+    return refused(ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing");
   }
 
   private CompletionStage<ReplicaRead> serve(

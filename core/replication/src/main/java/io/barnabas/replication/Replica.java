@@ -255,7 +255,11 @@ public final class Replica {
   /** Reads up to the written offset, whatever the role is. */
   @Internal
   public CompletionStage<ReplicaRead> readStored(FetchPartition wanted) {
-    return LogReads.read(new WholeLog(log), wanted, Reading.AS_STORED, log.writtenOffset());
+    WholeLog local = new WholeLog(log);
+    // No log reaches this offset, so it asks only where this one starts.
+    return wanted.fetchOffset() == Long.MAX_VALUE
+        ? CompletableFuture.completedStage(LogReads.nothing(local))
+        : LogReads.read(local, wanted, Reading.AS_STORED, log.writtenOffset());
   }
 
   /** A follower may have the records below an offset, though they are not written here yet. */

@@ -174,9 +174,14 @@ final class CopySearch {
                     : CompletableFuture.completedStage(judge(peer, range, trial, error)));
   }
 
-  /** Retention may have gone on there. */
+  /** Retention may have gone on there. Only a peer of this release tells if it ends earlier. */
   private CompletionStage<Optional<Result>> askFromItsStart(int peer, Range range) {
     return fetch(peer, range.end(), CompletableFuture::completedStage)
+        .thenCompose(
+            answer ->
+                answer.errorCode() == ErrorCode.OFFSET_OUT_OF_RANGE.code()
+                    ? fetch(peer, Long.MAX_VALUE, CompletableFuture::completedStage)
+                    : CompletableFuture.completedStage(answer))
         .thenCompose(
             answer -> {
               long start = answer.logStartOffset();

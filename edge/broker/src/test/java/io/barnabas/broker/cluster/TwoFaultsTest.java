@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import org.junit.jupiter.params.provider.ValueSource;
 import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -95,8 +96,9 @@ class TwoFaultsTest {
   }
 
   /** Broker 2 has all committed records, and they end within the lost segment. */
-  @Test
-  void aLastCopyThatLostItsFirstSegmentHandsOverToAnEligibleReplica() throws IOException {
+  @ParameterizedTest
+  @ValueSource(ints = {2, 40})
+  void aLastCopyThatLostItsFirstSegmentHandsOverToAnEligibleReplica(int secondsAlone) throws IOException {
     ReplicatedTopic topic =
         new ReplicatedTopic(Map.of("segment.ms", "10000", "min.insync.replicas", "2"), Map.of());
     topic.stop(3);
@@ -108,12 +110,50 @@ class TwoFaultsTest {
     topic.stop(1);
     topic.damage(1, FIRST_SEGMENT, "delete");
     topic.start(1);
-    topic.pass(2);
+    topic.pass(secondsAlone);
     assertThat(topic.partition().leader()).isOne();
 
-    topic.start(2, 3);
+    topic.start(2);
+    topic.pass(secondsAlone / 4);
+    topic.start(3);
 
     topic.assertHealed();
+  }
+
+  @Test
+  void anEligibleReplicaWhoseRetentionWentFurtherTakesOverToo() throws IOException {
+    ReplicatedTopic topic =
+        new ReplicatedTopic(Map.of("segment.ms", "10000", "min.insync.replicas", "2"), Map.of());
+    topic.stop(2);
+    topic.set("log.retention.bytes", "390");
+    topic.set("log.retention.check.interval.ms", "1000");
+    topic.set("log.initial.task.delay.ms", "0");
+    topic.start(2);
+    topic.pass(5);
+    topic.set("log.retention.bytes", "-1");
+    topic.stop(3);
+    topic.produce(5);
+    topic.pass(11);
+    topic.produce(5);
+    topic.pass(4);
+    assertThat(topic.fetch(2, 9).logStartOffset()).isEqualTo(5);
+    var kept = topic.read(2, 5);
+    topic.stop(2);
+    writeUncommitted(topic);
+    topic.pass(11);
+    writeUncommitted(topic);
+    topic.stop(1);
+    topic.damage(1, FIRST_SEGMENT, "delete");
+    topic.damage(1, ReplicatedTopic.FOLDER.resolve("00000000000000000005.log"), "delete");
+    topic.start(1);
+    topic.pass(2);
+
+    topic.start(2, 3);
+    topic.pass(10);
+
+    for (int node = 1; node <= 3; node++) {
+      assertThat(topic.read(node, 5)).hasSize(5).isEqualTo(kept);
+    }
   }
 
   private static void writeUncommitted(ReplicatedTopic topic) {
