@@ -130,7 +130,7 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: 'Link {{ $labels.mirror }} keeps retrying; kafka-cluster-mirrors.sh --describe says why'
+          summary: 'Link {{ $labels.mirror }} has a problem; kafka-cluster-mirrors.sh --describe says why'
       - alert: BarnabasMirrorLag
         expr: max by (job, mirror) (barnabas_mirror_maxlagms) > 300000
         labels: {severity: warning}

@@ -160,6 +160,18 @@
             </configuration>
           </execution>
           <execution>
+            <!-- A vendor's login for Kafka's clients. -->
+            <id>login-plugins</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>software.amazon.msk</groupId><artifactId>aws-msk-iam-auth</artifactId><version>2.4.0</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/login-plugins</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <!-- A connector for a database, as its makers pack it for plugin.path. -->
             <id>connectors</id>
             <phase>generate-test-resources</phase>

@@ -11,7 +11,8 @@ import java.util.TreeMap;
 
 /**
  * The command that the build of core/protocol runs. Its arguments are the folder of generated
- * sources, the folder under which the schemas of each jar are unpacked, and the two Kafka releases.
+ * sources, the folder under which the schemas of each jar are unpacked, the two Kafka releases, and
+ * the schema of mirroring.
  *
  * <p>Messages of kafka-clients are joined from both releases. The records on disk have lost no
  * version between the two, so those of the newer release are enough.
@@ -32,11 +33,14 @@ public final class Generator {
   }
 
   public static void main(String[] arguments) throws IOException {
-    if (arguments.length != 4) {
-      throw new IllegalArgumentException("usage: SOURCES SCHEMAS NEWER_RELEASE OLDER_RELEASE");
+    if (arguments.length != 5) {
+      throw new IllegalArgumentException(
+          "usage: SOURCES SCHEMAS NEWER_RELEASE OLDER_RELEASE MIRROR_SCHEMA");
     }
     SourceFolder sources = new SourceFolder(Path.of(arguments[0]));
     new Generator(sources, Path.of(arguments[1]), arguments[2], arguments[3]).run();
+    MessageSchema own = SchemaReader.read(Path.of(arguments[4]));
+    sources.put(BASE + "mirror", own.name(), RecordCodecClass.source(own, BASE + "mirror"));
     sources.deleteRest();
   }
 

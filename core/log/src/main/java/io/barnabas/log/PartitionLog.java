@@ -1,5 +1,6 @@
 package io.barnabas.log;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -335,8 +336,12 @@ public final class PartitionLog {
   /** As {@link #read}, but gives the bytes themselves. The caller verifies their checksums. */
   public CompletionStage<ByteBuffer> readBytes(
       long offset, int maxBytes, long upperBoundOffset, boolean atLeastOneBatch) {
-    return read(offset, maxBytes, upperBoundOffset, atLeastOneBatch)
-        .thenCompose(life.parts().reader()::bytes);
+    return read(offset, maxBytes, upperBoundOffset, atLeastOneBatch).thenCompose(this::bytesOf);
+  }
+
+  @Internal
+  public CompletionStage<ByteBuffer> bytesOf(ReadResult read) {
+    return life.parts().reader().bytes(read);
   }
 
   /**

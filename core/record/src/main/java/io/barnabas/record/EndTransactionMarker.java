@@ -1,5 +1,6 @@
 package io.barnabas.record;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +56,12 @@ public record EndTransactionMarker(boolean committed, int coordinatorEpoch) {
     return type == ControlRecordType.COMMIT || type == ControlRecordType.ABORT
         ? of(record.key(), record.value())
         : null;
+  }
+
+  /** Of {@link RecordBatch#RESET_PRODUCER_ID}, where records may be missing before it. */
+  @Internal
+  public static EndTransactionMarker ofFailover() {
+    return new EndTransactionMarker(false, 1);
   }
 
   /** The batch that carries the marker; offset and leader epoch are the log's to assign. */

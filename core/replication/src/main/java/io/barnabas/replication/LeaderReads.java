@@ -1,13 +1,13 @@
 package io.barnabas.replication;
 
-import java.util.HashMap;
-import java.util.Map;
 import static io.barnabas.replication.PartitionLeader.refused;
 
 import io.barnabas.log.LeaderEpochs.EpochEnd;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.replication.fetch.FetchPartition;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -82,7 +82,8 @@ final class LeaderReads {
   }
 
   private static <T> CompletionStage<T> startIsMissing() {
-    return refused(ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing");
+    return refused(
+        ErrorCode.KAFKA_STORAGE_ERROR, "the first segment of the leader's log is missing");
   }
 
   private CompletionStage<ReplicaRead> serve(

@@ -155,8 +155,23 @@ public final class MirrorLog {
    * Aborts the open transactions, which no coordinator here knows; completes when that is written.
    * It can be repeated.
    */
-  public CompletionStage<Void> seal(boolean resetsProducers) {
-    List<CompletionStage<?>> markers = new ArrayList<>();
+  public CompletionStage<Void> seal(MirrorTerms.Reset reset) {
+    List<RecordBatch> markers = aborts();
+    if (reset != MirrorTerms.Reset.NONE) {
+      int epoch =
+          reset == MirrorTerms.Reset.FAILOVER
+              ? EndTransactionMarker.ofFailover().coordinatorEpoch()
+              : 0;
+      markers.add(abort(RecordBatch.RESET_PRODUCER_ID, (short) 0, epoch));
+    }
+    return Stages.all(
+        markers,
+        it -> leader.announce(log().append(it.bytes(), leaderEpoch(), AppendOrigin.COORDINATOR)));
+  }
+
+  /** A marker for each open transaction, without an offset. */
+  public List<RecordBatch> aborts() {
+    List<RecordBatch> markers = new ArrayList<>();
     for (ActiveProducer producer : log().activeProducers()) {
       if (producer.currentTransactionStartOffset() >= 0) {
         markers.add(
@@ -166,16 +181,13 @@ public final class MirrorLog {
                 Math.max(0, producer.coordinatorEpoch())));
       }
     }
-    if (resetsProducers) {
-      markers.add(abort(RecordBatch.RESET_PRODUCER_ID, (short) 0, 0));
-    }
-    return Stages.all(markers);
+    return markers;
   }
 
-  private CompletionStage<?> abort(long producerId, short producerEpoch, int coordinatorEpoch) {
+  private RecordBatch abort(long producerId, short producerEpoch, int coordinatorEpoch) {
     ByteBuffer batch =
         new EndTransactionMarker(false, coordinatorEpoch)
             .toBatch(producerId, producerEpoch, replica.world().shard().clock().wallMs());
-    return leader.announce(log().append(batch, leaderEpoch(), AppendOrigin.COORDINATOR));
+    return RecordBatch.at(batch, batch.position());
   }
 }

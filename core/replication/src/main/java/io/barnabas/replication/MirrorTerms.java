@@ -10,7 +10,7 @@ import io.barnabas.protocol.primitive.Uuid;
  * @param sourceTopicId zero where the source has none
  * @param sinceMs wall-clock time at which copying began
  * @param hasBegun whether its first offset is settled, so that a later start of the source is a gap
- * @param resetsProducers whether the promotion has replicas forget the source's producers
+ * @param reset the marker by which the promotion has replicas forget the source's producers
  * @param cutOffset from here on, records of leader epochs below {@code cutEpoch} are void
  * @param cutEpoch -1 if there is no cut
  */
@@ -21,9 +21,16 @@ public record MirrorTerms(
     Uuid sourceTopicId,
     long sinceMs,
     boolean hasBegun,
-    boolean resetsProducers,
+    Reset reset,
     long cutOffset,
     int cutEpoch) {
+  public enum Reset {
+    NONE,
+    PRODUCERS,
+    /** It also tells readers that records may be missing before it. */
+    FAILOVER
+  }
+
   public boolean isFetching() {
     return state == MirrorState.MIRRORING || state == MirrorState.DRAINING;
   }

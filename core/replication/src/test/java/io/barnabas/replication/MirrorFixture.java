@@ -43,7 +43,16 @@ abstract class MirrorFixture {
     cluster.mirrors = mirrors;
     mirrors.configure(
         Map.of("old", link),
-        _ -> new MirrorTerms("old", state, sourceTopicId, sinceMs, hasBegun, true, -1, -1));
+        _ ->
+            new MirrorTerms(
+                "old",
+                state,
+                sourceTopicId,
+                sinceMs,
+                hasBegun,
+                MirrorTerms.Reset.PRODUCERS,
+                -1,
+                -1));
     var terms =
         new ReplicaTerms(
             new Assignment(leader, epoch, epoch, List.of(1, 2), isr),

@@ -3,8 +3,10 @@ package io.barnabas.replication;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.barnabas.log.LogConfig;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
@@ -15,6 +17,7 @@ import io.barnabas.record.TransactionMarker;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MirrorLogTest extends MirrorFixture {
@@ -97,18 +100,116 @@ class MirrorLogTest extends MirrorFixture {
   }
 
   @ParameterizedTest
-  @ValueSource(ints = {0, 1})
-  void recordsThatWereDeletedUncopiedStopIt(int copied) {
+  @CsvSource({"0,MIRRORING,0", "1,MIRRORING,0", "1,DRAINING,0", "1,MIRRORING,90000000"})
+  void recordsThatWereDeletedUncopiedAreSkippedAndNamed(
+      int copied, MirrorState state, long outageMs) {
     if (copied > 0) {
       source.append("a");
     }
     elect();
     hasBegun = true;
     enter(MirrorState.PAUSED);
+    cluster.passMs(outageMs);
     source.append("b", "c");
     source.startOffset = source.endOffset;
+    enter(state);
+    assertCopied(copied + 2);
+    source.append("d");
+
+    assertCopied(copied + 3);
+    assertThat(replica.log().logStartOffset()).isEqualTo(copied + 2);
+    assertThat(progress().gaps()).isEqualTo(new MirrorProgress.Gaps(2, copied, copied + 2));
+  }
+
+  @Test
+  void aTransactionWhoseMarkerMayBeInAGapDoesNotStayOpen() {
+    for (int producer = 1; producer <= 2; producer++) {
+      source.append(new RecordBatchBuilder().producer(producer, (short) 0, 0).transactional(), "a");
+    }
+    elect();
+    enter(MirrorState.PAUSED);
+    source.append("b");
+    source.startOffset = source.endOffset;
     enter(MirrorState.MIRRORING);
-    assertFailed("deleted the offsets %d to %d".formatted(copied, copied + 1), copied);
+    assertThat(progress().problem()).contains("which of 2 open transactions");
+
+    source.append("c");
+    source.startOffset = source.endOffset;
+    source.append(new RecordBatchBuilder().producer(2, (short) 0, 1).transactional(), "d");
+
+    assertCopied(5);
+    assertThat(progress().openTransactions()).isOne();
+    assertThat(replica.log().lastStableOffset()).isEqualTo(4);
+  }
+
+  @Test
+  void aRecreatedTopicThatStartsBeyondTheCopyDeletesNothing() {
+    source.append("a");
+    elect();
+    enter(MirrorState.PAUSED);
+    source.append("x", "y");
+    source.startOffset = source.endOffset;
+    source.leaderEpoch = 0;
+    enter(MirrorState.MIRRORING);
+    cluster.passMs(12_000);
+
+    assertThat(progress().phase()).isEqualTo(Phase.FAILED);
+    assertThat(replica.log().logStartOffset()).isZero();
+  }
+
+  @Test
+  void aBatchAboveTheSegmentSizeIsCopied() {
+    LogConfig.Segments limits = config.segments();
+    config =
+        new LogConfig(
+            new LogConfig.Segments(
+                1_000,
+                limits.ms(),
+                limits.jitterMs(),
+                limits.indexIntervalBytes(),
+                limits.indexBytes()),
+            config.messages(),
+            config.retention(),
+            config.compaction(),
+            config.flush(),
+            0,
+            Long.MAX_VALUE);
+    source.append("a");
+    source.append("b".repeat(5_000));
+    source.append("c");
+    elect();
+
+    assertCopied(3);
+    assertThat(stored(1).sizeBytes()).isGreaterThan(10_000);
+  }
+
+  @Test
+  void aQuotaThatWithholdsLargeResponsesSlowsTheCopyAndOneThatWithholdsAllIsAProblem() {
+    source.quotaBytes = 30_000;
+    for (int i = 0; i < 100; i++) {
+      source.append("a".repeat(1_000));
+    }
+    elect();
+    cluster.passMs(50_000);
+    assertCopied(100);
+
+    source.append("b".repeat(20_000));
+    cluster.passMs(70_000);
+    assertThat(progress().problem()).contains("nothing was copied", "quota");
+    source.quotaBytes = Long.MAX_VALUE;
+    cluster.passMs(10_000);
+    assertCopied(101);
+  }
+
+  @Test
+  void recordsThatNeverComeAreAProblem() {
+    source.append("a");
+    source.emptyResponses = Integer.MAX_VALUE;
+    elect();
+    cluster.passMs(20_000);
+    assertThat(progress().problem()).isEmpty();
+    cluster.passMs(20_000);
+    assertThat(progress().problem()).contains("nothing was copied");
   }
 
   @Test

@@ -122,7 +122,16 @@ class ReplicaLifecycleTest implements ReplicaLifecycle.Host {
               .append(ScriptedCluster.batch(), 0, AppendOrigin.CLIENT));
     }
     cluster.mirrors =
-        _ -> new MirrorTerms("old", MirrorState.MIRRORING, Uuid.ZERO, 0, true, true, 1, 1);
+        _ ->
+            new MirrorTerms(
+                "old",
+                MirrorState.MIRRORING,
+                Uuid.ZERO,
+                0,
+                true,
+                MirrorTerms.Reset.PRODUCERS,
+                1,
+                1);
     life.apply(ScriptedCluster.terms(Assignment.alone(1, 1), 1));
     assertThat(life.replica().map(Replica::leader)).isEmpty();
     cluster.passMs(2_000);

@@ -43,6 +43,10 @@ final class ScriptedSource implements Transport {
   long endOffset;
   int leaderEpoch = 70;
   int throttleMs;
+
+  /** As Kafka 2.4, it withholds a larger response and pauses the client. */
+  long quotaBytes = Long.MAX_VALUE;
+
   int maxBatches = Integer.MAX_VALUE;
   int fetches;
   boolean isDown;
@@ -129,15 +133,7 @@ final class ScriptedSource implements Transport {
       return onFetch.apply(fetch);
     }
     return switch (request) {
-      case FetchRequest fetch ->
-          new FetchResponse()
-              .throttleTimeMs(throttleMs)
-              .responses(
-                  List.of(
-                      new FetchResponse.FetchableTopicResponse()
-                          .topic("t")
-                          .topicId(fetch.topics().getFirst().topicId())
-                          .partitions(List.of(read(fetch.topics().getFirst())))));
+      case FetchRequest fetch -> fetch(fetch);
       case MetadataRequest _ ->
           new MetadataResponse()
               .clusterId(clusterId)
@@ -175,7 +171,21 @@ final class ScriptedSource implements Transport {
     };
   }
 
-  private PartitionData read(FetchRequest.FetchTopic topic) {
+  private FetchResponse fetch(FetchRequest fetch) {
+    PartitionData data = read(fetch.topics().getFirst(), fetch.maxBytes());
+    var topic =
+        new FetchResponse.FetchableTopicResponse()
+            .topic("t")
+            .topicId(fetch.topics().getFirst().topicId());
+    return data.records() != null && data.records().sizeBytes() > quotaBytes
+        ? new FetchResponse().throttleTimeMs(5_000)
+        : new FetchResponse()
+            .throttleTimeMs(throttleMs)
+            .responses(List.of(topic.partitions(List.of(data))));
+  }
+
+  private PartitionData read(FetchRequest.FetchTopic topic, int maxBytes) {
+    int[] sentBytes = {0};
     fetches++;
     FetchRequest.FetchPartition wanted = topic.partitions().getFirst();
     if (!topic.topicId().equals(topicId)) {
@@ -203,6 +213,9 @@ final class ScriptedSource implements Transport {
                 log.stream()
                     .filter(it -> RecordBatch.at(it, 0).nextOffset() > wanted.fetchOffset())
                     .limit(emptyResponses-- > 0 ? 0 : maxBatches)
+                    .takeWhile(
+                        it ->
+                            (sentBytes[0] += it.remaining()) <= Math.max(maxBytes, it.remaining()))
                     .<Outbound.Piece>map(Outbound.Bytes::new)
                     .toList()));
   }

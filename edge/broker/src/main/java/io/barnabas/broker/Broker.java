@@ -15,6 +15,7 @@ import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.broker.mirror.Failbacks;
 import io.barnabas.broker.mirror.LinkCoordinators;
+import io.barnabas.broker.mirror.Verifications;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
@@ -139,7 +140,8 @@ public final class Broker {
                 member,
                 network,
                 coordination.groups(),
-                coordination.shares().orElseThrow().coordinators()));
+                coordination.shares().orElseThrow().coordinators()),
+            new Verifications(config, member, network, coordination.groups()));
     ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination), mirrors);
     BrokerMetrics metrics =
         new BrokerMetrics(

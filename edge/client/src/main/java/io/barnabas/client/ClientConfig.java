@@ -80,7 +80,7 @@ public record ClientConfig(
 
   private static ClientSecurity security(ClientProperties properties) {
     try {
-      return ClientSecurity.from(properties.resolvedValues()::get);
+      return ClientSecurity.withPlugins(properties.resolvedValues());
     } catch (InvalidLoginException | InvalidTlsException e) {
       throw new ClientException(String.valueOf(e.getMessage()), e);
     }

@@ -2,6 +2,7 @@ package io.barnabas.plugin;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.environment.task.Stages;
 import io.barnabas.network.login.ClientCredentials;
 import io.barnabas.protocol.login.BearerClient;
 import io.barnabas.protocol.login.ClientExchange;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import javax.security.auth.Subject;
 import javax.security.auth.callback.CallbackHandler;
 import javax.security.auth.login.AppConfigurationEntry;
@@ -23,7 +25,9 @@ import org.apache.kafka.common.security.auth.SaslExtensions;
 import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.jspecify.annotations.Nullable;
 
-/** Logs this node in at others, with what its login module gets from a login callback handler. */
+/**
+ * Logs this process in at others, with what its login module gets from a login callback handler.
+ */
 final class JaasLogins extends Configuration implements ClientLogins {
   /** Of a token's life, as Kafka's default. */
   private static final double REFRESH_AFTER = 0.8;
@@ -31,14 +35,24 @@ final class JaasLogins extends Configuration implements ClientLogins {
   private final Plugin plugin;
   private final String mechanism;
   private final AppConfigurationEntry jaas;
-  private final CallbackHandler handler;
+  private final @Nullable CallbackHandler handler;
+  private final @Nullable Function<Subject, ClientLogins> exchanges;
   private CompletableFuture<Account> latest =
       CompletableFuture.failedFuture(new IllegalStateException("not logged in"));
   private volatile @Nullable Account lastGood;
 
   private record Account(ClientLogins logins, long refreshAtMs, long expiresAtMs) {}
 
-  JaasLogins(Plugin plugin, String mechanism, AppConfigurationEntry jaas, CallbackHandler handler) {
+  /**
+   * @param exchanges null where the mechanism's own client takes the credentials
+   */
+  JaasLogins(
+      Plugin plugin,
+      String mechanism,
+      AppConfigurationEntry jaas,
+      @Nullable CallbackHandler handler,
+      @Nullable Function<Subject, ClientLogins> exchanges) {
+    this.exchanges = exchanges;
     this.plugin = plugin;
     this.mechanism = mechanism;
     this.jaas = jaas;
@@ -67,12 +81,23 @@ final class JaasLogins extends Configuration implements ClientLogins {
             recovery(
                 cause ->
                     CompletableFuture.failedStage(
-                        new LoginRefusedException("The login callback handler failed", cause))));
+                        new LoginRefusedException(
+                            String.valueOf(Stages.causeOf(cause).getMessage()), cause))));
   }
 
   private Account logIn() throws LoginException {
     Subject subject = new Subject();
     new LoginContext("KafkaServer", subject, handler, this).login();
+    if (exchanges != null) {
+      long nowMs = System.currentTimeMillis();
+      long endMs =
+          subject.getPrivateCredentials(OAuthBearerToken.class).stream()
+              .mapToLong(OAuthBearerToken::lifetimeMs)
+              .min()
+              .orElse(Long.MAX_VALUE);
+      return new Account(
+          exchanges.apply(subject), nowMs + (long) ((endMs - nowMs) * REFRESH_AFTER), endMs);
+    }
     if (!mechanism.equals(SaslServers.BEARER)) {
       Map<String, String> options =
           Map.of(

@@ -105,7 +105,7 @@ public final class ListenerPlugins {
                 logins.put(
                     mechanism,
                     new JaasLogins(
-                        plugin, mechanism, jaas, handler(plugin, settings, mechanism, jaas)));
+                        plugin, mechanism, jaas, handler(plugin, settings, mechanism, jaas), null));
               });
     }
     builder =

@@ -37,7 +37,9 @@ class MirroredSchemasTest {
       assertThat(registry.register("b", avro("B")).body()).contains("42205", "is a mirror");
 
       promote(admin, registry);
-      assertThat(registry.register("b", avro("B")).id()).isEqualTo(2);
+      // The source may have given 2 just before the failover.
+      assertThat(registry.register("b", avro("B")).id()).isEqualTo(100_002);
+      assertThat(registry.register(":.other:b", avro("B")).id()).isEqualTo(100_001);
       fresh.produce(0, FOREIGN);
       assertThat(registry.register("c", avro("C")).body()).contains("another registry");
     }
@@ -61,9 +63,11 @@ class MirroredSchemasTest {
       assertThat(first.get("/subjects").text()).isEqualTo("['a','lost']");
       back.run("link", new MirrorCommand.Failback(List.of()));
       await(() -> first.get("/subjects").text().equals("['a','b']"));
-      assertThat(first.get("/schemas/ids/2").text()).isEqualTo(second.get("/schemas/ids/2").text());
+      assertThat(first.get("/schemas/ids/2").status()).isEqualTo(404);
+      assertThat(first.get("/schemas/ids/100002").text())
+          .isEqualTo(second.get("/schemas/ids/100002").text());
       promote(back, first);
-      assertThat(first.register("c", avro("C")).id()).isEqualTo(3);
+      assertThat(first.register("c", avro("C")).id()).isEqualTo(200_003);
     }
   }
 

@@ -162,7 +162,8 @@ public final class LogAppender {
   private CompletionStage<AppendResult> enqueue(
       ByteBuffer batches, AppendSummary summary, long appendTimeMs, AppendOrigin origin) {
     LogConfig.Segments limits = state.config().segments();
-    if (summary.sizeBytes() > limits.bytes()) {
+    // A copy must take what was written under a larger segment.bytes. It gets a segment of its own.
+    if (summary.sizeBytes() > limits.bytes() && origin != AppendOrigin.REPLICATION) {
       throw new LogException.AppendTooLarge(summary.sizeBytes(), limits.bytes());
     }
     Segment active = state.segments().active();

@@ -115,7 +115,9 @@ public final class LinkChange {
     for (String key : command.remove()) {
       wanted.remove(LinkChecks.checkSetting(key, "") ? key : IGNORED.at(key).name());
     }
-    command.set().forEach(this::set);
+    Map<String, String> settings = new TreeMap<>(command.set());
+    String source = settings.remove(LinkSettings.SOURCE_CLUSTER_ID);
+    settings.forEach(this::set);
     MirrorLink next = new MirrorLink(name, wanted);
     boolean isMoved =
         !old.list(LinkSettings.BOOTSTRAP_SERVERS).equals(next.list(LinkSettings.BOOTSTRAP_SERVERS));
@@ -130,6 +132,9 @@ public final class LinkChange {
     }
     if (isMoved && MirrorTopic.all(image, name).isEmpty()) {
       SOURCE.write(wanted, "");
+    }
+    if (source != null) {
+      SOURCE.write(wanted, checkedId(source.strip()));
     }
     forgetDeleted(next.chosenTopics().negate());
     return revised();
@@ -182,10 +187,7 @@ public final class LinkChange {
 
   public List<Message> pin(MirrorCommand.Pin command) {
     MirrorLink link = existing();
-    String id = command.sourceClusterId();
-    LinkChecks.require(
-        !id.isEmpty() && id.length() <= 255,
-        "The source's cluster id must have 1 to 255 characters.");
+    String id = checkedId(command.sourceClusterId());
     if (!id.equals(link.sourceClusterId())) {
       if (link.revision() != command.linkRevision()) {
         throw new RefusedException(
@@ -200,6 +202,13 @@ public final class LinkChange {
       SOURCE.write(wanted, id);
     }
     return records();
+  }
+
+  private static String checkedId(String id) {
+    LinkChecks.require(
+        !id.isEmpty() && id.length() <= 255,
+        "The source's cluster id must have 1 to 255 characters.");
+    return id;
   }
 
   public List<Message> noteAcls(MirrorCommand.NoteAcls command) {

@@ -14,7 +14,6 @@ import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
@@ -62,9 +61,14 @@ final class LinkChecks {
     require(
         !ConfigProviders.hasPlaceholder(key, value),
         key + ": brokers resolve no config providers for a mirror.");
-    Optional<String> plugin = SecurityPlugins.refusal(key, value);
-    require(plugin.isEmpty(), plugin.orElse(""));
+    requireNoPlugin(key, value);
     return true;
+  }
+
+  private static void requireNoPlugin(String key, String value) {
+    require(
+        SecurityPlugins.refusal(key, value).isEmpty(),
+        "Only the brokers' operator may choose a plugin, as " + key + " does." + USE_FILE);
   }
 
   static void check(MirrorLink link, boolean isInZooKeeper) {
@@ -114,6 +118,7 @@ final class LinkChecks {
               + " or other security settings, not both: "
               + settings.keySet());
     }
+    settings.forEach(LinkChecks::requireNoPlugin);
     for (String key : settings.keySet()) {
       require(
           !key.equals("ssl.keystore.location"),
@@ -129,7 +134,7 @@ final class LinkChecks {
     if (protocol.startsWith("SASL")) {
       require(
           settings.getOrDefault("sasl.mechanism", "").matches("PLAIN|SCRAM-SHA-(256|512)"),
-          "sasl.mechanism must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512. GSSAPI and OAUTHBEARER use the brokers' files and network."
+          "sasl.mechanism must be PLAIN, SCRAM-SHA-256 or SCRAM-SHA-512. Others use the brokers' files, network or plugins."
               + USE_FILE);
       require(!settings.getOrDefault(JAAS, "").isBlank(), protocol + " needs " + JAAS + ".");
       try {

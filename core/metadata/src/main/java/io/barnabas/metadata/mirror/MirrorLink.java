@@ -64,7 +64,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
         : Optional.empty();
   }
 
-  static RefusedException unknown(String name) {
+  public static RefusedException unknown(String name) {
     return new RefusedException(ErrorCode.RESOURCE_NOT_FOUND, "No mirror is named " + name + ".");
   }
 
@@ -145,7 +145,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
   }
 
   /** The topics that its settings ask for, deleted ones too. */
-  Predicate<String> chosenTopics() {
+  public Predicate<String> chosenTopics() {
     return new NameFilter(list(LinkSettings.TOPICS_INCLUDE), list(LinkSettings.TOPICS_EXCLUDE))
         .or(it -> copiesSchemas() && it.equals("_schemas"));
   }

@@ -8,6 +8,7 @@ import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -39,6 +40,19 @@ public final class NameFilter implements Predicate<String> {
     return included.names.stream().filter(this).toList();
   }
 
+  /**
+   * As {@link #names}, with those that no topic could have: an entry without a wildcard, or one
+   * between {@code \\Q} and {@code \\E}.
+   */
+  public List<String> literals() {
+    return included.literals.stream().filter(this).toList();
+  }
+
+  /** Whether more than {@link #literals} may match. */
+  public boolean hasWildcards() {
+    return included.hasWildcards;
+  }
+
   /** Whether more than {@link #names} may match. */
   public boolean hasPatterns() {
     return !included.patterns.isEmpty();
@@ -50,9 +64,24 @@ public final class NameFilter implements Predicate<String> {
         .allMatch(it -> (it < 128 && Character.isLetterOrDigit(it)) || "._-".indexOf(it) >= 0);
   }
 
-  private record Entries(Set<String> names, List<Pattern> patterns) {
+  private static Optional<String> literalOf(String entry) {
+    if (entry.startsWith("\\Q") && entry.indexOf("\\E") == entry.length() - 2) {
+      return Optional.of(entry.substring(2, entry.length() - 2));
+    }
+    return Optional.of(entry)
+        .filter(it -> !it.endsWith("$") && it.chars().noneMatch(c -> "*+?[(|{\\^".indexOf(c) >= 0));
+  }
+
+  private record Entries(
+      Set<String> names, Set<String> literals, List<Pattern> patterns, boolean hasWildcards) {
     static Entries of(Collection<String> texts) {
-      var entries = new Entries(new TreeSet<>(), new ArrayList<>());
+      List<String> literals = texts.stream().flatMap(it -> literalOf(it).stream()).toList();
+      var entries =
+          new Entries(
+              new TreeSet<>(),
+              new TreeSet<>(literals),
+              new ArrayList<>(),
+              literals.size() < texts.size());
       long size = 0;
       for (String text : texts) {
         if (isName(text)) {
@@ -73,7 +102,7 @@ public final class NameFilter implements Predicate<String> {
     }
 
     boolean match(String name) {
-      return names.contains(name) || patterns.stream().anyMatch(it -> it.matches(name));
+      return literals.contains(name) || patterns.stream().anyMatch(it -> it.matches(name));
     }
   }
 

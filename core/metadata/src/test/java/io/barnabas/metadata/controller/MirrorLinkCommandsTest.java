@@ -63,8 +63,8 @@ class MirrorLinkCommandsTest extends MirrorFixture {
       ssl.key.password=${file:broker.properties:s3cr3t} | no config providers
       ssl.keystore.location=broker.pem | key file on the brokers
       sasl.oauthbearer.token.endpoint.url=file:token | mirror.config.dir
-      sasl.client.callback.handler.class=com.acme.Own | no plugin
-      security.protocol=SASL_SSL | GSSAPI and OAUTHBEARER
+      sasl.client.callback.handler.class=com.acme.Own | choose a plugin
+      security.protocol=SASL_SSL | Others use
       security.protocol=SASL_SSL & sasl.mechanism=PLAIN | needs sasl.jaas.config
       security.protocol=SASL_SSL & sasl.mechanism=PLAIN & sasl.jaas.config=s3cr3t s3cr3t | be read
       mirror.security.file=../server.properties | without a path

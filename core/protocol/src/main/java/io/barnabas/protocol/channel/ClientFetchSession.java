@@ -11,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 
 /**
@@ -81,11 +82,7 @@ public final class ClientFetchSession {
   public FetchRequest fill(FetchRequest request) {
     List<FetchTopic> topics = new ArrayList<>();
     for (Key key : isOpen() ? changed : wanted.keySet()) {
-      if (topics.isEmpty() || !key.isOf(topics.getLast().topicId(), topics.getLast().topic())) {
-        topics.add(
-            new FetchTopic().topicId(key.topicId).topic(key.topic).partitions(new ArrayList<>()));
-      }
-      topics.getLast().partitions().add(wanted.get(key));
+      Fetches.add(topics, key.topicId, key.topic, Objects.requireNonNull(wanted.get(key)));
     }
     changed = new LinkedHashSet<>();
     if (!forgotten.isEmpty()) {

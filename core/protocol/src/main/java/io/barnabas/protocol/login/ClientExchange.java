@@ -1,5 +1,9 @@
 package io.barnabas.protocol.login;
 
+import io.barnabas.environment.Internal;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
 /** One login as the client sees it. */
 public interface ClientExchange {
   /** The SASL mechanism, as the handshake names it. */
@@ -14,6 +18,12 @@ public interface ClientExchange {
    * @throws LoginRefusedException if the server is not who it says it is
    */
   byte[] answer(byte[] token) throws LoginRefusedException;
+
+  /** As {@link #answer}. A plugin's completes on a thread of its own. */
+  @Internal
+  default CompletionStage<byte[]> answerLater(byte[] token) throws LoginRefusedException {
+    return CompletableFuture.completedStage(answer(token));
+  }
 
   /** Whether the server's last token was the end. */
   boolean isComplete();

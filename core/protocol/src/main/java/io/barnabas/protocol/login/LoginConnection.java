@@ -23,6 +23,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -155,14 +156,29 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
         check(step.errorCode(), step.errorMessage());
         byte[] token = new byte[step.authBytes().remaining()];
         step.authBytes().get(token);
-        byte[] next = current.answer(token);
-        if (current.isComplete()) {
-          onLoggedIn(step.sessionLifetimeMs());
+        CompletableFuture<byte[]> next = current.answerLater(token).toCompletableFuture();
+        long lifetimeMs = step.sessionLifetimeMs();
+        if (next.isDone()) {
+          onAnswered(current, next, lifetimeMs);
         } else {
-          sendToken(next);
+          Stages.whenDone(
+              next, (bytes, failure) -> shard.execute(() -> onAnswered(current, next, lifetimeMs)));
         }
       }
       default -> throw new LoginRefusedException("A response is out of order");
+    }
+  }
+
+  private void onAnswered(ClientExchange current, CompletableFuture<byte[]> next, long lifetimeMs) {
+    if (tasks.isClosed()) {
+      return;
+    }
+    if (next.isCompletedExceptionally()) {
+      fail(next.exceptionNow());
+    } else if (current.isComplete()) {
+      onLoggedIn(lifetimeMs);
+    } else {
+      sendToken(next.resultNow());
     }
   }
 

@@ -17,6 +17,9 @@ public final class LinkSettings {
   public static final String SYNC_INTERVAL_MS = "mirror.sync.interval.ms";
   public static final String THROTTLE = "mirror.throttle.bytes.per.second";
 
+  /** An alteration with it accepts a source that was restored under another id. It is not kept. */
+  public static final String SOURCE_CLUSTER_ID = "mirror.source.cluster.id";
+
   /** Names a file in each broker's {@code mirror.config.dir} that has the security settings. */
   public static final String SECURITY_FILE = "mirror.security.file";
 

@@ -24,11 +24,11 @@ public record MirrorOrigin(String link, Uuid sourceTopicId) {
     return topic.unknownTaggedFields().stream()
         .filter(it -> it.tag() == TAG)
         .findFirst()
-        .map(it -> RecordCodec.decode(it.bytes(), MirrorOrigin.class, Long.MAX_VALUE));
+        .map(it -> SizedFields.decode(it.bytes(), 0, MirrorCodec::readMirrorOrigin));
   }
 
   public CreatableTopic addTo(CreatableTopic topic) {
-    return topic.unknownTaggedFields(
-        List.of(new RawTaggedField(TAG, ByteBuffer.wrap(RecordCodec.encode(this)))));
+    byte[] bytes = SizedFields.encode(out -> MirrorCodec.writeMirrorOrigin(out, this));
+    return topic.unknownTaggedFields(List.of(new RawTaggedField(TAG, ByteBuffer.wrap(bytes))));
   }
 }

@@ -23,7 +23,22 @@ public record MirrorProgress(
     long lagMs,
     long copiedBytes,
     int openTransactions,
-    String problem) {
+    String problem,
+    Gaps gaps) {
+
+  /**
+   * What the source had deleted before this leader could copy it.
+   *
+   * @param lastToOffset exclusive
+   */
+  public record Gaps(long offsets, long lastFromOffset, long lastToOffset) {
+    public static final Gaps NONE = new Gaps(0, -1, -1);
+
+    public Gaps and(long fromOffset, long toOffset) {
+      return new Gaps(offsets + toOffset - fromOffset, fromOffset, toOffset);
+    }
+  }
+
   public enum Phase {
     /** It is not known yet whether the source's log continues this one. */
     CHECKING,

@@ -15,14 +15,16 @@ import java.nio.ByteBuffer;
 import java.util.Base64;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries commands in IncrementalAlterConfigs and descriptions in DescribeConfigs. The resource is
- * the link, and the values are pieces of one Base64 text.
+ * Carries commands in IncrementalAlterConfigs, and descriptions and questions in DescribeConfigs.
+ * The resource is the link, and the values are pieces of one Base64 text.
  */
 public final class MirrorWire {
   /** Kafka's resource types are powers of two. */
@@ -31,13 +33,19 @@ public final class MirrorWire {
   public static final String ALL_LINKS = "";
 
   private static final int OFFSET_TAG = 10_001;
+  private static final String DESCRIPTION = "description";
+
+  /** Begins the first key of a request with a question. No part of a description does. */
+  private static final String QUESTION = "?";
+
   private static final int PIECE_CHARS = 32_000;
   private static final int MAX_COMMAND_ELEMENTS = 1_000_000;
 
   private MirrorWire() {}
 
   public static IncrementalAlterConfigsRequest request(String link, MirrorCommand command) {
-    String kind = command.getClass().getSimpleName();
+    SizedFields out = new SizedFields();
+    String kind = MirrorCodec.write(out, command);
     return new IncrementalAlterConfigsRequest()
         .resources(
             List.of(
@@ -45,7 +53,7 @@ public final class MirrorWire {
                     .resourceType(RESOURCE_TYPE)
                     .resourceName(link)
                     .configs(
-                        pieces(command)
+                        pieces(out.written())
                             .map(it -> new AlterableConfig().name(kind).value(it))
                             .toList())));
   }
@@ -53,31 +61,23 @@ public final class MirrorWire {
   /** Throws {@link RefusedException} if the resource holds none. */
   public static MirrorCommand command(AlterConfigsResource resource) {
     String kind = resource.configs().isEmpty() ? "" : resource.configs().getFirst().name();
-    Class<?> type =
-        Stream.of(MirrorCommand.class.getPermittedSubclasses())
-            .filter(it -> it.getSimpleName().equals(kind))
-            .findAny()
-            .orElseThrow(RecordCodec::malformed);
-    return (MirrorCommand)
-        RecordCodec.decode(
-            join(resource.configs().stream().map(AlterableConfig::value)),
-            type,
-            MAX_COMMAND_ELEMENTS);
+    return SizedFields.decode(
+        join(resource.configs().stream().map(AlterableConfig::value)),
+        MAX_COMMAND_ELEMENTS,
+        in -> MirrorCodec.readMirrorCommand(in, kind));
   }
 
   /** Throws {@link RefusedException} if the command was refused. */
   public static void check(IncrementalAlterConfigsResponse response) {
     var result = only(response.responses());
-    check(result.errorCode(), result.errorMessage());
+    // A controller that knows the resource type notes an offset in every response.
+    check(result.errorCode(), result.errorMessage(), offsetIn(response) >= 0);
   }
 
-  private static void check(short code, @Nullable String message) {
+  private static void check(short code, @Nullable String message, boolean knowsMirroring) {
     ErrorCode error =
         Objects.requireNonNullElse(ErrorCode.forCode(code), ErrorCode.UNKNOWN_SERVER_ERROR);
-    if (error == ErrorCode.INVALID_REQUEST
-        && (message == null
-            || message.contains("resource type")
-            || message.contains("request being malformed"))) {
+    if (error == ErrorCode.INVALID_REQUEST && !knowsMirroring) {
       throw new RefusedException(
           ErrorCode.UNSUPPORTED_VERSION,
           "This node runs Apache Kafka, or a Barnabas without mirroring.");
@@ -94,36 +94,91 @@ public final class MirrorWire {
    * @param parts none for all
    */
   public static DescribeConfigsRequest describe(String link, MirrorDescription.Part... parts) {
+    return request(link, Stream.of(parts).map(Enum::name));
+  }
+
+  private static DescribeConfigsRequest request(String link, Stream<String> keys) {
     return new DescribeConfigsRequest()
         .resources(
             List.of(
                 new DescribeConfigsResource()
                     .resourceType(RESOURCE_TYPE)
                     .resourceName(link)
-                    .configurationKeys(Stream.of(parts).map(Enum::name).toList())));
+                    .configurationKeys(keys.toList())));
   }
 
   public static List<DescribeConfigsResourceResult> entries(MirrorDescription description) {
-    return pieces(description)
-        .map(it -> new DescribeConfigsResourceResult().name("description").value(it).readOnly(true))
+    return entries(
+        DESCRIPTION,
+        SizedFields.encode(out -> MirrorCodec.writeMirrorDescription(out, description)));
+  }
+
+  public static List<DescribeConfigsResourceResult> entries(MirrorAnswer answer) {
+    SizedFields out = new SizedFields();
+    return entries(MirrorCodec.write(out, answer), out.written());
+  }
+
+  private static List<DescribeConfigsResourceResult> entries(String name, byte[] bytes) {
+    return pieces(bytes)
+        .map(it -> new DescribeConfigsResourceResult().name(name).value(it).readOnly(true))
         .toList();
   }
 
   /** Throws {@link RefusedException} if the request was refused. */
   public static MirrorDescription description(DescribeConfigsResponse response) {
+    return decode(response, (in, name) -> MirrorCodec.readMirrorDescription(in));
+  }
+
+  public static DescribeConfigsRequest ask(String link, MirrorQuestion question) {
+    SizedFields out = new SizedFields();
+    String kind = MirrorCodec.write(out, question);
+    return request(link, Stream.concat(Stream.of(QUESTION + kind), pieces(out.written())));
+  }
+
+  /** Empty if the resource asks for a description. */
+  public static Optional<MirrorQuestion> question(DescribeConfigsResource resource) {
+    List<String> keys = resource.configurationKeys();
+    if (keys == null || keys.isEmpty() || !keys.getFirst().startsWith(QUESTION)) {
+      return Optional.empty();
+    }
+    String kind = keys.getFirst().substring(QUESTION.length());
+    return Optional.of(
+        SizedFields.decode(
+            join(keys.stream().skip(1)),
+            MAX_COMMAND_ELEMENTS,
+            in -> MirrorCodec.readMirrorQuestion(in, kind)));
+  }
+
+  /** Throws {@link RefusedException} if the question was refused. */
+  public static <A extends MirrorAnswer> A answer(DescribeConfigsResponse response, Class<A> type) {
+    return decode(
+        response,
+        (in, name) -> {
+          if (name.equals(DESCRIPTION)) {
+            throw new RefusedException(
+                ErrorCode.UNSUPPORTED_VERSION,
+                "A broker runs Barnabas 0.3.0, which can't compare clusters. Upgrade it.");
+          }
+          return type.cast(MirrorCodec.readMirrorAnswer(in, name));
+        });
+  }
+
+  private static <T> T decode(
+      DescribeConfigsResponse response, BiFunction<SizedFields, String, T> reader) {
     var result = only(response.results());
-    check(result.errorCode(), result.errorMessage());
-    return RecordCodec.decode(
+    check(result.errorCode(), result.errorMessage(), false);
+    return SizedFields.decode(
         join(result.configs().stream().map(DescribeConfigsResourceResult::value)),
-        MirrorDescription.class,
-        Long.MAX_VALUE);
+        Long.MAX_VALUE,
+        in ->
+            reader.apply(in, result.configs().isEmpty() ? "" : result.configs().getFirst().name()));
   }
 
   /** Has the response to a command tell the metadata offset that includes its effect. */
   public static void noteOffset(IncrementalAlterConfigsResponse response, long offset) {
     if (response.responses().stream().anyMatch(it -> it.resourceType() == RESOURCE_TYPE)) {
       response.unknownTaggedFields(
-          List.of(new RawTaggedField(OFFSET_TAG, ByteBuffer.wrap(RecordCodec.encode(offset)))));
+          List.of(new RawTaggedField(OFFSET_TAG, ByteBuffer.allocate(8).putLong(0, offset))));
     }
   }
 
@@ -131,31 +186,31 @@ public final class MirrorWire {
   public static long offsetIn(IncrementalAlterConfigsResponse response) {
     return response.unknownTaggedFields().stream()
         .filter(it -> it.tag() == OFFSET_TAG)
-        .map(it -> RecordCodec.decode(it.bytes(), Long.class, 1))
+        .map(it -> SizedFields.decode(it.bytes(), 0, SizedFields::readLong))
         .findAny()
         .orElse(-1L);
   }
 
   private static <T> T only(List<T> results) {
     if (results.size() != 1) {
-      throw RecordCodec.malformed();
+      throw SizedFields.malformed();
     }
     return results.getFirst();
   }
 
-  private static Stream<String> pieces(Object value) {
-    String text = Base64.getEncoder().encodeToString(RecordCodec.encode(value));
+  private static Stream<String> pieces(byte[] bytes) {
+    String text = Base64.getEncoder().encodeToString(bytes);
     return IntStream.iterate(0, at -> at < text.length(), at -> at + PIECE_CHARS)
         .mapToObj(at -> text.substring(at, Math.min(text.length(), at + PIECE_CHARS)));
   }
 
-  private static ByteBuffer join(Stream<@Nullable String> pieces) {
+  private static ByteBuffer join(Stream<? extends @Nullable String> pieces) {
     try {
       return ByteBuffer.wrap(
           Base64.getDecoder()
               .decode(pieces.filter(Objects::nonNull).collect(Collectors.joining())));
     } catch (IllegalArgumentException e) {
-      throw RecordCodec.malformed();
+      throw SizedFields.malformed();
     }
   }
 }

@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorCommand.Alter;
 import io.barnabas.protocol.mirror.MirrorCommand.Change;
@@ -40,34 +42,69 @@ class MirrorWireTest {
     }
   }
 
+  private static byte[] encoded(MirrorCommand command) {
+    return SizedFields.encode(out -> MirrorCodec.write(out, command));
+  }
+
+  private static MirrorCommand decoded(ByteBuffer bytes, String name, int maxElements) {
+    return SizedFields.decode(bytes, maxElements, in -> MirrorCodec.readMirrorCommand(in, name));
+  }
+
   @Test
   void theFormatIsFixedAndLaterComponentsAreSkipped() {
     String fields = "0000000000000007" + "0000000161";
-    assertThat(HexFormat.of().formatHex(RecordCodec.encode(new Pin(7, "a"))))
-        .isEqualTo("0000000d" + fields);
+    assertThat(HexFormat.of().formatHex(encoded(new Pin(7, "a")))).isEqualTo("0000000d" + fields);
     assertThat(
-            RecordCodec.decode(
-                ByteBuffer.wrap(HexFormat.of().parseHex("0000000e" + fields + "01")), Pin.class, 9))
+            decoded(ByteBuffer.wrap(HexFormat.of().parseHex("0000000e" + fields + "01")), "Pin", 9))
         .isEqualTo(new Pin(7, "a"));
   }
 
   @Test
   void damagedInputIsRefusedOrDiffers() {
-    byte[] whole = RecordCodec.encode(CUT);
-    assertThatThrownBy(() -> RecordCodec.decode(ByteBuffer.wrap(whole), Cut.class, 5))
+    byte[] whole = encoded(CUT);
+    assertThatThrownBy(() -> decoded(ByteBuffer.wrap(whole), "Cut", 1))
         .hasMessageContaining("too large");
+    assertThatThrownBy(() -> decoded(ByteBuffer.wrap(whole), "Later", 99))
+        .hasMessageContaining("later release");
     for (int at = 0; at < whole.length; at++) {
       ByteBuffer part = ByteBuffer.wrap(whole, 0, at);
-      assertThatThrownBy(() -> RecordCodec.decode(part, Cut.class, 99))
-          .isInstanceOf(RefusedException.class);
+      assertThatThrownBy(() -> decoded(part, "Cut", 99)).isInstanceOf(RefusedException.class);
       try {
-        assertThat(
-                RecordCodec.decode(
-                    ByteBuffer.wrap(whole.clone()).put(at, (byte) -1), Cut.class, 99))
+        assertThat(decoded(ByteBuffer.wrap(whole.clone()).put(at, (byte) -1), "Cut", 99))
             .isNotEqualTo(CUT);
       } catch (RefusedException e) {
         assertThat(e.error()).isEqualTo(ErrorCode.INVALID_REQUEST);
       }
     }
+  }
+
+  @Test
+  void aNodeWithoutMirroringIsToldByWhatItsResponseLacksAndNotByItsWords() {
+    var refusal =
+        new IncrementalAlterConfigsResponse.AlterConfigsResourceResponse()
+            .resourceType(MirrorWire.RESOURCE_TYPE)
+            .errorCode(ErrorCode.INVALID_REQUEST.code());
+    var response = new IncrementalAlterConfigsResponse().responses(List.of(refusal));
+
+    refusal.errorMessage("Unbekannter Typ");
+    assertThatThrownBy(() -> MirrorWire.check(response)).hasMessageContaining("without mirroring");
+    refusal.errorMessage("No topic is named resource type");
+    MirrorWire.noteOffset(response, 7);
+    assertThatThrownBy(() -> MirrorWire.check(response))
+        .hasMessage("No topic is named resource type");
+  }
+
+  @Test
+  void aBrokerThatTakesAQuestionForADescriptionGivesNoAnswer() {
+    var empty = new MirrorDescription(List.of(), List.of(), List.of(), List.of());
+    var result =
+        new DescribeConfigsResponse.DescribeConfigsResult().configs(MirrorWire.entries(empty));
+
+    assertThatThrownBy(
+            () ->
+                MirrorWire.answer(
+                    new DescribeConfigsResponse().results(List.of(result)),
+                    MirrorAnswer.Compared.class))
+        .hasMessageContaining("0.3.0");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
+import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
@@ -20,6 +21,7 @@ import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.Reader;
 import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -72,9 +74,12 @@ class ReleasedMirrorWireTest {
           List.of(new LinkDescription("a", 1, Map.of("b", "c"), List.of("d"), "e", List.of("f"))),
           Stream.of(MirrorState.values()).map(ReleasedMirrorWireTest::topic).toList(),
           Stream.of(Phase.values())
-              .map(it -> new MirrorProgress("a", 1, 2, it, 3, 4, 5, 6, 7, 8, 9, "b"))
+              .map(
+                  it ->
+                      new MirrorProgress(
+                          "a", 1, 2, it, 3, 4, 5, 6, 7, 8, 9, "b", MirrorProgress.Gaps.NONE))
               .toList(),
-          List.of(new LinkReport("a", 1, 2, "b", List.of("c"), List.of("d"))));
+          List.of(new LinkReport("a", 1, 2, "b", List.of("c"), List.of("d"), List.of())));
 
   private final Properties released = new Properties();
 
@@ -126,11 +131,34 @@ class ReleasedMirrorWireTest {
   /** The released tool refuses a description with a state or a phase that it does not know. */
   @Test
   void aDescriptionWithEveryStateAndPhase() {
-    var entries = MirrorWire.entries(DESCRIPTION);
-    assertThat(entries).map(it -> it.value()).containsExactly(released.getProperty("description"));
-    var result = new DescribeConfigsResult().configs(entries);
+    var theirs =
+        new DescribeConfigsResourceResult()
+            .name("description")
+            .value(released.getProperty("description"));
+    var result = new DescribeConfigsResult().configs(List.of(theirs));
     assertThat(MirrorWire.description(new DescribeConfigsResponse().results(List.of(result))))
         .isEqualTo(DESCRIPTION);
+
+    ByteBuffer ours =
+        ByteBuffer.wrap(
+            Base64.getDecoder().decode(MirrorWire.entries(DESCRIPTION).getFirst().value()));
+    ByteBuffer expected = ByteBuffer.wrap(Base64.getDecoder().decode(theirs.value()));
+    ours.getInt();
+    expected.getInt();
+    // That tool skips what is appended to a record: each of its four lists has the same beginnings.
+    for (int list = 0; list < 4; list++) {
+      int count = expected.getInt();
+      assertThat(ours.getInt()).isEqualTo(count);
+      for (int element = 0; element < count; element++) {
+        assertThat(sized(ours)).startsWith(sized(expected));
+      }
+    }
+  }
+
+  private static byte[] sized(ByteBuffer in) {
+    byte[] bytes = new byte[in.getInt()];
+    in.get(bytes);
+    return bytes;
   }
 
   @Test

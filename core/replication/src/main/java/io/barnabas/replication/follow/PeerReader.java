@@ -5,9 +5,9 @@ import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
-import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchRequest.ReplicaState;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
@@ -17,7 +17,6 @@ import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.remote.Permits;
 import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -77,16 +76,11 @@ final class PeerReader {
           new RequestChannel(
               shard, transport, address, ChannelSettings.of("broker-" + brokers.self()));
     }
-    FetchTopic topic =
-        new FetchTopic()
-            .topicId(wanted.key().topicId())
-            .partitions(List.of(wanted.upTo(settings.partitionMaxBytes()).toWire()));
     FetchRequest request =
-        new FetchRequest()
+        Fetches.of(wanted.key().topicId(), "", wanted.upTo(settings.partitionMaxBytes()).toWire())
             .replicaState(
                 new ReplicaState().replicaId(reader.brokerId()).replicaEpoch(reader.brokerEpoch()))
-            .maxBytes(settings.maxBytes())
-            .topics(List.of(topic));
+            .maxBytes(settings.maxBytes());
     return channel
         .ask(request, FetchResponse.class, settings.timeoutMs())
         .thenApply(response -> response.responses().getFirst().partitions().getFirst());

@@ -34,6 +34,11 @@ final class LinkFetchers {
   private static final Logger LOG = LoggerFactory.getLogger(LinkFetchers.class);
   private static final long TICK_MS = 500;
   private static final long SOON_MS = 40;
+
+  /** Without a batch for a partition that is behind. Where others get some, it waits its turn. */
+  private static final long STALL_MS = 30_000;
+
+  private static final long TURN_MS = 300_000;
   private static final long MAX_METADATA_AGE_NS = 30_000_000_000L;
 
   private final Shard shard;
@@ -48,6 +53,8 @@ final class LinkFetchers {
   private boolean isStale;
   private long refreshedNs;
   private boolean hasProblem;
+  private long copiedBytes;
+  private long busyUntilNs = Long.MIN_VALUE;
 
   private static final class Place {
     @Nullable SourceFetcher fetcher;
@@ -134,13 +141,25 @@ final class LinkFetchers {
     for (SourceFetcher fetcher : fetchers.values()) {
       isStale |= fetcher.checkSilence();
     }
-    Defects.guardEach(List.copyOf(places.keySet()), PartitionMirror::maintain);
+    long patienceMs = isBusy() ? TURN_MS : STALL_MS;
+    Defects.guardEach(List.copyOf(places.keySet()), it -> it.maintain(patienceMs));
     logProblem();
     if (!refreshes.isActive()) {
       refreshes.runNow();
     }
     return CompletableFuture.completedStage(
         isSettled ? SourceFetcher.idlePauseMs(places.size()) : TICK_MS);
+  }
+
+  /** Whether the link has copied lately, or waits for its own throttle. */
+  private boolean isBusy() {
+    long nowNs = shard.clock().monotonicNs();
+    long bytes = places.keySet().stream().mapToLong(PartitionMirror::copiedBytes).sum();
+    if (bytes > copiedBytes || !link.limit().admits(nowNs)) {
+      busyUntilNs = nowNs + STALL_MS * 1_000_000;
+    }
+    copiedBytes = bytes;
+    return nowNs < busyUntilNs;
   }
 
   /** Once for each outage, not for each partition. */

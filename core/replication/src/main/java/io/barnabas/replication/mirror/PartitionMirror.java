@@ -7,6 +7,7 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
@@ -18,11 +19,20 @@ import io.barnabas.replication.MirrorLog;
 import io.barnabas.replication.MirrorTerms;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
+import io.barnabas.replication.mirror.CopyState.Comparing;
+import io.barnabas.replication.mirror.CopyState.Copying;
+import io.barnabas.replication.mirror.CopyState.Fetching;
+import io.barnabas.replication.mirror.CopyState.Loading;
+import io.barnabas.replication.mirror.CopyState.Measuring;
+import io.barnabas.replication.mirror.CopyState.Sealing;
+import io.barnabas.replication.mirror.CopyState.Tail;
+import io.barnabas.replication.mirror.CopyState.Unread;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Future;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,52 +49,25 @@ import org.slf4j.LoggerFactory;
 final class PartitionMirror {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionMirror.class);
 
-  /** How far the source's log is known to continue this one. Any error leads back to the first. */
-  private enum Check {
-    /** Asks for the last batch again. */
-    COMPARING,
-    /** Asks at the copy's end, which is out of range only if the source's log is shorter. */
-    MEASURING,
-    VERIFIED,
-    /** Verified, and batches were appended since. */
-    EXTENDED
-  }
-
   private final MirrorLog target;
   private final SourceContact contact;
   private final Setbacks setbacks;
   private MirrorTerms terms;
-  private Check check = Check.COMPARING;
-
-  /**
-   * Null where the log has none on this disk. It holds while the log ends at {@link
-   * #knownEndOffset}.
-   */
-  private @Nullable LastBatch last;
-
-  private long knownEndOffset = -1;
-  private boolean isLoading;
-
-  /** The source's epoch of the last batch; -1 if unknown. */
-  private int sourceEpoch = -1;
-
-  /** Beyond the log's end only while the copy may still choose its first offset. */
-  private long sourceStartOffset;
+  private CopyState state = new Unread();
 
   /** The source's start when its log last continued this one. It holds after fetching ends. */
   private long verifiedStartOffset;
-
-  /** The log's end at the first response. A failed write can take that choice back. */
-  private long begunAtOffset = Long.MAX_VALUE;
 
   /** Of the source's leader that is asked, and of the latest whose log continued this one. */
   private int askedEpoch = -1;
 
   private int verifiedEpoch = -1;
 
-  private boolean needsResponse = true;
+  /** The state that the last response left. A session may leave the partition out only in that. */
+  private @Nullable CopyState answered;
+
   private long copiedBytes;
-  private @Nullable CompletableFuture<Void> sealing;
+  private Gaps gaps = Gaps.NONE;
 
   PartitionMirror(MirrorLog target, MirrorTerms terms, Clock clock) {
     this.target = target;
@@ -109,13 +92,10 @@ final class PartitionMirror {
     return log().config().retention().compact();
   }
 
-  private boolean isVerified() {
-    return check == Check.VERIFIED || check == Check.EXTENDED;
-  }
-
   void update(MirrorTerms next) {
     if (next.isFetching() != terms.isFetching()) {
       setbacks.clearProblem();
+      contact.onProgress();
     }
     terms = next;
   }
@@ -126,8 +106,9 @@ final class PartitionMirror {
   }
 
   /** Whether a session must not leave it out of a response as unchanged. */
+  @SuppressWarnings("ReferenceEquality") // an equal state after an error needs a response too
   boolean needsResponse() {
-    return needsResponse;
+    return state != answered;
   }
 
   /** What is to be fetched; null while there is a reason to wait. */
@@ -135,28 +116,31 @@ final class PartitionMirror {
     if (!isDue() || !canAppend()) {
       return null;
     }
-    if (knownEndOffset != log().logEndOffset()) {
-      loadLast();
-    }
-    if (knownEndOffset != log().logEndOffset()) {
-      return null;
-    }
     boolean hasId = !key.topicId().equals(Uuid.ZERO);
-    if ((!hasId || sourceLeaderEpoch < 0)
-        && check == Check.EXTENDED
+    if (fetching() == null) {
+      loadLast();
+    } else if ((!hasId || sourceLeaderEpoch < 0)
+        && state instanceof Copying copying
+        && copying.isExtended()
         && contact.ageMs() > Setbacks.GRACE_MS) {
       doubt(); // no error would tell what has happened meanwhile
     }
+    Fetching now = fetching();
+    if (now == null) {
+      return null;
+    }
     // Compaction may have removed the last batch; then only its epoch tells.
-    int lastEpoch = !isVerified() && hasId && isCompacted() ? sourceEpoch : -1;
+    boolean asksEpoch = !(now instanceof Copying) && hasId && isCompacted();
     askedEpoch = sourceLeaderEpoch;
-    return new FetchPartition(key, sourceLeaderEpoch, position(), lastEpoch, -1, maxBytes);
+    int lastEpoch = asksEpoch ? now.tail().sourceEpoch() : -1;
+    return new FetchPartition(key, sourceLeaderEpoch, now.fetchOffset(), lastEpoch, -1, maxBytes);
   }
 
-  private long position() {
-    return Math.max(
-        sourceStartOffset,
-        check == Check.COMPARING && last != null ? knownEndOffset - 1 : knownEndOffset);
+  /** Null unless the end of the log is known. */
+  private @Nullable Fetching fetching() {
+    return state instanceof Fetching it && it.tail().endOffset() == log().logEndOffset()
+        ? it
+        : null;
   }
 
   private boolean canAppend() {
@@ -169,69 +153,73 @@ final class PartitionMirror {
 
   private void loadLast() {
     long endOffset = log().logEndOffset();
-    if (isLoading || log().writtenOffset() < endOffset) {
+    if (state instanceof Loading || log().writtenOffset() < endOffset) {
       return;
     }
     CompletionStage<ByteBuffer> read =
         endOffset == log().logStartOffset()
             ? CompletableFuture.completedStage(ByteBuffer.allocate(0))
             : log().readBytes(endOffset - 1, 1, endOffset, true);
-    isLoading = true;
+    state = new Loading();
     Stages.whenDone(
-        read.thenAccept(
-            bytes -> {
-              doubt();
-              remember(
-                  bytes.hasRemaining()
-                      ? SourceBatches.asV2(RecordBatch.at(bytes, bytes.position()))
-                      : null,
-                  endOffset);
-              sourceEpoch = -1;
-              if (last != null || terms.hasBegun()) {
-                contact.inherit(
-                    target.arrivals(), last == null ? -1 : last.maxTimestampMs(), terms);
-              }
-            }),
-        (_, cause) -> {
-          isLoading = false;
+        read.thenApply(
+            it ->
+                tailOf(
+                    it.hasRemaining()
+                        ? SourceBatches.asV2(RecordBatch.at(it, it.position()))
+                        : null,
+                    endOffset,
+                    -1)),
+        (tail, cause) -> {
           retryIf(cause);
+          if (state instanceof Loading) {
+            state = cause == null ? onLoaded(tail) : new Unread();
+          }
         });
   }
 
-  private void remember(@Nullable RecordBatch batch, long endOffset) {
-    last = batch == null || SourceBatches.isBridge(batch) ? null : LastBatch.of(batch);
-    knownEndOffset = endOffset;
+  private CopyState onLoaded(Tail tail) {
+    LastBatch last = tail.last();
+    if (last != null || terms.hasBegun()) {
+      contact.inherit(target.arrivals(), last == null ? -1 : last.maxTimestampMs(), terms);
+    }
+    return new Comparing(tail, 0);
+  }
+
+  private static Tail tailOf(@Nullable RecordBatch batch, long endOffset, int sourceEpoch) {
+    LastBatch last = batch == null || SourceBatches.isBridge(batch) ? null : LastBatch.of(batch);
+    return new Tail(endOffset, last, sourceEpoch);
   }
 
   /** The source's log may be another one than before. */
   void doubt() {
-    check = Check.COMPARING;
-    needsResponse = true;
-    sourceStartOffset = 0;
+    if (state instanceof Fetching it) {
+      state = new Comparing(it.tail(), 0);
+    }
   }
 
   /** A session has left it out of a response. */
   void onUnchanged() {
-    if (isVerified()) {
-      contact.onResponse(contact.endOffset(), log());
-      onSuccess();
+    if (state instanceof Copying it) {
+      contact.onResponse(contact.endOffset(), verifiedStartOffset, log());
+      onSuccess(it.tail());
     }
   }
 
   /** Works a response in; completes when its memory is free. Never fails. */
   CompletionStage<?> take(FetchPartition asked, PartitionData answer, LongConsumer onCopied) {
-    if (!canAppend()
-        || knownEndOffset != log().logEndOffset()
-        || asked.fetchOffset() != position()) {
-      needsResponse = true;
+    Fetching now = fetching();
+    if (!canAppend() || now == null || asked.fetchOffset() != now.fetchOffset()) {
+      answered = null;
       return Stages.done();
     }
-    needsResponse = false;
+    answered = now;
     try {
       List<RecordBatch> batches = new ArrayList<>();
       RecordBatches.whole(FetchedBatches.whole(answer)).forEach(batches::add);
-      contact.onResponse(answer.highWatermark(), log());
-      return continues(batches, answer)
+      contact.onResponse(
+          answer.highWatermark(), Math.max(answer.logStartOffset(), startOf(now)), log());
+      return continues(now, batches, answer)
           ? copy(batches, answer.logStartOffset(), onCopied)
           : Stages.done();
     } catch (RuntimeException e) {
@@ -240,112 +228,152 @@ final class PartitionMirror {
     }
   }
 
+  private static long startOf(CopyState state) {
+    return state instanceof Comparing it ? it.sourceStartOffset() : 0;
+  }
+
   /** Whether the batches continue the log. Leaves those that are new, in the format v2. */
-  private boolean continues(List<RecordBatch> batches, PartitionData answer) {
+  private boolean continues(Fetching now, List<RecordBatch> batches, PartitionData answer) {
+    Tail tail = now.tail();
     if (answer.divergingEpoch().epoch() >= 0) {
-      if (answer.divergingEpoch().endOffset() < knownEndOffset) {
+      if (answer.divergingEpoch().endOffset() < tail.endOffset()) {
         return diverged();
       }
       // A replica that copied a compacted log lacks the epochs of which no batch was left.
-      sourceEpoch = -1;
-      doubt();
+      state = new Comparing(new Tail(tail.endOffset(), tail.last(), -1), 0);
       return false;
     }
-    if (check == Check.MEASURING) {
+    if (now instanceof Measuring) {
       doubt();
       return false;
     }
     if (batches.isEmpty()
-        && (!isVerified() || hasFailed())
-        && (position() < knownEndOffset || answer.highWatermark() != position())) {
+        && (now instanceof Comparing || hasFailed())
+        && (now.fetchOffset() < tail.endOffset() || answer.highWatermark() != now.fetchOffset())) {
       // A new leader's high watermark may be behind for a moment, or the response was full.
-      if (answer.highWatermark() < knownEndOffset) {
-        check = Check.MEASURING;
-        needsResponse = true;
+      if (answer.highWatermark() < tail.endOffset()) {
+        state = new Measuring(tail);
         setbacks.retry(
             "the source's high watermark %d is below the copy's end %d"
-                .formatted(answer.highWatermark(), knownEndOffset));
+                .formatted(answer.highWatermark(), tail.endOffset()));
       }
       return false;
     }
-    if (last != null && !isVerified() && isCompacted()) {
+    LastBatch last = tail.last();
+    if (last != null && now instanceof Comparing && isCompacted()) {
       last.align(batches);
     }
-    boolean isMatch = isVerified();
-    if (last != null && !batches.isEmpty() && batches.getFirst().nextOffset() <= knownEndOffset) {
-      RecordBatch repeated = batches.removeFirst();
-      BatchChecker.checkCrc(repeated);
-      isMatch = last.matches(repeated, isCompacted());
-      if (!isMatch) {
-        return diverged();
-      }
-      sourceEpoch = repeated.partitionLeaderEpoch();
+    if (last == null || batches.isEmpty() || batches.getFirst().nextOffset() > tail.endOffset()) {
+      return areSound(tail, batches, answer, now instanceof Copying);
     }
-    batches.replaceAll(SourceBatches::asV2);
-    if (!batches.isEmpty() && batches.getFirst().baseOffset() < knownEndOffset) {
+    RecordBatch repeated = batches.removeFirst();
+    BatchChecker.checkCrc(repeated);
+    if (!last.matches(repeated, isCompacted())) {
       return diverged();
     }
-    if (contact.mayLackTombstones(batches, knownEndOffset)) {
+    Tail matched = new Tail(tail.endOffset(), last, repeated.partitionLeaderEpoch());
+    state = answered = new Comparing(matched, startOf(now));
+    return areSound(matched, batches, answer, true);
+  }
+
+  /** Whether the batches behind the tail may be appended. */
+  private boolean areSound(
+      Tail tail, List<RecordBatch> batches, PartitionData answer, boolean isMatch) {
+    long endOffset = tail.endOffset();
+    batches.replaceAll(SourceBatches::asV2);
+    if (!batches.isEmpty() && batches.getFirst().baseOffset() < endOffset) {
+      return diverged();
+    }
+    if (contact.mayLackTombstones(batches, endOffset)) {
       return fail(
           "the source has compacted records behind offset %d while the copy was behind for longer than delete.retention.ms, so tombstones may be missing"
-              .formatted(knownEndOffset));
+              .formatted(endOffset));
     }
-    if (hasFailed() && isMatch && batches.isEmpty() && answer.highWatermark() > knownEndOffset) {
+    if (hasFailed() && isMatch && batches.isEmpty() && answer.highWatermark() > endOffset) {
       // A response ends with its segment, and the failure may lie in the next batch.
-      check = Check.VERIFIED;
+      state = answered = new Copying(tail, false);
       return false;
     }
-    return !hasFailed() || isMatch || isFailureVoid(answer) || fail(setbacks.failure());
+    return !hasFailed() || isMatch || isFailureVoid(answer, endOffset) || fail(setbacks.failure());
   }
 
   /** Without a batch to compare, a log that lost records and grew again looks like a sound one. */
-  private boolean isFailureVoid(PartitionData answer) {
-    boolean isEmpty = Math.max(target.startOffset(), verifiedStartOffset) >= knownEndOffset;
-    return (isEmpty && answer.logStartOffset() >= knownEndOffset)
+  private boolean isFailureVoid(PartitionData answer, long endOffset) {
+    boolean isEmpty = Math.max(target.startOffset(), verifiedStartOffset) >= endOffset;
+    return (isEmpty && answer.logStartOffset() >= endOffset)
         || (!setbacks.isConfirmed() && !asksDeposedLeader());
+  }
+
+  private boolean hasLowerEpoch() {
+    return askedEpoch >= 0 && askedEpoch < verifiedEpoch;
   }
 
   /** A recreated topic has lower epochs too, and only its id tells it apart. */
   private boolean asksDeposedLeader() {
-    return !terms.sourceTopicId().equals(Uuid.ZERO)
-        && askedEpoch >= 0
-        && askedEpoch < verifiedEpoch;
+    return !terms.sourceTopicId().equals(Uuid.ZERO) && hasLowerEpoch();
   }
 
   private CompletionStage<?> copy(
       List<RecordBatch> batches, long logStartOffset, LongConsumer onCopied) {
-    ByteBuffer bytes = SourceBatches.bridged(batches, knownEndOffset, sourceStartOffset);
+    Tail tail = ((Fetching) state).tail();
+    long startOffset = startOf(state);
+    long endOffset = tail.endOffset();
+    long resumeOffset =
+        batches.isEmpty() ? startOffset : Math.min(startOffset, batches.getFirst().baseOffset());
+    // A marker that the source has deleted would leave its transaction open here for ever.
+    List<RecordBatch> aborts = resumeOffset > endOffset ? target.aborts() : List.of();
+    if (aborts.size() > Math.max(0, resumeOffset - endOffset)) {
+      stop(
+          "the source has deleted the offsets %d to %d before they were copied, and it is unknown which of %d open transactions ended there"
+              .formatted(endOffset, resumeOffset - 1, aborts.size()),
+          false);
+      return Stages.done();
+    }
+    ByteBuffer bytes = SourceBatches.bridged(aborts, batches, endOffset, resumeOffset);
     CompletableFuture<?> written = CompletableFuture.completedFuture(null);
+    boolean isExtended = state instanceof Copying it && it.isExtended();
     if (bytes.hasRemaining()) {
-      int epoch = batches.isEmpty() ? -1 : batches.getLast().partitionLeaderEpoch();
+      RecordBatch newest = batches.isEmpty() ? null : batches.getLast();
+      int epoch = newest == null ? -1 : newest.partitionLeaderEpoch();
       written = target.append(bytes).toCompletableFuture();
       if (written.isCompletedExceptionally()) {
         retryIf(written.exceptionNow());
         return Stages.done();
       }
-      RecordBatch newest = batches.isEmpty() ? null : batches.getLast();
-      remember(newest, newest == null ? sourceStartOffset : newest.nextOffset());
-      sourceEpoch = epoch;
-      check = Check.EXTENDED;
+      tail = tailOf(newest, newest == null ? startOffset : newest.nextOffset(), epoch);
+      isExtended = true;
       copiedBytes += bytes.remaining();
       onCopied.accept(bytes.remaining());
+      contact.onProgress();
+      noteGap(endOffset, resumeOffset);
     }
-    sourceStartOffset = Math.min(logStartOffset, knownEndOffset);
-    verifiedStartOffset = sourceStartOffset;
-    check = isVerified() ? check : Check.VERIFIED;
+    state = answered = new Copying(tail, isExtended);
+    verifiedStartOffset = Math.min(Math.max(logStartOffset, startOffset), tail.endOffset());
     verifiedEpoch = askedEpoch;
-    begunAtOffset = Math.min(begunAtOffset, knownEndOffset);
     if (hasFailed()) {
       LOG.info("Mirror partition {} goes on: the source continues it again", name());
       setbacks.clearFailure();
     }
-    onSuccess();
+    onSuccess(tail);
     Stages.onFailure(written, this::retryIf);
     return Stages.settled(written);
   }
 
-  private void onSuccess() {
-    contact.onCopied(knownEndOffset);
+  /** Where a copy begins, nothing was skipped. */
+  private void noteGap(long fromOffset, long toOffset) {
+    if (toOffset > fromOffset && (fromOffset > 0 || terms.hasBegun())) {
+      gaps = gaps.and(fromOffset, toOffset);
+      LOG.warn(
+          "Mirror partition {} of link {} skips the offsets {} to {}: the source has deleted them",
+          name(),
+          terms.link(),
+          fromOffset,
+          toOffset - 1);
+    }
+  }
+
+  private void onSuccess(Tail tail) {
+    contact.onCopied(tail.endOffset());
     setbacks.clearProblem();
   }
 
@@ -353,28 +381,22 @@ final class PartitionMirror {
    * The source lacks the offset that was asked for; returns whether there is another to ask for.
    */
   boolean onOutOfRange(long askedOffset, long logStartOffset) {
-    boolean mayBegin =
-        last == null
-            && knownEndOffset < begunAtOffset
-            && !terms.hasBegun()
-            && terms.cutOffset() <= 0;
-    if (logStartOffset <= askedOffset) {
+    if (!(state instanceof Fetching now)) {
+      return true;
+    }
+    // Following the start of a recreated topic would delete the only copy of the old one.
+    if (logStartOffset <= askedOffset
+        || (logStartOffset > now.tail().endOffset() && hasLowerEpoch())) {
       return diverged();
     }
-    if (logStartOffset > knownEndOffset && !mayBegin) {
-      return fail(
-          "the source has deleted the offsets %d to %d before they were copied"
-              .formatted(knownEndOffset, logStartOffset - 1));
-    }
-    sourceStartOffset = logStartOffset;
-    needsResponse = true;
+    state = new Comparing(now.tail(), logStartOffset);
     return true;
   }
 
   private boolean diverged() {
     return fail(
         "the source has diverged below offset %d: it has lost records, or the topic was recreated"
-            .formatted(knownEndOffset));
+            .formatted(log().logEndOffset()));
   }
 
   /** Stops copying; returns false. */
@@ -405,16 +427,29 @@ final class PartitionMirror {
     return setbacks;
   }
 
-  /** Does what needs no response. */
-  void maintain() {
+  long copiedBytes() {
+    return copiedBytes;
+  }
+
+  /**
+   * Does what needs no response.
+   *
+   * @param patienceMs how long it may be behind without a batch
+   */
+  void maintain(long patienceMs) {
     if (!hasFailed()) {
       target.deleteRecordsBefore(verifiedStartOffset);
     }
+    setbacks.noteStall(
+        terms.isFetching() && contact.stalledMs() > patienceMs
+            ? "nothing was copied for over %d s. Check the source's quota for the link's user, and that a consumer there can read the partition"
+                .formatted(patienceMs / 1000)
+            : "");
     if (terms.state() == MirrorState.SEALING
-        && (sealing == null || sealing.isCompletedExceptionally())
+        && (!(state instanceof Sealing it) || it.markers().isCompletedExceptionally())
         && target.obstacle().isEmpty()
         && !target.isBusy()) {
-      sealing = target.seal(terms.resetsProducers()).toCompletableFuture();
+      state = new Sealing(target.seal(terms.reset()).toCompletableFuture());
     }
   }
 
@@ -436,7 +471,8 @@ final class PartitionMirror {
         contact.lagMs(),
         copiedBytes,
         log().producers().openTransactionCount(),
-        why);
+        why,
+        gaps);
   }
 
   private Phase phase() {
@@ -446,13 +482,13 @@ final class PartitionMirror {
       case MIRRORING, DRAINING ->
           hasFailed()
               ? Phase.FAILED
-              : isVerified() && log().highWatermark() >= sourceStartOffset
+              : state instanceof Copying && log().highWatermark() >= verifiedStartOffset
                   ? Phase.COPYING
                   : Phase.CHECKING;
       case PAUSED -> hasFailed() ? Phase.FAILED : Phase.PAUSED;
       case STOPPING -> isCommitted ? Phase.STOPPED : Phase.FINISHING;
       case SEALING, PROMOTED ->
-          isCommitted && sealing != null && sealing.isDone() && !sealing.isCompletedExceptionally()
+          isCommitted && state instanceof Sealing it && it.markers().state() == Future.State.SUCCESS
               ? Phase.SEALED
               : Phase.FINISHING;
     };

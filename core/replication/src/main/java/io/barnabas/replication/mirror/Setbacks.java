@@ -21,6 +21,7 @@ final class Setbacks {
   /** What a retry may cure. */
   private String problem = "";
 
+  private String stall = "";
   private long problemSinceMs;
   private long notBeforeMs = Long.MIN_VALUE;
   private int retries;
@@ -46,7 +47,12 @@ final class Setbacks {
 
   /** Empty unless it has lasted for a while. */
   String problem() {
-    return problem.isEmpty() || nowMs.getAsLong() - problemSinceMs < GRACE_MS ? "" : problem;
+    return problem.isEmpty() || nowMs.getAsLong() - problemSinceMs < GRACE_MS ? stall : problem;
+  }
+
+  /** Is told where no error explains it. Empty if the copy moves. */
+  void noteStall(String why) {
+    stall = why;
   }
 
   void clearProblem() {

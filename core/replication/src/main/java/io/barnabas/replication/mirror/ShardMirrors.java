@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** The mirror partitions that are led on one shard. To be used on it. */
 public final class ShardMirrors implements Mirrors {
   private static final int MIN_RESPONSE_BYTES = 64 << 10;
-  private static final int MAX_RESPONSE_BYTES = 4 << 20;
 
   private final Shard shard;
   private final Map<MirrorLog, PartitionMirror> led = new HashMap<>();
@@ -86,7 +85,7 @@ public final class ShardMirrors implements Mirrors {
             / SourceFetcher.MAX_RESPONSES
             / Math.max(1, fetchers),
         MIN_RESPONSE_BYTES,
-        MAX_RESPONSE_BYTES);
+        ResponseSize.MAX_BYTES);
   }
 
   public List<MirrorProgress> progress(String link) {

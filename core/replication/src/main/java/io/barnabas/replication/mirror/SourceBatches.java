@@ -17,14 +17,14 @@ import java.util.Optional;
 import java.util.OptionalLong;
 
 /** Makes a source's batches fit for this log. Batches that need no change are not copied. */
-final class SourceBatches {
+public final class SourceBatches {
   /** Each 2^31 offsets of a gap take a segment, until they are deleted. */
   static final long MAX_GAP = 1L << 43;
 
   private SourceBatches() {}
 
   /** Messages of the formats v0 and v1 have no field for the leader epoch. */
-  static RecordBatch asV2(RecordBatch batch) {
+  public static RecordBatch asV2(RecordBatch batch) {
     return batch.isLegacy() ? part(batch, Long.MIN_VALUE, Long.MAX_VALUE).orElseThrow() : batch;
   }
 
@@ -56,15 +56,18 @@ final class SourceBatches {
    * Leaders never begin a log anew, so empty batches bridge the offsets below the source's start.
    * They also bridge a gap that is wider than an index reaches.
    *
+   * @param markers take the first of those offsets
    * @param batches in the format v2, from the log's end on
+   * @param firstOffset the source's start, or that of the batch which has it
    */
-  static ByteBuffer bridged(List<RecordBatch> batches, long endOffset, long sourceStartOffset) {
+  static ByteBuffer bridged(
+      List<RecordBatch> markers, List<RecordBatch> batches, long endOffset, long firstOffset) {
     List<RecordBatch> all = new ArrayList<>(batches.size());
-    long firstOffset =
-        batches.isEmpty()
-            ? sourceStartOffset
-            : Math.min(sourceStartOffset, batches.getFirst().baseOffset());
-    bridge(endOffset, firstOffset, all);
+    for (RecordBatch marker : markers) {
+      marker.assignOffset(endOffset + all.size());
+      all.add(marker);
+    }
+    bridge(endOffset + all.size(), firstOffset, all);
     long nextOffset = Math.max(endOffset, firstOffset);
     for (RecordBatch batch : batches) {
       if (batch.baseOffset() - nextOffset >= FetchedBatches.MAX_SPAN) {

@@ -8,8 +8,10 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.replication.Brokers;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -80,8 +82,12 @@ public final class SourceCluster {
       nextTurn();
       throw new RefusedException(
           ErrorCode.INCONSISTENT_CLUSTER_ID,
-          "the source has the cluster id %s, and the link was made for %s"
-              .formatted(response.clusterId(), link.clusterId()));
+          "the source has the cluster id %s, and the link was made for %s. If it was restored from that cluster's backup, use --alter --config %s=%s"
+              .formatted(
+                  response.clusterId(),
+                  link.clusterId(),
+                  LinkSettings.SOURCE_CLUSTER_ID,
+                  response.clusterId()));
     }
     brokers.clear();
     response
@@ -91,6 +97,15 @@ public final class SourceCluster {
         Stream.concat(link.bootstrap().stream(), brokers.values().stream()).distinct().toList();
     closeAllBut(candidates);
     return response;
+  }
+
+  /** The highest that a broker serves; -1 for none. */
+  public static int versionOf(ApiKey api, ApiVersionsResponse served) {
+    return served.apiKeys().stream()
+        .filter(it -> it.apiKey() == api.id())
+        .mapToInt(ApiVersionsResponse.ApiVersion::maxVersion)
+        .max()
+        .orElse(-1);
   }
 
   @Nullable InetSocketAddress addressOf(int broker) {

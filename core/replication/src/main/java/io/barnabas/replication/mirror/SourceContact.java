@@ -18,6 +18,7 @@ final class SourceContact {
   private long endOffset = -1;
   private long contactMs;
   private long caughtUpMs;
+  private long progressMs;
 
   /** The source's end at some moment: a copy that reaches it has all from before then. */
   private long goalOffset = Long.MAX_VALUE;
@@ -32,7 +33,7 @@ final class SourceContact {
 
   SourceContact(Clock clock) {
     this.clock = clock;
-    contactMs = caughtUpMs = nowMs();
+    contactMs = caughtUpMs = progressMs = nowMs();
   }
 
   long nowMs() {
@@ -52,6 +53,15 @@ final class SourceContact {
     return nowMs() - caughtUpMs;
   }
 
+  /** Since the copy last grew, or had everything. */
+  long stalledMs() {
+    return nowMs() - Math.max(caughtUpMs, progressMs);
+  }
+
+  void onProgress() {
+    progressMs = nowMs();
+  }
+
   static long maxOutageMs(PartitionLog log) {
     return Math.max(log.config().compaction().deleteRetentionMs(), MIN_OUTAGE_MS);
   }
@@ -66,14 +76,17 @@ final class SourceContact {
   }
 
   /** Notes the source's high watermark, before the records that came with it are appended. */
-  void onResponse(long highWatermark, PartitionLog log) {
+  void onResponse(long highWatermark, long startOffset, PartitionLog log) {
     long nowMs = nowMs();
     long keptMs = log.config().compaction().deleteRetentionMs();
     boolean isLate =
         nowMs - contactMs + earlierOutageMs > maxOutageMs(log)
             || nowMs - caughtUpMs + earlierLagMs > Math.max(keptMs, MIN_LAG_MS);
-    if (log.logEndOffset() == log.logStartOffset() && isLate) {
-      caughtUpAt(nowMs); // no value is here whose tombstone could be missed
+    if (Math.max(log.logStartOffset(), startOffset) >= log.logEndOffset()) {
+      unsafeEndOffset = 0; // no value stays here whose tombstone could be missed
+      if (isLate) {
+        caughtUpAt(nowMs);
+      }
     } else if (isLate) {
       // Whatever the cleanup policy here: a consumer may not read the source's.
       unsafeEndOffset = Math.max(unsafeEndOffset, highWatermark);

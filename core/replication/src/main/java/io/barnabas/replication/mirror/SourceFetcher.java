@@ -13,6 +13,8 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.ClientFetchSession;
 import io.barnabas.protocol.channel.LentAnswer;
 import io.barnabas.protocol.channel.RequestChannel;
+import io.barnabas.protocol.message.ApiVersionsRequest;
+import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
@@ -47,6 +49,7 @@ final class SourceFetcher {
   static final int MAX_RESPONSES = 3;
 
   private static final short LAST_VERSION_WITH_NAMES = 12;
+  private static final short FIRST_VERSION_WITH_EPOCH = 12;
   private static final int MAX_WAIT_MS = 500;
   private static final int RETRY_MS = 20;
   private static final long SILENCE_NS = 2_000_000_000L;
@@ -67,6 +70,13 @@ final class SourceFetcher {
   private final Set<Route> waiting = new LinkedHashSet<>();
 
   private final Task fetches;
+  private final ResponseSize size = new ResponseSize();
+
+  /**
+   * The highest of Fetch; -1 until the broker has told. Some tell of topic ids in Metadata only.
+   */
+  private int servedVersion = -1;
+
   private long lookAtAllNs = Long.MIN_VALUE;
   private long lookAtWaitingNs = Long.MIN_VALUE;
   private int writing;
@@ -166,6 +176,13 @@ final class SourceFetcher {
     if (nowNs < notBeforeNs || !link.limit().admits(nowNs)) {
       return CompletableFuture.completedStage((long) RETRY_MS);
     }
+    if (servedVersion < 0) {
+      silentAfterNs = nowNs + SILENCE_NS;
+      return channel
+          .ask(new ApiVersionsRequest(), (short) 0, ApiVersionsResponse.class, link.timeoutMs())
+          .thenAccept(it -> servedVersion = Math.max(0, SourceCluster.versionOf(ApiKey.FETCH, it)))
+          .handle(outcome((_, failure) -> onFetched(failure)));
+    }
     int bytes = maxBytes.getAsInt();
     List<Route> seen = updateSession(nowNs, bytes);
     int retryMs = Math.max(RETRY_MS, waitingPauseMs());
@@ -174,7 +191,11 @@ final class SourceFetcher {
     }
     int waitMs = waiting.isEmpty() ? MAX_WAIT_MS : retryMs;
     FetchRequest request =
-        session.fill(new FetchRequest().minBytes(1).maxBytes(bytes).maxWaitMs(waitMs));
+        session.fill(
+            new FetchRequest()
+                .minBytes(1)
+                .maxBytes(Math.min(bytes, size.bytes()))
+                .maxWaitMs(waitMs));
     silentAfterNs = nowNs + SILENCE_NS;
     short version =
         names.containsKey(Uuid.ZERO) ? LAST_VERSION_WITH_NAMES : ApiKey.FETCH.highestVersion();
@@ -188,6 +209,7 @@ final class SourceFetcher {
     silentAfterNs = Long.MAX_VALUE;
     if (failure != null) {
       session.replace();
+      servedVersion = -1;
       String why = SourceLink.describe(channel.address(), failure);
       List.copyOf(routes.values()).forEach(it -> lose(it, ErrorCode.NETWORK_EXCEPTION, why));
     }
@@ -221,7 +243,11 @@ final class SourceFetcher {
         drop(route);
         waiting.add(route);
       } else {
-        session.want(route.key.topicId(), route.key.topic(), route.asked.toWire());
+        FetchRequest.FetchPartition wanted = route.asked.toWire();
+        session.want(
+            route.key.topicId(),
+            route.key.topic(),
+            servedVersion < FIRST_VERSION_WITH_EPOCH ? wanted.lastFetchedEpoch(-1) : wanted);
         waiting.remove(route);
       }
     }
@@ -236,6 +262,7 @@ final class SourceFetcher {
       return CompletableFuture.failedStage(new IOException(nameOf(response.errorCode())));
     }
     session.answered(response.sessionId());
+    size.onResponse(response);
     List<CompletionStage<?>> writes = new ArrayList<>();
     Map<TopicPartition, Route> outOfRange = new LinkedHashMap<>();
     for (FetchResponse.FetchableTopicResponse topic : response.responses()) {

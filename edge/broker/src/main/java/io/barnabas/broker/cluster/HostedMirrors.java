@@ -104,14 +104,18 @@ public final class HostedMirrors {
     Reach reach = links.get(topic.link());
     MirrorPartition partition = topic.partition(log.topicPartition().partition());
     // After a failover the marker also ends what a follower kept of an earlier leader.
-    boolean resets = topic.isFailover() || reach == null || reach.link().sharesProducerIds();
+    boolean sharesIds = reach == null || reach.link().sharesProducerIds();
+    MirrorTerms.Reset reset =
+        topic.isFailover()
+            ? MirrorTerms.Reset.FAILOVER
+            : sharesIds ? MirrorTerms.Reset.PRODUCERS : MirrorTerms.Reset.NONE;
     return new MirrorTerms(
         topic.link(),
         topic.state(),
         topic.sourceTopicId(),
         topic.sinceMs(),
         partition.hasBegun(),
-        resets,
+        reset,
         partition.cut().offset(),
         partition.cut().leaderEpoch());
   }

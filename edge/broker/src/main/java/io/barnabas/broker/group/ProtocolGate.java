@@ -1,6 +1,7 @@
 package io.barnabas.broker.group;
 
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -22,6 +23,11 @@ public final class ProtocolGate {
     this.feature = feature;
     this.isConfigured = isConfigured;
     this.image = image;
+  }
+
+  @Internal
+  public ClusterImage image() {
+    return image.get();
   }
 
   public static ProtocolGate ofShareGroups(Supplier<ClusterImage> image) {

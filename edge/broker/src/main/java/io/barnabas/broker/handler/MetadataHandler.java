@@ -18,6 +18,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.TopicNameRules;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.mirror.ReservedNames;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
@@ -51,6 +52,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
   private final ListenerNames listeners;
   private final ControllerClient controller;
   private final BrokerConfig config;
+  private final ReservedNames reserved = new ReservedNames();
   private final Supplier<Set<TopicPartition>> offline;
 
   /**
@@ -113,6 +115,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         .filter(Objects::nonNull)
         .filter(name -> current.topics().find(name) == null)
         .filter(name -> TopicNameRules.isLegal(name) && mayBeMade(name))
+        .filter(name -> reserved.linkOf(current, name).isEmpty())
         .distinct()
         .toList();
   }

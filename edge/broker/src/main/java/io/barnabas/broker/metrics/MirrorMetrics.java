@@ -22,11 +22,13 @@ record MirrorMetrics(List<MirrorFigures> links) implements MetricSource {
         new MirrorFigures.Partitions(led.size(), led.size() - active.size(), failed.size()),
         active.stream().mapToLong(it -> Math.max(0, it.lag())).sum(),
         active.stream().mapToLong(MirrorProgress::lagMs).max().orElse(0),
-        report.map(it -> it.notCopied().size()).orElse(0),
+        report.map(it -> it.notCopied().size()).orElse(0)
+            + (int) led.stream().filter(it -> it.gaps().offsets() > 0).count(),
         firstProblem(failed.stream()),
         report
             .map(LinkReport::problem)
             .filter(it -> !it.isEmpty())
+            .or(() -> report.flatMap(it -> it.alerts().stream().findFirst()))
             .orElseGet(
                 () -> firstProblem(active.stream().filter(it -> it.phase() != Phase.FAILED))));
   }

@@ -159,7 +159,7 @@ final class AclPlan {
     boolean reachesOwn =
         isTopic
             ? !covered(resource, scope.own).isEmpty() || !covered(resource, denied).isEmpty()
-            : isWide(resource) && !scope.own.stream().allMatch(TopicSync.SCHEMAS::equals);
+            : isWide(resource) && !scope.own.stream().allMatch(Selection.SCHEMAS::equals);
     Set<String> names =
         resource.type() == ResourceType.TRANSACTIONAL_ID
             ? Set.of()

@@ -66,7 +66,7 @@ final class CopiedSettings {
     Outcome outcome = new Outcome(new TreeMap<>(current), new ArrayList<>());
     // What stays unknown deletes nothing. The mirror still follows the source's log start.
     RETENTION.forEach(it -> outcome.overrides.put(it, "-1"));
-    outcome.overrides.putIfAbsent(POLICY, topic.equals(TopicSync.SCHEMAS) ? "compact" : "delete");
+    outcome.overrides.putIfAbsent(POLICY, topic.equals(Selection.SCHEMAS) ? "compact" : "delete");
     if (!values.containsKey(POLICY) || !values.keySet().containsAll(RETENTION)) {
       outcome.notCopied.add(
           new Note(

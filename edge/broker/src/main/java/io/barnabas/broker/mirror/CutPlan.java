@@ -11,7 +11,10 @@ import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorPartition;
 import io.barnabas.protocol.mirror.MirrorTopicDescription;
+import io.barnabas.protocol.mirror.OffsetSpan;
 import io.barnabas.protocol.primitive.Uuid;
+import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -26,12 +29,14 @@ import java.util.stream.IntStream;
  * @param common by partition, up to where the source is known to have the same records
  * @param splitTransactions partitions in which a transaction was open at that offset
  * @param rewindsGroups whether groups' offsets beyond it mean nothing at the source
+ * @param isRestored whether the log may have been restored to an earlier point, and gone on from it
  */
 record CutPlan(
     TopicImage topic,
     MirrorCommand.TopicCut common,
     Set<Integer> splitTransactions,
-    boolean rewindsGroups) {
+    boolean rewindsGroups,
+    boolean isRestored) {
   static CutPlan ofFailback(
       ClusterImage image, MirrorTopicDescription promoted, MetadataResponseTopic origin) {
     TopicImage topic = Objects.requireNonNull(image.topics().find(promoted.name()));
@@ -54,10 +59,14 @@ record CutPlan(
         topic,
         new MirrorCommand.TopicCut(seen, promoted.id(), promoted.revision(), ends),
         split,
-        true);
+        true,
+        !promoted.sourceClusterId().equals(image.clusterId()));
   }
 
-  /** Of a topic that the source has recreated, no partition is kept. */
+  /**
+   * Of a topic that the source has recreated, no partition is kept. Without topic ids any failure
+   * may come from that, so the groups here begin anew, or where they are at the source.
+   */
   static CutPlan ofRecovery(
       MirrorTopic mirror, List<Integer> failed, MetadataResponseTopic origin) {
     requirePartitions(mirror.topic(), origin.partitions().size());
@@ -72,7 +81,34 @@ record CutPlan(
         mirror.topic(),
         new MirrorCommand.TopicCut(mirror.seen(), origin.topicId(), 0, starts),
         Set.of(),
-        isRecreated);
+        isRecreated
+            || origin.topicId().equals(Uuid.ZERO)
+            || mirror.sourceTopicId().equals(Uuid.ZERO),
+        false);
+  }
+
+  /** Of a restored topic, the last record that each partition is to keep. */
+  List<OffsetSpan> lastRecords(Map<TopicPartition, LogRange> ranges) {
+    List<OffsetSpan> spans = new ArrayList<>();
+    common
+        .offsets()
+        .forEach(
+            (number, commonEnd) -> {
+              long end = Math.min(commonEnd, range(ranges, number).end());
+              if (isRestored && end > range(ranges, number).start()) {
+                spans.add(new OffsetSpan(topic.name(), number, end - 1, end));
+              }
+            });
+    return spans;
+  }
+
+  /** Keeps nothing of these partitions. */
+  CutPlan without(Collection<OffsetSpan> diverged) {
+    Map<Integer, Long> ends = new TreeMap<>(common.offsets());
+    diverged.stream()
+        .filter(it -> it.topic().equals(topic.name()))
+        .forEach(it -> ends.put(it.partition(), 0L));
+    return new CutPlan(topic, with(ends), splitTransactions, rewindsGroups, isRestored);
   }
 
   private static void requirePartitions(TopicImage topic, int atSource) {

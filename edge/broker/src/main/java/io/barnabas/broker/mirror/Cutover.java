@@ -2,42 +2,43 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
-import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.replication.fetch.LogBound;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to stop all draining topics of a link together. It compares both clusters, copies the
- * offsets, waits, and does both again; nothing may have moved.
+ * offsets, waits, and does both again; nothing may have moved. In between a {@link Comparison} must
+ * find no difference.
  */
 final class Cutover {
   static final String NO_LEADER = "it has no leader here that responds";
   static final long QUIET_MS = 2_000;
 
-  private static final int LIST_OFFSETS_VERSION = 5;
-
-  private final String link;
+  private final MirrorLink link;
   private final Destination local;
   private final List<MirrorTopic> topics;
   private final OffsetSync offsets;
   private final List<Note> waiting = new ArrayList<>();
+  private final List<Difference> differences = new ArrayList<>();
   private final Map<TopicPartition, Long> firstEnds = new HashMap<>();
   private final Map<String, Long> firstPositions = new HashMap<>();
 
-  Cutover(String link, Destination local, List<MirrorTopic> topics, OffsetSync offsets) {
+  Cutover(MirrorLink link, Destination local, List<MirrorTopic> topics, OffsetSync offsets) {
     this.link = link;
     this.local = local;
     this.topics = topics;
@@ -50,7 +51,7 @@ final class Cutover {
    * @param fresh reads the source's metadata again
    * @param lastCopy copies settings and ACLs
    */
-  CompletionStage<List<Note>> attempt(
+  CompletionStage<List<Difference>> attempt(
       Source source,
       Supplier<CompletionStage<Source>> fresh,
       Supplier<CompletionStage<?>> lastCopy) {
@@ -66,13 +67,34 @@ final class Cutover {
                     .get()
                     .thenCompose(it -> offsets.copyForCutover(it, topics, waiting))
                     .thenAccept(this::requireAtRest),
+            () -> fresh.get().thenCompose(this::verify),
             () -> fresh.get().thenCompose(this::compare),
             () ->
                 local.submit(
-                    link, new MirrorCommand.Stop(topics.stream().map(MirrorTopic::seen).toList())));
+                    link.name(),
+                    new MirrorCommand.Stop(topics.stream().map(MirrorTopic::seen).toList())));
     return Stages.each(
-            local.home(), steps, 1, step -> waiting.isEmpty() ? step.get() : Stages.done())
-        .thenApply(_ -> waiting);
+            local.home(),
+            steps,
+            1,
+            step -> waiting.isEmpty() && differences.isEmpty() ? step.get() : Stages.done())
+        .thenApply(
+            _ ->
+                Note.worst(
+                    Stream.concat(
+                        differences.stream(),
+                        waiting.stream().map(it -> it.as(Severity.PASSING, "")))));
+  }
+
+  private CompletionStage<Void> verify(Source source) {
+    Set<String> names = topics.stream().map(MirrorTopic::name).collect(Collectors.toSet());
+    return new Comparison(link, local, source, names::contains)
+        .run(0)
+        .thenAccept(
+            found ->
+                found.differences().stream()
+                    .filter(it -> !it.isRemark())
+                    .forEach(differences::add));
   }
 
   private void requireAtRest(Map<String, Long> positions) {
@@ -86,7 +108,6 @@ final class Cutover {
 
   /** The source is asked last, so that its ends are the newer ones. */
   private CompletionStage<Void> compare(Source source) {
-    Map<Integer, Map<TopicPartition, Integer>> byLeader = new TreeMap<>();
     List<TopicPartition> asked = new ArrayList<>();
     for (MirrorTopic topic : topics) {
       var origin = source.originOf(topic).orElse(null);
@@ -100,57 +121,25 @@ final class Cutover {
                 "it has %d partitions at the source and %d here"
                     .formatted(origin.partitions().size(), topic.topic().partitions().size())));
       } else {
-        for (var partition : origin.partitions()) {
-          TopicPartition name = new TopicPartition(topic.name(), partition.partitionIndex());
-          asked.add(name);
-          byLeader
-              .computeIfAbsent(partition.leaderId(), _ -> new LinkedHashMap<>())
-              .put(name, partition.leaderEpoch());
-        }
+        asked.addAll(source.partitionsOf(topic.name()));
       }
     }
-    byLeader.remove(PartitionImage.NO_LEADER);
-    Map<TopicPartition, Long> ends = new HashMap<>();
     return local
-        .progress(link, topics)
+        .progress(link.name(), topics)
         .thenCompose(
             progress ->
-                Stages.all(
-                        byLeader.entrySet(),
-                        it -> readEnds(source, it.getKey(), it.getValue(), ends))
-                    .thenRun(
-                        () ->
-                            asked.forEach(
-                                name -> {
-                                  String obstacle =
-                                      obstacle(
-                                          name, progress.get(name), ends.getOrDefault(name, -1L));
-                                  if (!obstacle.isEmpty()) {
-                                    waiting.add(new Note("partition", name.toString(), obstacle));
-                                  }
-                                })));
-  }
-
-  private static CompletionStage<Void> readEnds(
-      Source source,
-      int leader,
-      Map<TopicPartition, Integer> leaderEpochs,
-      Map<TopicPartition, Long> ends) {
-    var request = LogBound.LATEST.request(leaderEpochs.keySet(), leaderEpochs::get);
-    return source
-        .ask(leader, request, LIST_OFFSETS_VERSION, ListOffsetsResponse.class)
-        .thenAccept(
-            response -> {
-              for (var topic : response.topics()) {
-                topic.partitions().stream()
-                    .filter(it -> it.errorCode() == ErrorCode.NONE.code())
-                    .forEach(
-                        it ->
-                            ends.put(
-                                new TopicPartition(topic.name(), it.partitionIndex()),
-                                it.offset()));
-              }
-            });
+                source
+                    .offsets(LogBound.LATEST, asked)
+                    .thenAccept(
+                        ends -> {
+                          for (TopicPartition name : asked) {
+                            String why =
+                                obstacle(name, progress.get(name), ends.getOrDefault(name, -1L));
+                            if (!why.isEmpty()) {
+                              waiting.add(new Note("partition", name.toString(), why));
+                            }
+                          }
+                        }));
   }
 
   private String obstacle(TopicPartition name, @Nullable MirrorProgress copy, long sourceEnd) {

@@ -10,32 +10,31 @@ import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.EndOffsets;
+import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
-import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.EffectiveConfig;
-import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
-import io.barnabas.protocol.message.ListGroupsRequest;
-import io.barnabas.protocol.message.ListGroupsResponse;
-import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitResponse;
+import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorDescription;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
 import java.util.Collection;
@@ -48,6 +47,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /** This cluster, as the coordinators of links read and change it. Home shard. */
 final class Destination {
@@ -59,7 +59,7 @@ final class Destination {
   private final HostedCoordinators<GroupCoordinator> groups;
   private final OtherBrokers leaders;
 
-  /** A commit waits for its replicas, and a failover must not wait behind it. */
+  /** A commit or a comparison may take long, and a failover must not wait behind it. */
   private final OtherBrokers coordinators;
 
   private final boolean enforcesAcls;
@@ -211,39 +211,82 @@ final class Destination {
   }
 
   CompletionStage<OffsetCommitResponse> copyOffsets(String link, OffsetCommitRequest request) {
+    OffsetCommitRequest tagged = OffsetCopies.tagged(request, link);
     OptionalInt other =
         coordinators.leaderOf(
-            new TopicPartition(InternalTopics.OFFSETS, groups.partitionOf(request.groupId())));
+            new TopicPartition(InternalTopics.OFFSETS, coordinatorOf(request.groupId())));
     return other.isPresent()
-        ? ask(
-            coordinators,
-            other.getAsInt(),
-            OffsetCopies.tagged(request, link),
-            OffsetCommitResponse.class)
+        ? ask(coordinators, other.getAsInt(), tagged, OffsetCommitResponse.class)
         : isClosed
             ? resigned()
-            : groups.ask(home(), request.groupId(), it -> it.offsets().copy(link, request));
+            : groups.ask(home(), request.groupId(), it -> it.offsets().copy(link, tagged));
   }
 
-  /** Of the coordinators that respond. */
-  CompletionStage<Set<String>> groups() {
+  int coordinatorOf(String group) {
+    return groups.partitionOf(group);
+  }
+
+  /** The partitions of the offsets topic; none before it is created. */
+  List<Integer> groupCoordinators() {
+    TopicImage topic = image().topics().find(InternalTopics.OFFSETS);
+    return IntStream.range(0, topic == null ? 0 : topic.partitions().size()).boxed().toList();
+  }
+
+  CompletionStage<MirrorAnswer.Offsets> offsets(String link, int coordinator) {
+    OptionalInt other =
+        coordinators.leaderOf(new TopicPartition(InternalTopics.OFFSETS, coordinator));
+    return other.isPresent()
+        ? ask(
+            other.getAsInt(),
+            link,
+            new MirrorQuestion.ReadOffsets(coordinator),
+            MirrorAnswer.Offsets.class)
+        : isClosed
+            ? resigned()
+            : groups.askPartition(home(), coordinator, it -> it.offsets().ofLink(link));
+  }
+
+  /** The groups with a link's copies, of the coordinators that respond. */
+  CompletionStage<Set<String>> copiedGroups(String link) {
     Set<String> all = new TreeSet<>();
     return Stages.all(
-            image().brokers().values().stream().filter(BrokerRegistration::isInService).toList(),
-            broker ->
-                groupsAt(broker.id())
+            groupCoordinators(),
+            coordinator ->
+                offsets(link, coordinator)
+                    .thenApply(MirrorAnswer.Offsets::groups)
                     .exceptionally(recovery(_ -> List.of()))
-                    .thenAccept(all::addAll))
+                    .thenAccept(
+                        found ->
+                            found.stream()
+                                .filter(Destination::hasCopies)
+                                .forEach(it -> all.add(it.id()))))
         .thenApply(_ -> all);
   }
 
-  private CompletionStage<List<String>> groupsAt(int broker) {
-    return broker == config.nodeId()
-        ? groups
-            .askAll(home(), it -> Decision.answer(it.offsets().groupIds()))
-            .thenApply(all -> all.stream().flatMap(List::stream).toList())
-        : ask(coordinators, broker, new ListGroupsRequest(), ListGroupsResponse.class)
-            .thenApply(it -> it.groups().stream().map(ListedGroup::groupId).toList());
+  static boolean hasCopies(MirrorAnswer.Group group) {
+    return group.offsets().stream().anyMatch(it -> it.origin() == MirrorAnswer.Origin.LINK);
+  }
+
+  /** Fails unless each leader tells. */
+  CompletionStage<Map<TopicPartition, LogRange>> ranges(List<TopicImage> topics) {
+    return isClosed
+        ? resigned()
+        : Stages.attempt(() -> LogRange.of(config.nodeId(), member, leaders, topics));
+  }
+
+  /** Empty if it is this broker, or none. */
+  OptionalInt leaderOf(TopicPartition partition) {
+    return leaders.leaderOf(partition);
+  }
+
+  <R> CompletionStage<R> askLeader(TopicPartition partition, PartitionQuestion<R> question) {
+    return isClosed ? resigned() : member.partitions().ask(home(), partition, question);
+  }
+
+  <A extends MirrorAnswer> CompletionStage<A> ask(
+      int broker, String link, MirrorQuestion question, Class<A> type) {
+    return ask(coordinators, broker, MirrorWire.ask(link, question), DescribeConfigsResponse.class)
+        .thenApply(it -> MirrorWire.answer(it, type));
   }
 
   private <R extends Message> CompletionStage<R> ask(

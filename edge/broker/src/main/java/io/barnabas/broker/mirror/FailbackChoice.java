@@ -32,7 +32,11 @@ record FailbackChoice(ClusterImage image, String link, List<MirrorTopicDescripti
   List<MirrorTopicDescription> of(List<String> names) {
     Map<String, MirrorTopicDescription> byName = new TreeMap<>();
     theirs.stream()
-        .filter(it -> it.sourceClusterId().equals(image.clusterId()))
+        // A restore gives this cluster another id, but its topics keep theirs.
+        .filter(
+            it ->
+                it.sourceClusterId().equals(image.clusterId())
+                    || image.topics().find(it.sourceTopicId()) != null)
         .forEach(it -> byName.put(it.name(), it));
     if (names.isEmpty() && byName.isEmpty()) {
       throw new RefusedException(

@@ -32,8 +32,8 @@ import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorTopicDescription;
 import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.protocol.mirror.OffsetSpan;
 import io.barnabas.replication.mirror.SourceCluster;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -41,6 +41,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /**
  * Serves failbacks and recoveries: plans the cuts, rewinds this cluster's groups, and submits the
@@ -73,11 +74,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
 
   private CompletionStage<Void> serve(String name, MirrorCommand command) {
     MirrorLink link =
-        MirrorLink.of(member.image().get(), name)
-            .orElseThrow(
-                () ->
-                    new RefusedException(
-                        ErrorCode.RESOURCE_NOT_FOUND, "There is no mirror " + name + "."));
+        MirrorLink.of(member.image().get(), name).orElseThrow(() -> MirrorLink.unknown(name));
     if (command instanceof MirrorCommand.Rewind rewind) {
       return rewinds.serve(rewind);
     }
@@ -92,13 +89,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
               isRunning = false;
               run.close();
             })
-        .exceptionallyCompose(
-            recovery(
-                failure ->
-                    CompletableFuture.failedStage(
-                        failure instanceof IOException lost
-                            ? CutPlan.tryAgain(String.valueOf(lost.getMessage()))
-                            : failure)));
+        .exceptionallyCompose(recovery(Responses::toTryAgain));
   }
 
   /** One command, with its connections. */
@@ -134,11 +125,12 @@ public final class Failbacks implements MirrorRequests.Cuts {
                 ClusterImage image = local.image();
                 List<MirrorTopicDescription> chosen =
                     new FailbackChoice(image, link.name(), theirs).of(names);
-                return source
-                    .metadata(chosen.stream().map(MirrorTopicDescription::name).toList())
+                return Source.of(
+                        member.home(),
+                        source,
+                        chosen.stream().map(MirrorTopicDescription::name).toList())
                     .thenApply(
-                        metadata -> {
-                          Source seen = new Source(member.home(), source, metadata);
+                        seen -> {
                           return chosen.stream()
                               .map(it -> CutPlan.ofFailback(image, it, origin(seen, it.name())))
                               .toList();
@@ -184,11 +176,9 @@ public final class Failbacks implements MirrorRequests.Cuts {
           .progress(link.name(), mirrors.values())
           .thenCompose(
               progress ->
-                  source
-                      .metadata(mirrors.keySet())
+                  Source.of(member.home(), source, mirrors.keySet())
                       .thenApply(
-                          metadata -> {
-                            Source seen = new Source(member.home(), source, metadata);
+                          seen -> {
                             List<CutPlan> plans = new ArrayList<>();
                             for (MirrorTopic mirror : mirrors.values()) {
                               List<Integer> failed = failed(mirror, progress);
@@ -203,27 +193,46 @@ public final class Failbacks implements MirrorRequests.Cuts {
     }
 
     private CompletionStage<Void> carryOut(List<CutPlan> plans) {
-      return LogRange.of(
-              config.nodeId(), member, others, plans.stream().map(CutPlan::topic).toList())
+      return local
+          .ranges(plans.stream().map(CutPlan::topic).toList())
           .thenCompose(
-              ranges -> {
-                var cut =
-                    new MirrorCommand.Cut(
-                        plans.stream().map(it -> it.cut(settings(it.topic()), ranges)).toList());
-                var tails =
-                    plans.stream()
-                        .map(it -> it.tail(ranges))
-                        .filter(it -> !it.offsets().isEmpty())
-                        .toList();
-                return rewinds
-                    .everywhere(others, link.name(), tails)
-                    .thenCompose(
-                        _ ->
-                            local.submit(
-                                new Command.IncrementalAlterConfigs(
-                                    MirrorWire.request(link.name(), cut))))
-                    .thenAccept(MirrorWire::check);
-              });
+              ranges ->
+                  diverged(plans, ranges)
+                      .thenCompose(
+                          found ->
+                              cut(plans.stream().map(it -> it.without(found)).toList(), ranges)));
+    }
+
+    /** A compacted log may lack the record that would tell, so it counts as diverged. */
+    private CompletionStage<List<OffsetSpan>> diverged(
+        List<CutPlan> plans, Map<TopicPartition, LogRange> ranges) {
+      List<OffsetSpan> unproven = new ArrayList<>();
+      List<OffsetSpan> spans = new ArrayList<>();
+      plans.forEach(
+          it ->
+              (settings(it.topic()).isCompacted() ? unproven : spans)
+                  .addAll(it.lastRecords(ranges)));
+      return spans.isEmpty()
+          ? CompletableFuture.completedStage(unproven)
+          : Source.of(
+                  member.home(), source, spans.stream().map(OffsetSpan::topic).distinct().toList())
+              .thenCompose(it -> new RecordComparison(link.name(), local, it).all(spans))
+              .thenApply(it -> Stream.concat(it.stream(), unproven.stream()).toList());
+    }
+
+    private CompletionStage<Void> cut(List<CutPlan> plans, Map<TopicPartition, LogRange> ranges) {
+      var cut =
+          new MirrorCommand.Cut(
+              plans.stream().map(it -> it.cut(settings(it.topic()), ranges)).toList());
+      var tails =
+          plans.stream().map(it -> it.tail(ranges)).filter(it -> !it.offsets().isEmpty()).toList();
+      return rewinds
+          .everywhere(others, link.name(), tails)
+          .thenCompose(
+              _ ->
+                  local.submit(
+                      new Command.IncrementalAlterConfigs(MirrorWire.request(link.name(), cut))))
+          .thenAccept(MirrorWire::check);
     }
 
     private TopicConfig settings(TopicImage topic) {

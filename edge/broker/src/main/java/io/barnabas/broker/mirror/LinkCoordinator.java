@@ -11,6 +11,8 @@ import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorState;
@@ -47,6 +49,7 @@ final class LinkCoordinator {
   private final MirrorLink link;
   private final SourceCluster cluster;
   private final Destination local;
+  private final Selection selection;
   private final TopicSync topics;
   private final OffsetSync offsets;
   private final AclSync acls;
@@ -57,7 +60,9 @@ final class LinkCoordinator {
 
   private List<String> accounts = List.of();
   private List<String> notCopied = List.of();
-  private List<String> draining = List.of();
+  private List<Difference> stranded = List.of();
+  private List<Difference> standing = List.of();
+  private List<Difference> draining = List.of();
   private List<String> finishing = List.of();
   private String problem = "";
   private long syncedAtMs = -1;
@@ -70,6 +75,7 @@ final class LinkCoordinator {
     this.link = link;
     this.cluster = cluster;
     this.local = local;
+    selection = new Selection(link);
     topics = new TopicSync(link, local);
     offsets = new OffsetSync(link, local);
     acls = new AclSync(link, local);
@@ -118,9 +124,7 @@ final class LinkCoordinator {
   }
 
   private CompletionStage<Source> look() {
-    return cluster
-        .metadata(topics.ofInterest())
-        .thenApply(it -> new Source(local.home(), cluster, it));
+    return Source.of(local.home(), cluster, selection.ofInterest(local));
   }
 
   private CompletionStage<Long> sync() {
@@ -129,13 +133,17 @@ final class LinkCoordinator {
             source ->
                 link.sourceClusterId().isEmpty()
                     ? pin(source)
-                    : copy(source).thenCompose(_ -> cutOver(source)))
+                    : selection
+                        .missing(source, local)
+                        .thenCompose(missing -> copy(source, topics.discover(missing)))
+                        .thenCompose(_ -> cutOver(source)))
         .handle(
             outcome(
                 (_, failure) -> {
                   if (failure != null) {
-                    draining = List.of(Responses.messageOf(failure));
-                    conclude(draining.getFirst());
+                    draining =
+                        List.of(new Difference(Severity.PASSING, "", Responses.messageOf(failure)));
+                    conclude(draining.getFirst().text());
                     // After a failover the source may be gone for good.
                     if (!isDraining()
                         && !local.mirrors(link.name(), MirrorState.MIRRORING).isEmpty()) {
@@ -165,8 +173,7 @@ final class LinkCoordinator {
   }
 
   /** A step that fails does not hold the others back. */
-  private CompletionStage<Void> copy(Source source) {
-    List<String> fresh = topics.discover(source);
+  private CompletionStage<Void> copy(Source source, List<String> fresh) {
     List<Supplier<CompletionStage<Void>>> steps =
         List.of(
 
@@ -178,6 +185,7 @@ final class LinkCoordinator {
                         .thenCompose(_ -> topics.create(source, fresh)),
             () -> topics.follow(source),
             () -> offsets.copy(source),
+            () -> findStranded(source),
             () -> local.nowMs() < accountsDueMs ? Stages.done() : listAccounts(source));
     List<String> problems = new ArrayList<>();
     return Stages.each(
@@ -193,6 +201,20 @@ final class LinkCoordinator {
         .thenRun(() -> conclude(problems.isEmpty() ? offsets.problem() : problems.getFirst()));
   }
 
+  /** What was found last stays while it can't be looked for. */
+  private CompletionStage<Void> findStranded(Source source) {
+    return Stages.settled(
+        new Comparison(link, local, source, _ -> true)
+            .stranded()
+            .thenAccept(
+                found -> {
+                  if (stranded.isEmpty() && !found.isEmpty()) {
+                    LOG.warn("Mirror link {}: {}", link.name(), found.getFirst().text());
+                  }
+                  stranded = found;
+                }));
+  }
+
   private CompletionStage<Void> listAccounts(Source source) {
     accountsDueMs = local.nowMs() + ACCOUNTS_INTERVAL_MS;
     return Accounts.missing(source, local.image())
@@ -204,7 +226,7 @@ final class LinkCoordinator {
     if (drained.isEmpty()) {
       return Stages.done();
     }
-    return new Cutover(link.name(), local, drained, offsets)
+    return new Cutover(link, local, drained, offsets)
         .attempt(
             source,
             this::look,
@@ -213,10 +235,11 @@ final class LinkCoordinator {
                     .copySettings(source, drained)
                     .thenCompose(_ -> acls.copy(source, List.of(), offsets.groups()))
                     .thenCompose(_ -> listAccounts(source)))
-        .exceptionally(recovery(this::waitingAfter))
+        .exceptionally(
+            recovery(it -> List.of(waitingAfter(it).getFirst().as(Severity.PASSING, ""))))
         .thenAccept(
             waiting -> {
-              draining = Note.lines(waiting.stream());
+              draining = waiting;
               conclude(problem);
             });
   }
@@ -240,14 +263,12 @@ final class LinkCoordinator {
     }
     problem = found;
     syncedAtMs = found.isEmpty() ? local.home().clock().wallMs() : syncedAtMs;
+    standing = Note.worst(Stream.concat(topics.differences().stream(), stranded.stream()));
+    Stream<Note> notes =
+        Stream.of(topics.settingsNotCopied(), offsets.notCopied(), acls.notCopied())
+            .flatMap(it -> it);
     notCopied =
-        Stream.concat(
-                Note.lines(
-                    Stream.of(topics.notCopied(), offsets.notCopied(), acls.notCopied())
-                        .flatMap(it -> it))
-                    .stream(),
-                accounts.stream())
-            .toList();
+        Stream.of(texts(standing), Note.lines(notes), accounts).flatMap(List::stream).toList();
     publish();
   }
 
@@ -262,6 +283,13 @@ final class LinkCoordinator {
                 syncedAtMs,
                 problem,
                 notCopied,
-                Stream.concat(draining.stream(), finishing.stream()).toList());
+                Stream.concat(texts(draining).stream(), finishing.stream()).toList(),
+                Stream.concat(standing.stream(), draining.stream())
+                    .filter(Difference::isFinal)
+                    .toList());
+  }
+
+  private static List<String> texts(List<Difference> differences) {
+    return differences.stream().map(Difference::text).toList();
   }
 }

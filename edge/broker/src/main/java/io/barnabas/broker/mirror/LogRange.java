@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 
 /** A leader's log start offset, the first offset on its disk, and its high watermark. */
 record LogRange(long start, long localStart, long end) {
+  static final LogRange EMPTY = new LogRange(0, 0, 0);
 
   /** Of all partitions of the topics; fails unless each leader tells. Home shard. */
   static CompletionStage<Map<TopicPartition, LogRange>> of(

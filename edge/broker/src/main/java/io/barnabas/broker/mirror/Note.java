@@ -1,6 +1,9 @@
 package io.barnabas.broker.mirror;
 
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -13,6 +16,7 @@ import java.util.stream.Stream;
  */
 record Note(String kind, String name, String reason) {
   private static final int MAX_OF_KIND = 200;
+  private static final int MAX_DIFFERENCES = 2_000;
   private static final int MAX_NAME_CHARS = 500;
 
   /** Counts those that are too many. */
@@ -32,6 +36,24 @@ record Note(String kind, String name, String reason) {
           }
         });
     return List.copyOf(lines);
+  }
+
+  Difference as(Severity severity, String topic) {
+    return new Difference(severity, topic, line());
+  }
+
+  /** The most severe ones, and one that counts the others. */
+  static List<Difference> worst(Stream<Difference> all) {
+    List<Difference> sorted =
+        all.sorted(Comparator.comparing(Difference::severity).reversed()).toList();
+    if (sorted.size() <= MAX_DIFFERENCES) {
+      return sorted;
+    }
+    String rest = sorted.size() - MAX_DIFFERENCES + " more differences are not listed";
+    return Stream.concat(
+            sorted.stream().limit(MAX_DIFFERENCES),
+            Stream.of(new Difference(Severity.REMARK, "", rest)))
+        .toList();
   }
 
   String line() {

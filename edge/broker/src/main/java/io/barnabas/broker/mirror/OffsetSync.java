@@ -2,25 +2,26 @@ package io.barnabas.broker.mirror;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.broker.mirror.SourceGroups.Fetched;
 import io.barnabas.broker.mirror.SourceGroups.Offset;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestPartition;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
-import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.message.OffsetCommitResponse;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,8 +39,6 @@ import org.jspecify.annotations.Nullable;
  * shard.
  */
 final class OffsetSync {
-  private static final int BATCH = 100;
-
   /** All is sent again this often, in case that a group was deleted here. */
   private static final long REFRESH_MS = 600_000;
 
@@ -50,6 +49,9 @@ final class OffsetSync {
 
   private static final long NOT_COPIED = 0;
 
+  /** A deleted topic's offsets go before its log does, and by then its copy has stopped. */
+  private static final long DELETION_DELAY_MS = 1_000;
+
   private final String link;
   private final Destination local;
   private final NameFilter filter;
@@ -57,7 +59,7 @@ final class OffsetSync {
   /** The groups with offsets in mirrored topics, and the fingerprint of the last complete copy. */
   private final Map<String, Long> copied = new HashMap<>();
 
-  /** Groups of this cluster, which an earlier coordinator may have copied. */
+  /** Groups with copies here, perhaps of an earlier coordinator. */
   private final Set<String> inherited = new TreeSet<>();
 
   private Map<String, Note> notes = new TreeMap<>();
@@ -128,7 +130,7 @@ final class OffsetSync {
       Source source, List<MirrorTopic> topics, List<Note> waiting) {
     Pass pass = new Pass(source, topics, true);
     return local
-        .groups()
+        .copiedGroups(link)
         .thenAccept(inherited::addAll)
         .thenCompose(_ -> pass.run())
         .thenApply(
@@ -148,171 +150,62 @@ final class OffsetSync {
     }
     refreshAtMs = local.nowMs() + refreshPauseMs;
     refreshPauseMs = Math.min(4 * refreshPauseMs, REFRESH_MS);
-    return local.groups().thenAccept(inherited::addAll);
+    return local.copiedGroups(link).thenAccept(inherited::addAll);
   }
 
   /** Goes over all groups once. */
   private final class Pass {
-    private final Source source;
     private final SourceGroups groups;
     private final boolean isForCutover;
     private final Map<String, MirrorTopic> topics = new HashMap<>();
-    private final Map<String, Integer> coordinators = new HashMap<>();
-    private final Set<String> unsure = new TreeSet<>();
+    private final Map<Uuid, String> names = new HashMap<>();
     private final Map<String, Note> skipped = new TreeMap<>();
     private final List<Note> pending = new ArrayList<>();
     private final Map<String, Long> positions = new TreeMap<>();
-    private final Set<String> named = new HashSet<>(filter.names());
+    private final Set<String> named = new HashSet<>(filter.literals());
+
+    /** By group, the copies of offsets that the source no longer has. */
+    private final Map<String, List<Offset>> deleted = new TreeMap<>();
+
     private @Nullable CompletionStage<Map<TopicPartition, MirrorProgress>> progress;
     private double pauseMs;
 
     Pass(Source source, List<MirrorTopic> mirrors, boolean isForCutover) {
-      this.source = source;
-      this.groups = new SourceGroups(source);
+      this.groups = new SourceGroups(source, filter);
       this.isForCutover = isForCutover;
-      mirrors.stream()
-          .filter(it -> source.originOf(it).isPresent())
-          .forEach(it -> topics.put(it.name(), it));
+      for (MirrorTopic mirror : mirrors) {
+        if (source.originOf(mirror).isPresent()) {
+          topics.put(mirror.name(), mirror);
+          names.put(mirror.topic().id(), mirror.name());
+        }
+      }
     }
 
     CompletionStage<Void> run() {
-      if (filter.hasPatterns() && groups.hasOfflineCoordinators()) {
-        pending.add(
-            new Note(
-                "groups",
-                "*",
-                "a partition of " + InternalTopics.OFFSETS + " is offline at the source"));
-      }
-      return Stages.all(
-              filter.hasPatterns() ? source.brokers() : List.of(), broker -> guarded(list(broker)))
-          .thenCompose(_ -> guarded(findUnlisted()))
+      inherited.removeIf(filter.negate());
+      return groups
+          .list()
           .thenCompose(
-              _ -> {
-                Map<Integer, List<String>> byBroker = new TreeMap<>();
-                coordinators.forEach(
-                    (group, broker) ->
-                        byBroker.computeIfAbsent(broker, _ -> new ArrayList<>()).add(group));
-                return Stages.all(
-                    byBroker.entrySet(),
-                    it ->
-                        guarded(
-                            source.inBatches(
-                                it.getValue(), BATCH, batch -> copyBatch(it.getKey(), batch))));
+              listed -> {
+                Set<String> all = new TreeSet<>(listed);
+                all.addAll(copied.keySet());
+                all.addAll(inherited);
+                return groups.read(all, topics::containsKey, isForCutover, this::copyGroup);
+              })
+          .thenCompose(_ -> deleted.isEmpty() ? Stages.done() : delete())
+          .thenRun(
+              () -> {
+                pauseMs += groups.requests() * PAUSE_MS_PER_REQUEST;
+                pending.addAll(groups.pending());
+                skipped.putAll(groups.denied());
+                groups.shareGroups().keySet().forEach(it -> skipped.put(it, shareGroup(it)));
               });
     }
 
-    /** One broker's failure does not keep the groups of the others from being copied. */
-    private CompletionStage<Void> guarded(CompletionStage<Void> work) {
-      return work.exceptionally(
-          recovery(
-              failure -> {
-                pending.add(new Note("groups", "*", Responses.messageOf(failure)));
-                return null;
-              }));
-    }
-
-    private CompletionStage<Void> list(int broker) {
-      return groups
-          .list(broker)
-          .thenAccept(listed -> listed.forEach(it -> onListed(broker, it)))
-          .exceptionallyCompose(
-              recovery(
-                  failure -> {
-                    if (!Responses.isDenial(failure)) {
-                      return CompletableFuture.failedStage(failure);
-                    }
-                    skipped.put(
-                        "*",
-                        new Note(
-                            "groups",
-                            "*",
-                            "the source refuses to list them; name them in "
-                                + LinkSettings.GROUPS_INCLUDE));
-                    return Stages.done();
-                  }));
-    }
-
-    private void onListed(int broker, ListedGroup listed) {
-      String group = listed.groupId();
-      if (!copied.containsKey(group) && !filter.test(group)) {
-        return;
-      }
-      if (listed.protocolType().equals("share") || listed.groupType().equalsIgnoreCase("share")) {
-        skipped.put(
-            group,
-            new Note(
-                "share group",
-                group,
-                "its delivery state can't be copied; reset its offsets here before its members start"));
-      } else if (coordinators.put(group, broker) != null) {
-        unsure.add(group);
-      }
-    }
-
-    /** While its coordinator moves, a group is listed twice or not at all. */
-    private CompletionStage<Void> findUnlisted() {
-      inherited.removeIf(filter.negate());
-      Stream.of(named, copied.keySet(), inherited)
-          .flatMap(Set::stream)
-          .filter(it -> !coordinators.containsKey(it) && !skipped.containsKey(it))
-          .forEach(unsure::add);
-      unsure.forEach(coordinators::remove);
-      pauseMs += unsure.size() * PAUSE_MS_PER_REQUEST;
-      return source.inBatches(
-          unsure,
-          BATCH,
-          batch ->
-              Stages.all(
-                  batch,
-                  group ->
-                      groups
-                          .find(group)
-                          .thenAccept(
-                              found -> {
-                                ErrorCode error = Responses.error(found.errorCode());
-                                if (error == ErrorCode.NONE) {
-                                  coordinators.put(group, found.nodeId());
-                                } else {
-                                  onSourceError(group, error);
-                                }
-                              })));
-    }
-
-    private void onSourceError(String group, ErrorCode error) {
-      if (Responses.isDenial(error)) {
-        skip(group, "the source does not tell its offsets: " + error);
-      } else {
-        retry(
-            group,
-            error == ErrorCode.UNSTABLE_OFFSET_COMMIT
-                ? "a transaction with its offsets is open at the source"
-                : "the source responds with " + error);
-      }
-    }
-
-    private CompletionStage<Void> copyBatch(int broker, List<String> batch) {
-      return groups
-          .fetch(broker, batch, isForCutover, () -> pauseMs += PAUSE_MS_PER_REQUEST)
-          .thenCompose(fetched -> Stages.all(fetched, this::copyGroup));
-    }
-
-    private CompletionStage<?> copyGroup(Fetched fetched) {
-      String group = fetched.group();
-      if (fetched.error() != ErrorCode.NONE && fetched.error() != ErrorCode.GROUP_ID_NOT_FOUND) {
-        onSourceError(group, fetched.error());
-        return Stages.done();
-      }
-      pauseMs += fetched.offsets().size() * PAUSE_MS_PER_OFFSET;
-      List<Offset> offsets = new ArrayList<>();
-      for (Offset one : fetched.offsets()) {
-        if (topics.containsKey(one.topic()) && one.errorCode() != ErrorCode.NONE.code()) {
-          onSourceError(group, Responses.error(one.errorCode()));
-        } else if (topics.containsKey(one.topic()) && one.offset() >= 0) {
-          offsets.add(one);
-        }
-      }
+    private CompletionStage<?> copyGroup(String group, List<Offset> offsets) {
+      pauseMs += offsets.size() * PAUSE_MS_PER_OFFSET;
       if (offsets.isEmpty()) {
-        return fetched.offsets().isEmpty() && !isForCutover ? release(group) : Stages.done();
+        return release(group);
       }
       long fingerprint = fingerprint(offsets);
       inherited.remove(group);
@@ -330,22 +223,44 @@ final class OffsetSync {
           .thenCompose(logs -> commit(group, offsets, logs))
           .thenAccept(
               isComplete -> {
-                if (isComplete && !isForCutover) {
+                if (isComplete && !isForCutover && !deleted.containsKey(group)) {
                   copied.put(group, fingerprint);
                 }
               });
     }
 
-    /** Lets the copies of a group expire that the source no longer has. */
+    /**
+     * Finds the copies of a group that has no offsets at the source. It is kept until none is left.
+     */
     private CompletionStage<?> release(String group) {
-      if (named.contains(group)) {
-        skip(group, "it has no offsets at the source");
+      if (named.contains(group) && !isForCutover) {
+        skip(group, "it has no offsets in these topics at the source");
       }
-      boolean wasCopied = copied.remove(group) != null;
-      // After a failure the next refresh finds the group again.
-      return inherited.remove(group) || wasCopied
-          ? send(new OffsetCommitRequest().groupId(group))
-          : Stages.done();
+      if (!inherited.contains(group) && !copied.containsKey(group)) {
+        return Stages.done();
+      }
+      copied.computeIfPresent(group, (_, _) -> NOT_COPIED);
+      return send(group, Map.of(), List.of())
+          .thenAccept(
+              isDone -> {
+                if (isDone && !isForCutover && !deleted.containsKey(group)) {
+                  copied.remove(group);
+                  inherited.remove(group);
+                }
+              });
+    }
+
+    private CompletionStage<Void> delete() {
+      Map<String, List<Offset>> all = new TreeMap<>(deleted);
+      return Stages.after(local.home(), DELETION_DELAY_MS)
+          .thenCompose(_ -> local.progress(link, topics.values()))
+          .thenCompose(
+              logs ->
+                  Stages.each(
+                      local.home(),
+                      all.entrySet(),
+                      8,
+                      it -> commit(it.getKey(), it.getValue(), logs)));
     }
 
     /** Completes with whether nothing is left to copy. */
@@ -365,8 +280,11 @@ final class OffsetSync {
                   new OffsetCommitRequestPartition()
                       .partitionIndex(one.partition())
                       .committedOffset(
-                          Math.min(
-                              Math.max(one.offset(), log.logStartOffset()), log.highWatermark()))
+                          one.offset() < 0
+                              ? -1
+                              : Math.min(
+                                  Math.max(one.offset(), log.logStartOffset()),
+                                  log.highWatermark()))
                       .committedMetadata(one.metadata()));
 
         } else if (isForCutover
@@ -378,42 +296,70 @@ final class OffsetSync {
         return CompletableFuture.completedStage(false);
       }
       boolean isExact = exact == offsets.size();
-      return send(new OffsetCommitRequest()
-              .groupId(group)
-              .topics(
-                  byTopic.entrySet().stream()
-                      .map(
-                          it ->
-                              new OffsetCommitRequestTopic()
-                                  .name(it.getKey())
-                                  .topicId(mirror(it.getKey()).topic().id())
-                                  .partitions(it.getValue()))
-                      .toList()))
+      return send(group, byTopic, offsets).thenApply(isDone -> isDone && isExact);
+    }
+
+    /**
+     * Completes with whether all was committed.
+     *
+     * @param atSource no copy of these is to be deleted
+     */
+    private CompletionStage<Boolean> send(
+        String group,
+        Map<String, List<OffsetCommitRequestPartition>> byTopic,
+        List<Offset> atSource) {
+      pauseMs += 1;
+      List<OffsetCommitRequestTopic> asked = new ArrayList<>();
+      byTopic.forEach(
+          (name, partitions) ->
+              asked.add(
+                  new OffsetCommitRequestTopic()
+                      .name(name)
+                      .topicId(mirror(name).topic().id())
+                      .partitions(partitions)));
+      return local
+          .copyOffsets(link, new OffsetCommitRequest().groupId(group).topics(asked))
+          .thenApply(response -> errorsIn(response, group, atSource))
+          .exceptionally(recovery(failure -> Set.of(Failure.of(failure).error())))
           .thenApply(
               errors -> {
                 errors.forEach(it -> onLocalError(group, it));
-                return isExact && errors.isEmpty();
+                return errors.isEmpty();
               });
     }
 
-    private CompletionStage<List<ErrorCode>> send(OffsetCommitRequest request) {
-      pauseMs += 1;
-      return local
-          .copyOffsets(link, request)
-          .thenApply(
-              response ->
-                  response.topics().stream()
-                      .flatMap(it -> it.partitions().stream())
-                      .map(it -> Responses.error(it.errorCode()))
-                      .filter(it -> it != ErrorCode.NONE)
-                      .distinct()
-                      .toList())
-          .exceptionally(recovery(failure -> List.of(Failure.of(failure).error())));
+    private Set<ErrorCode> errorsIn(
+        OffsetCommitResponse response, String group, List<Offset> atSource) {
+      Set<ErrorCode> errors = EnumSet.noneOf(ErrorCode.class);
+      Set<TopicPartition> unnamed = new LinkedHashSet<>();
+      for (var topic : response.topics()) {
+        String name = names.get(topic.topicId());
+        for (var partition : topic.partitions()) {
+          if (partition.errorCode() != OffsetCopies.UNNAMED.code()) {
+            errors.add(Responses.error(partition.errorCode()));
+          } else if (name != null) {
+            unnamed.add(new TopicPartition(name, partition.partitionIndex()));
+          }
+        }
+      }
+      if (!unnamed.isEmpty()) {
+        atSource.forEach(it -> unnamed.remove(new TopicPartition(it.topic(), it.partition())));
+      }
+      if (!unnamed.isEmpty()) {
+        deleted.putIfAbsent(
+            group,
+            unnamed.stream()
+                .map(it -> new Offset(it.topic(), it.partition(), -1, "", (short) 0))
+                .toList());
+      }
+      errors.remove(ErrorCode.NONE);
+      return errors;
     }
 
     private void onLocalError(String group, ErrorCode error) {
       switch (error) {
-        case NON_EMPTY_GROUP -> skip(group, "it has members in this cluster");
+        case NON_EMPTY_GROUP ->
+            skip(group, "it has members in this cluster that read a mirror topic");
         case INVALID_UPDATE_VERSION ->
             skip(group, "it has committed higher offsets in this cluster, which are kept");
         case GROUP_ID_NOT_FOUND -> skip(group, "it is a share group in this cluster");
@@ -447,6 +393,13 @@ final class OffsetSync {
         pending.add(new Note("group", group, reason));
       }
     }
+  }
+
+  static Note shareGroup(String group) {
+    return new Note(
+        "share group",
+        group,
+        "its delivery state can't be copied; reset its offsets here before its members start");
   }
 
   /** The finalizer of SplitMix64. */

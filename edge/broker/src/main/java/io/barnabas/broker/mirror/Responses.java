@@ -6,6 +6,8 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.io.IOException;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** Reads the errors of responses and stages, for the operator. */
@@ -51,6 +53,14 @@ final class Responses {
 
   static boolean isDenial(Throwable failure) {
     return Stages.causeOf(failure) instanceof RefusedException refused && isDenial(refused.error());
+  }
+
+  /** Tells a client that the source can't be reached, and not that storage has failed. */
+  static <T> CompletionStage<T> toTryAgain(Throwable failure) {
+    return CompletableFuture.failedStage(
+        failure instanceof IOException lost
+            ? CutPlan.tryAgain(String.valueOf(lost.getMessage()))
+            : failure);
   }
 
   /** Logs what is a defect. */

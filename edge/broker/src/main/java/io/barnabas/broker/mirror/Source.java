@@ -2,6 +2,7 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ApiKey;
@@ -10,22 +11,28 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
-import io.barnabas.protocol.message.ApiVersionsResponse.ApiVersion;
+import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseBroker;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.fetch.LogBound;
 import io.barnabas.replication.mirror.SourceCluster;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Gatherers;
+import org.jspecify.annotations.Nullable;
 
 /** The source cluster as one metadata response shows it. Home shard. */
 final class Source {
@@ -33,13 +40,22 @@ final class Source {
   private final SourceCluster cluster;
   private final MetadataResponse metadata;
   private final Map<String, MetadataResponseTopic> topics = new LinkedHashMap<>();
+  private final Map<TopicPartition, MetadataResponsePartition> partitions = new HashMap<>();
   private final Map<Integer, CompletionStage<ApiVersionsResponse>> versions = new HashMap<>();
 
-  Source(Shard shard, SourceCluster cluster, MetadataResponse metadata) {
+  private Source(Shard shard, SourceCluster cluster, MetadataResponse metadata) {
     this.shard = shard;
     this.cluster = cluster;
     this.metadata = metadata;
     metadata.topics().forEach(it -> topics.put(String.valueOf(it.name()), it));
+  }
+
+  /**
+   * @param topics null for all
+   */
+  static CompletionStage<Source> of(
+      Shard shard, SourceCluster cluster, @Nullable Collection<String> topics) {
+    return cluster.metadata(topics).thenApply(it -> new Source(shard, cluster, it));
   }
 
   String clusterId() {
@@ -83,13 +99,70 @@ final class Source {
     return versions
         .computeIfAbsent(
             broker, _ -> ask(broker, new ApiVersionsRequest(), 0, ApiVersionsResponse.class))
-        .thenApply(
-            served ->
-                served.apiKeys().stream()
-                    .filter(it -> it.apiKey() == api.id())
-                    .mapToInt(ApiVersion::maxVersion)
-                    .max()
-                    .orElse(-1));
+        .thenApply(served -> SourceCluster.versionOf(api, served));
+  }
+
+  /** Null unless the source has it. */
+  @Nullable MetadataResponsePartition partition(TopicPartition name) {
+    if (partitions.isEmpty()) {
+      topics.forEach(
+          (topic, found) ->
+              found
+                  .partitions()
+                  .forEach(
+                      it -> partitions.put(new TopicPartition(topic, it.partitionIndex()), it)));
+    }
+    return partitions.get(name);
+  }
+
+  /** Without those that have no leader. */
+  <T> Map<Integer, List<T>> byLeader(Collection<T> items, Function<T, TopicPartition> nameOf) {
+    Map<Integer, List<T>> byLeader = new TreeMap<>();
+    for (T item : items) {
+      MetadataResponsePartition found = partition(nameOf.apply(item));
+      if (found != null && found.leaderId() >= 0) {
+        byLeader.computeIfAbsent(found.leaderId(), _ -> new ArrayList<>()).add(item);
+      }
+    }
+    return byLeader;
+  }
+
+  /** -1 where an old broker may tell of an outdated one (KAFKA-9212). */
+  int leaderEpoch(TopicPartition name) {
+    boolean hasId = !Objects.requireNonNull(topics.get(name.topic())).topicId().equals(Uuid.ZERO);
+    return hasId ? Objects.requireNonNull(partition(name)).leaderEpoch() : -1;
+  }
+
+  /** Without the partitions whose leader does not tell. */
+  CompletionStage<Map<TopicPartition, Long>> offsets(
+      LogBound bound, Collection<TopicPartition> names) {
+    Map<TopicPartition, Long> offsets = new HashMap<>();
+    return Stages.all(
+            byLeader(names, it -> it).entrySet(),
+            led ->
+                ask(
+                        led.getKey(),
+                        bound.request(led.getValue(), this::leaderEpoch),
+                        ApiKey.LIST_OFFSETS.highestVersion(),
+                        ListOffsetsResponse.class)
+                    .thenAccept(response -> response.topics().forEach(it -> note(it, offsets))))
+        .thenApply(_ -> offsets);
+  }
+
+  private static void note(
+      ListOffsetsResponse.ListOffsetsTopicResponse topic, Map<TopicPartition, Long> offsets) {
+    topic.partitions().stream()
+        .filter(it -> it.errorCode() == ErrorCode.NONE.code() && it.offset() >= 0)
+        .forEach(
+            it -> offsets.put(new TopicPartition(topic.name(), it.partitionIndex()), it.offset()));
+  }
+
+  /** Those of a topic that it has. */
+  List<TopicPartition> partitionsOf(String topic) {
+    return Objects.requireNonNull(topics.get(topic)).partitions().stream()
+        .map(it -> new TopicPartition(topic, it.partitionIndex()))
+        .sorted(Comparator.comparingInt(TopicPartition::partition))
+        .toList();
   }
 
   <R extends Message> CompletionStage<R> ask(
@@ -97,16 +170,21 @@ final class Source {
     return cluster.ask(broker, request, (short) highestVersion, type);
   }
 
-  /** Asks any broker; fails with UNSUPPORTED_VERSION where the source lacks the API. */
   <R extends Message> CompletionStage<R> ask(ApiKey api, Message request, Class<R> type) {
-    return version(SourceCluster.ANY, api)
+    return ask(SourceCluster.ANY, api, request, type);
+  }
+
+  /** Fails with UNSUPPORTED_VERSION where the source lacks the API. */
+  <R extends Message> CompletionStage<R> ask(
+      int broker, ApiKey api, Message request, Class<R> type) {
+    return version(broker, api)
         .thenCompose(
             version -> {
               if (version < 0) {
                 throw new RefusedException(
                     ErrorCode.UNSUPPORTED_VERSION, "the source does not serve " + api);
               }
-              return ask(SourceCluster.ANY, request, api.highestVersion(), type);
+              return ask(broker, request, api.highestVersion(), type);
             });
   }
 

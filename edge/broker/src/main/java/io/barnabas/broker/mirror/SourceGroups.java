@@ -1,7 +1,10 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
@@ -12,46 +15,126 @@ import io.barnabas.protocol.message.ListGroupsResponse.ListedGroup;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchResponse;
+import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.replication.mirror.SourceCluster;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads groups and their offsets from the source, in the versions of Kafka 2.1 and later. */
-record SourceGroups(Source source) {
-  private static final int LIST_VERSION = 5;
+/**
+ * Reads groups and their offsets from the source once, in the versions of Kafka 2.1 and later. What
+ * fails for one broker or group does not hold the others back. Home shard.
+ */
+final class SourceGroups {
+  private static final int BATCH = 100;
   private static final int SINGLE_FIND_VERSION = 3;
   private static final int STABLE_VERSION = 7;
   private static final int BATCHED_VERSION = 8;
 
+  private final Source source;
+  private final NameFilter filter;
+  private final Map<String, Integer> coordinators = new TreeMap<>();
+  private final Map<String, Integer> shareGroups = new TreeMap<>();
+  private final Set<String> listed = new TreeSet<>();
+  private final Map<String, Note> denied = new TreeMap<>();
+  private final List<Note> pending = new ArrayList<>();
+  private int requests;
+
   record Offset(
       String topic, int partition, long offset, @Nullable String metadata, short errorCode) {}
 
-  record Fetched(String group, ErrorCode error, List<Offset> offsets) {}
+  private record Fetched(String group, ErrorCode error, List<Offset> offsets) {}
 
-  /** Those that the link's user may describe. */
-  CompletionStage<List<ListedGroup>> list(int broker) {
+  SourceGroups(Source source, NameFilter filter) {
+    this.source = source;
+    this.filter = filter;
+  }
+
+  /** By group, what the source will not tell this user. */
+  Map<String, Note> denied() {
+    return denied;
+  }
+
+  /** What another attempt may bring. */
+  List<Note> pending() {
+    return pending;
+  }
+
+  /** With their coordinators. */
+  Map<String, Integer> shareGroups() {
+    return shareGroups;
+  }
+
+  int requests() {
+    return requests;
+  }
+
+  /** The groups that the filter names, and those of its patterns that the user may describe. */
+  CompletionStage<Set<String>> list() {
+    boolean lists = filter.hasWildcards();
+    if (lists && hasOfflineCoordinators()) {
+      pending.add(
+          new Note(
+              "groups",
+              "*",
+              "a partition of " + InternalTopics.OFFSETS + " is offline at the source"));
+    }
+    listed.addAll(filter.literals());
+    return Stages.all(source.brokers(), broker -> list(broker, lists)).thenApply(_ -> listed);
+  }
+
+  /** Only a listing tells of share groups, so it is tried for names too. */
+  private CompletionStage<Void> list(int broker, boolean isNeeded) {
     return source
-        .ask(broker, new ListGroupsRequest(), LIST_VERSION, ListGroupsResponse.class)
-        .thenApply(
+        .ask(broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse.class)
+        .thenAccept(
             response -> {
               Responses.check(
                   response.errorCode(), "Listing the groups of source broker " + broker);
-              return response.groups();
-            });
+              response.groups().forEach(it -> onListed(broker, it));
+            })
+        .exceptionally(
+            recovery(
+                failure -> {
+                  if (isNeeded && Responses.isDenial(failure)) {
+                    String remedy =
+                        "name them in " + LinkSettings.GROUPS_INCLUDE + ", without a pattern";
+                    denied.put(
+                        "*", new Note("groups", "*", "the source refuses to list them; " + remedy));
+                  } else if (isNeeded) {
+                    onFailure(failure);
+                  }
+                  return null;
+                }));
   }
 
-  CompletionStage<FindCoordinatorResponse> find(String group) {
-    return source.ask(
-        SourceCluster.ANY,
-        new FindCoordinatorRequest().key(group),
-        SINGLE_FIND_VERSION,
-        FindCoordinatorResponse.class);
+  /** While its coordinator moves, a group is listed twice or not at all. */
+  private void onListed(int broker, ListedGroup found) {
+    String group = found.groupId();
+    if (!filter.test(group)) {
+      return;
+    }
+    if (found.protocolType().equals("share") || found.groupType().equalsIgnoreCase("share")) {
+      shareGroups.put(group, broker);
+      listed.remove(group);
+    } else {
+      coordinators.merge(group, broker, (_, _) -> SourceCluster.ANY);
+      listed.add(group);
+    }
   }
 
   /** No broker lists the groups of an offline partition. A consumer may not see that topic. */
-  boolean hasOfflineCoordinators() {
+  private boolean hasOfflineCoordinators() {
     var topic = source.topics().get(InternalTopics.OFFSETS);
     List<Integer> brokers = source.brokers();
     return topic != null
@@ -59,12 +142,100 @@ record SourceGroups(Source source) {
   }
 
   /**
+   * Gives all offsets of each group that could be read whole in the topics; none if it is unknown.
+   *
    * @param isStable whether a pending transactional commit is to show as an error; Kafka can tell
    *     from 2.5 on
-   * @param onRequest hears of each request
    */
-  CompletionStage<List<Fetched>> fetch(
-      int broker, List<String> groups, boolean isStable, Runnable onRequest) {
+  CompletionStage<Void> read(
+      Collection<String> groups,
+      Predicate<String> topics,
+      boolean isStable,
+      BiFunction<String, List<Offset>, CompletionStage<?>> use) {
+    List<String> asked = groups.stream().filter(it -> !shareGroups.containsKey(it)).toList();
+    List<String> unsure =
+        asked.stream().filter(it -> coordinators.getOrDefault(it, SourceCluster.ANY) < 0).toList();
+    return guarded(source.inBatches(unsure, BATCH, batch -> Stages.all(batch, this::find)))
+        .thenCompose(
+            _ -> {
+              Map<Integer, List<String>> byBroker = new TreeMap<>();
+              for (String group : asked) {
+                int broker = coordinators.getOrDefault(group, SourceCluster.ANY);
+                byBroker.computeIfAbsent(broker, _ -> new ArrayList<>()).add(group);
+              }
+              byBroker.remove(SourceCluster.ANY);
+              return Stages.all(
+                  byBroker.entrySet(),
+                  its ->
+                      guarded(
+                          source.inBatches(
+                              its.getValue(),
+                              BATCH,
+                              batch ->
+                                  fetch(its.getKey(), batch, isStable)
+                                      .thenCompose(
+                                          all -> Stages.all(all, it -> give(it, topics, use))))));
+            });
+  }
+
+  private CompletionStage<?> give(
+      Fetched fetched,
+      Predicate<String> topics,
+      BiFunction<String, List<Offset>, CompletionStage<?>> use) {
+    List<Offset> offsets = fetched.offsets.stream().filter(it -> topics.test(it.topic)).toList();
+    Optional<ErrorCode> error =
+        Stream.concat(
+                Stream.of(fetched.error), offsets.stream().map(it -> Responses.error(it.errorCode)))
+            .filter(it -> it != ErrorCode.NONE && it != ErrorCode.GROUP_ID_NOT_FOUND)
+            .findFirst();
+    error.ifPresent(it -> onError(fetched.group, it));
+    return error.isPresent()
+        ? Stages.done()
+        : use.apply(fetched.group, offsets.stream().filter(it -> it.offset >= 0).toList());
+  }
+
+  private CompletionStage<Void> find(String group) {
+    requests++;
+    return source
+        .ask(
+            SourceCluster.ANY,
+            new FindCoordinatorRequest().key(group),
+            SINGLE_FIND_VERSION,
+            FindCoordinatorResponse.class)
+        .thenAccept(
+            found -> {
+              if (found.errorCode() == ErrorCode.NONE.code()) {
+                coordinators.put(group, found.nodeId());
+              } else {
+                onError(group, Responses.error(found.errorCode()));
+              }
+            });
+  }
+
+  private void onError(String group, ErrorCode error) {
+    if (Responses.isDenial(error)) {
+      denied.put(group, new Note("group", group, "the source does not tell its offsets: " + error));
+    } else if (error == ErrorCode.UNSTABLE_OFFSET_COMMIT) {
+      pending.add(new Note("group", group, "a transaction with its offsets is open at the source"));
+    } else {
+      pending.add(new Note("group", group, "the source responds with " + error));
+    }
+  }
+
+  private CompletionStage<Void> guarded(CompletionStage<Void> work) {
+    return work.exceptionally(
+        recovery(
+            failure -> {
+              onFailure(failure);
+              return null;
+            }));
+  }
+
+  private void onFailure(Throwable failure) {
+    pending.add(new Note("groups", "*", Responses.messageOf(failure)));
+  }
+
+  private CompletionStage<List<Fetched>> fetch(int broker, List<String> groups, boolean isStable) {
     return source
         .version(broker, ApiKey.OFFSET_FETCH)
         .thenCompose(
@@ -88,7 +259,7 @@ record SourceGroups(Source source) {
               return Stages.all(
                       requests,
                       request -> {
-                        onRequest.run();
+                        this.requests++;
                         request.requireStable(isStable && version >= STABLE_VERSION);
                         return source
                             .ask(

@@ -1,9 +1,9 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.broker.mirror.Selection.SCHEMAS;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -13,7 +13,6 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
-import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -26,10 +25,10 @@ import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResour
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
-import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorOrigin;
-import io.barnabas.protocol.mirror.MirrorState;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -37,16 +36,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /** Creates a link's mirror topics, and follows their partition counts and settings. Home shard. */
 final class TopicSync {
-  static final String SCHEMAS = "_schemas";
   static final String GONE =
       "the source has deleted or recreated it, or hides it from the link's user";
 
@@ -58,89 +53,35 @@ final class TopicSync {
 
   private final MirrorLink link;
   private final Destination local;
-  private final NameFilter filter;
-  private final Set<String> named;
   private final Map<String, List<Note>> settingNotes = new TreeMap<>();
-  private final List<Note> topicNotes = new ArrayList<>();
   private final Map<String, Long> deniedUntilMs = new HashMap<>();
+  private List<Difference> differences = new ArrayList<>();
   private String lastCompared = "";
 
   TopicSync(MirrorLink link, Destination local) {
     this.link = link;
     this.local = local;
-    filter = link.topics();
-    named = new TreeSet<>(filter.names());
-    if (link.copiesSchemas() && !link.deletedTopics().contains(SCHEMAS)) {
-      named.add(SCHEMAS);
-    }
   }
 
-  Stream<Note> notCopied() {
-    return Stream.concat(topicNotes.stream(), settingNotes.values().stream().flatMap(List::stream));
+  /** Of the last round. */
+  List<Difference> differences() {
+    return differences;
   }
 
-  /** The topics whose metadata is needed; null for all. */
-  @Nullable Set<String> ofInterest() {
-    if (filter.hasPatterns()) {
-      return null;
-    }
-    Set<String> names = new TreeSet<>(named);
-    if (!local.mirrors(link.name(), MirrorState.DRAINING).isEmpty()) {
-      names.add(InternalTopics.OFFSETS);
-    }
-    local.following(link.name()).forEach(it -> names.add(it.name()));
-    return names;
+  Stream<Note> settingsNotCopied() {
+    return settingNotes.values().stream().flatMap(List::stream);
   }
 
   /** Begins a round; returns the topics that are to get a mirror. */
-  List<String> discover(Source source) {
-    Set<String> mirrored =
-        local.mirrors(link.name(), MirrorState.values()).stream()
-            .map(MirrorTopic::name)
-            .collect(Collectors.toSet());
-    topicNotes.clear();
-    settingNotes.keySet().retainAll(mirrored);
+  List<String> discover(List<Difference> missing) {
+    settingNotes.keySet().removeIf(it -> MirrorTopic.of(local.image(), it).isEmpty());
     deniedUntilMs.values().removeIf(it -> it <= local.nowMs());
-    List<String> fresh = new ArrayList<>();
-    Stream.concat(named.stream(), source.topics().keySet().stream())
-        .filter(
-            it ->
-                !mirrored.contains(it)
-                    && (named.contains(it) || (!InternalTopics.contains(it) && filter.test(it))))
-        .distinct()
-        .sorted()
-        .forEach(
-            name -> {
-              String obstacle = obstacle(name, source.topics().get(name));
-              if (obstacle.isEmpty()) {
-                fresh.add(name);
-              } else {
-                note(name, obstacle);
-              }
-            });
-    return fresh;
-  }
-
-  private String obstacle(String name, @Nullable MetadataResponseTopic origin) {
-    if (InternalTopics.contains(name)) {
-      return "it is internal to each cluster";
-    }
-    if (!named.contains(name) && name.equals(SCHEMAS)) {
-      return "set " + LinkSettings.SCHEMAS_ENABLE + "=true to copy the schemas";
-    }
-    if (!named.contains(name) && name.startsWith("__")) {
-      return "a topic that begins with __ is copied only if the link names it";
-    }
-    if (origin == null || origin.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code()) {
-      return "the source has no such topic, or hides it from the link's user";
-    }
-    if (origin.errorCode() != ErrorCode.NONE.code()) {
-      return "the source responds with " + Responses.error(origin.errorCode());
-    }
-    return local.image().topics().find(name) == null
-            || (name.equals(SCHEMAS) && MirrorTopic.of(local.image(), name).isEmpty())
-        ? ""
-        : "a topic of this name exists here, and is no mirror of this link";
+    differences = new ArrayList<>(missing);
+    differences.removeIf(it -> it.severity() == Severity.PASSING);
+    return missing.stream()
+        .filter(it -> it.severity() == Severity.PASSING)
+        .map(Difference::topic)
+        .toList();
   }
 
   CompletionStage<Void> create(Source source, List<String> names) {
@@ -254,7 +195,7 @@ final class TopicSync {
     for (MirrorTopic mirror : local.following(link.name())) {
       int partitions = source.originOf(mirror).map(it -> it.partitions().size()).orElse(0);
       if (partitions == 0) {
-        note(mirror.name(), GONE);
+        differences.add(Selection.of(Severity.OMITTED, mirror.name(), GONE));
       } else if (mirror.name().compareTo(lastCompared) > 0
           && !deniedUntilMs.containsKey(mirror.name())
           && left++ < BATCH) {
@@ -385,7 +326,7 @@ final class TopicSync {
   }
 
   private void note(String topic, String reason) {
-    topicNotes.add(new Note("topic", topic, reason));
+    differences.add(Selection.of(Severity.LASTING, topic, reason));
   }
 
   private void noteSettings(String topic, List<Note> notes) {

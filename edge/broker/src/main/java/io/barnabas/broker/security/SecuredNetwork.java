@@ -162,7 +162,7 @@ public final class SecuredNetwork implements Network, AutoCloseable {
   public Transport toSource(MirrorLink link) {
     return link.security().isEmpty()
         ? plain
-        : new SourceTransport(plain, link, started.layers().statics().get("mirror.config.dir"));
+        : new SourceTransport(plain, link, started.layers().statics());
   }
 
   private Transport loggedIn(String listener, String mechanismName) {

@@ -43,17 +43,17 @@ final class SourceTransport implements Transport {
 
   private final NettyTransport plain;
   private final MirrorLink link;
-  private final @Nullable String directory;
+  private final Map<String, String> broker;
   private @Nullable CompletableFuture<Transport> loaded;
   private long loadedNs;
 
   /**
-   * @param directory {@code mirror.config.dir}
+   * @param broker the settings of its properties file
    */
-  SourceTransport(NettyTransport plain, MirrorLink link, @Nullable String directory) {
+  SourceTransport(NettyTransport plain, MirrorLink link, Map<String, String> broker) {
     this.plain = plain;
     this.link = link;
-    this.directory = directory;
+    this.broker = broker;
   }
 
   @Override
@@ -93,7 +93,7 @@ final class SourceTransport implements Transport {
   private Transport load() {
     ClientSecurity security;
     try {
-      security = ClientSecurity.from(settings()::get);
+      security = ClientSecurity.withPlugins(settings());
     } catch (IOException e) {
       throw new CompletionException(e);
     }
@@ -110,7 +110,7 @@ final class SourceTransport implements Transport {
   }
 
   private Map<String, String> settings() throws IOException {
-    // Tools write to ZooKeeper past the controller's checks.
+    // Tools write to ZooKeeper past the controller's checks, and only a file may name a plugin.
     link.checkSecurity();
     Map<String, String> settings = link.security();
     String trusted = settings.get("ssl.truststore.location");
@@ -125,7 +125,8 @@ final class SourceTransport implements Transport {
 
   /** The file names its servers, so that no link can send its credentials to others. */
   private Map<String, String> read(String file) throws IOException {
-    if (directory == null || directory.isBlank()) {
+    String directory = broker.getOrDefault("mirror.config.dir", "");
+    if (directory.isBlank()) {
       throw new IOException(
           LinkSettings.SECURITY_FILE + " needs mirror.config.dir in each broker's properties file");
     }
@@ -134,6 +135,9 @@ final class SourceTransport implements Transport {
     settings.replaceAll((_, value) -> value.strip());
     if (!servers(settings).containsAll(servers(link.stored()))) {
       throw new IOException("bootstrap.servers in " + file + " must list all those of the mirror");
+    }
+    for (String name : List.of("plugin.path", "plugin.timeout.ms")) {
+      settings.computeIfAbsent(name, broker::get);
     }
     return ConfigProviders.resolve(settings);
   }

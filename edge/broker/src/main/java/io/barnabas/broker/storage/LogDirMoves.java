@@ -1,6 +1,5 @@
 package io.barnabas.broker.storage;
 
-import org.slf4j.LoggerFactory;
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.broker.partition.MoveListener;
 import io.barnabas.broker.partition.MoveOrder;
@@ -27,6 +26,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.slf4j.LoggerFactory;
 
 /**
  * Has partitions' logs moved between log directories (KIP-113), and remembers where they are. To be

@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import org.junit.jupiter.params.provider.ValueSource;
 import static io.barnabas.broker.cluster.ReplicatedTopic.FIRST_SEGMENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -17,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage meets other damage, or replicas that are behind. */
 class TwoFaultsTest {
@@ -98,7 +98,8 @@ class TwoFaultsTest {
   /** Broker 2 has all committed records, and they end within the lost segment. */
   @ParameterizedTest
   @ValueSource(ints = {2, 40})
-  void aLastCopyThatLostItsFirstSegmentHandsOverToAnEligibleReplica(int secondsAlone) throws IOException {
+  void aLastCopyThatLostItsFirstSegmentHandsOverToAnEligibleReplica(int secondsAlone)
+      throws IOException {
     ReplicatedTopic topic =
         new ReplicatedTopic(Map.of("segment.ms", "10000", "min.insync.replicas", "2"), Map.of());
     topic.stop(3);

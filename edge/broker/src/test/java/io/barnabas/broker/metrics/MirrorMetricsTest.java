@@ -11,7 +11,8 @@ import org.junit.jupiter.api.Test;
 
 class MirrorMetricsTest {
   private static MirrorProgress behind(int lag, Phase phase, String problem) {
-    return new MirrorProgress("t", 0, 0, phase, 0, 0, lag, 0, lag * 10L, 0, 0, problem);
+    return new MirrorProgress(
+        "t", 0, 0, phase, 0, 0, lag, 0, lag * 10L, 0, 0, problem, MirrorProgress.Gaps.NONE);
   }
 
   @Test
@@ -23,7 +24,7 @@ class MirrorMetricsTest {
             behind(7, Phase.COPYING, ""),
             behind(-1, Phase.CHECKING, "denied"));
     List<LinkReport> reports =
-        List.of(new LinkReport("other", 1, -1, "refused", List.of("a"), List.of()));
+        List.of(new LinkReport("other", 1, -1, "refused", List.of("a"), List.of(), List.of()));
 
     assertThat(MirrorMetrics.figures("old", led, reports))
         .isEqualTo(

@@ -315,17 +315,14 @@ class FailbackTest {
   }
 
   @Test
-  void aRecoveryGoesOnBehindAGap() throws IOException {
+  void aFailbackGoesOnBehindWhatTheStandbyHasDeleted() throws IOException {
     var topic = new FailedOverTopic(1, 3).diverge(4, 1);
     topic.deleteRecords(STANDBY, 6);
     topic.failBack(1);
     topic.pass(5);
-    assertThat(topic.read(topic.leader()).values()).containsExactlyElementsOf(numbered("same", 4));
-    topic.command(1, new MirrorCommand.Recover(List.of()));
-    topic.pass(5);
     for (int node : topic.nodes()) {
       assertThat(topic.fetch(node, 6).highWatermark()).isEqualTo(7);
-      assertThat(topic.setAside(node)).containsExactly("same0", "same1", "same2", "same3", "lost0");
+      assertThat(topic.setAside(node)).containsExactly("lost0");
     }
   }
 

@@ -19,10 +19,15 @@ import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import io.barnabas.protocol.message.CreateAclsResponse;
 import io.barnabas.protocol.message.DeleteAclsResponse;
+import io.barnabas.protocol.message.DeleteGroupsRequest;
+import io.barnabas.protocol.message.DeleteGroupsResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
@@ -39,8 +44,10 @@ import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartition;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorDescription;
+import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorWire;
 import java.util.HashMap;
 import java.util.List;
@@ -79,6 +86,16 @@ final class LinkedClusters {
   }
 
   LinkedClusters(Map<String, String> ofSource, Map<String, String> ofDestination) {
+    this(ofSource, ofDestination, Map.of());
+  }
+
+  /**
+   * @param versions the highest that the source advertises; -1 for none
+   */
+  LinkedClusters(
+      Map<String, String> ofSource,
+      Map<String, String> ofDestination,
+      Map<ApiKey, Integer> versions) {
     Map<String, String> properties = new HashMap<>(settings);
     properties.putAll(ofSource);
     properties.put("listeners", "PLAINTEXT://127.0.0.1:" + SOURCE_PORT);
@@ -89,7 +106,7 @@ final class LinkedClusters {
         Broker.start(
                 config,
                 sourceProcess.shards(),
-                Network.plain(sourceProcess.transport()),
+                Network.plain(new FewerVersions(sourceProcess.transport(), versions)),
                 "127.0.0.1")
             .toCompletableFuture());
     source = new WireClient(cluster.world(), SOURCE_PORT);
@@ -169,6 +186,41 @@ final class LinkedClusters {
 
   LinkReport report() {
     return reports().getFirst();
+  }
+
+  <A extends MirrorAnswer> A ask(MirrorQuestion question, Class<A> type) {
+    return MirrorWire.answer(destination.ask(4, MirrorWire.ask(LINK, question)), type);
+  }
+
+  /** What {@code --verify} finds, with the severity first. */
+  List<String> differences(String... excluded) {
+    return ask(
+            new MirrorQuestion.Compare(List.of(".*"), List.of(excluded), false),
+            MirrorAnswer.Compared.class)
+        .differences()
+        .stream()
+        .map(it -> it.severity() + " " + it.text())
+        .toList();
+  }
+
+  void join(String group, String topic) {
+    var join =
+        new ConsumerGroupHeartbeatRequest()
+            .groupId(group)
+            .memberId("m")
+            .rebalanceTimeoutMs(300_000)
+            .subscribedTopicNames(List.of(topic))
+            .topicPartitions(List.of());
+    cluster.await(
+        () ->
+            coordinator(destination, group).<ConsumerGroupHeartbeatResponse>ask(1, join).errorCode()
+                == 0);
+  }
+
+  void deleteGroup(WireClient side, String group) {
+    DeleteGroupsResponse response =
+        coordinator(side, group).ask(2, new DeleteGroupsRequest().groupsNames(List.of(group)));
+    assertThat(response.results().getFirst().errorCode()).isZero();
   }
 
   void create(String topic, int records) {

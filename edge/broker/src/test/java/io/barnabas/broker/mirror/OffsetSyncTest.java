@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
-import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
-import io.barnabas.protocol.message.DeleteGroupsRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import java.util.List;
@@ -55,36 +52,26 @@ class OffsetSyncTest {
   }
 
   @Test
-  void groupsThatHaveMovedHereAreLeftAloneThroughACutover() {
+  void aGroupThatHasReadFurtherHereIsLeftAloneThroughACutover() {
     start(Map.of());
     both.commit(both.destination, "a", "t", 9);
-    var join =
-        new ConsumerGroupHeartbeatRequest()
-            .groupId("b")
-            .memberId("m")
-            .rebalanceTimeoutMs(300_000)
-            .subscribedTopicNames(List.of("t"))
-            .topicPartitions(List.of());
-    assertThat(
-            both.coordinator(both.destination, "b")
-                .<ConsumerGroupHeartbeatResponse>ask(1, join)
-                .errorCode())
-        .isZero();
     commitAtSource(6);
+    assertThat(both.differences()).singleElement().asString().startsWith("REMARK group a");
     both.change(MirrorCommand.Action.CUTOVER);
     both.awaitPromoted("t");
 
-    assertThat(offsets()).containsExactly(9L, 5L);
-    both.assertListed("group a: it has committed higher", "group b: it has members");
+    assertThat(offsets()).containsExactly(9L, 6L);
+    both.assertListed("group a: it has committed higher");
   }
 
   @Test
-  void copiesExpireOnlyAfterTheSourceHasDroppedThemOrAfterThePromotion() {
+  void copiesGoWithTheSourcesAndExpireOnlyAfterThePromotion() {
     start(Map.of("offsets.retention.minutes", "1", "offsets.retention.check.interval.ms", "5000"));
-    both.source.ask(2, new DeleteGroupsRequest().groupsNames(List.of("b")));
+    both.deleteGroup(both.source, "b");
     both.restartCoordinator();
     both.settle();
-    assertThat(offsets()).containsOnly(5L);
+    assertThat(offsets()).containsExactly(5L, -1L);
+
     both.killSource();
     both.passMs(90_000);
     assertThat(offsets()).containsExactly(5L, -1L);

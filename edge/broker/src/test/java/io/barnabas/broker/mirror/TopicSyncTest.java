@@ -95,6 +95,9 @@ class TopicSyncTest {
         "ALLOW User:x ALL GROUP *",
         "ALLOW User:x ALL CLUSTER kafka-cluster");
     both.link("t,hidden", "mirror.acls.enable=true", "mirror.groups.include=.*,closed");
+    both.assertListed("group closed:");
+    assertThat(both.differences()).anyMatch(it -> it.startsWith("LASTING group closed"));
+    both.command(new MirrorCommand.Alter(Map.of(), List.of("mirror.groups.include")));
     both.change(MirrorCommand.Action.CUTOVER);
     both.awaitPromoted("t");
     both.settle();
@@ -104,14 +107,13 @@ class TopicSyncTest {
             Map.of("retention.ms", "-1", "retention.bytes", "-1", "cleanup.policy", "delete"));
     assertThat(both.offset("g", "t")).isEqualTo(2);
     assertThat(both.report().problem()).isEmpty();
-    both.assertListed(
-        "settings t:", "topic hidden:", "group closed:", "groups:", "acls:", "users:", "quotas:");
+    both.assertListed("settings t:", "topic hidden:", "groups:", "acls:", "users:", "quotas:");
   }
 
   @Test
   void whatIsNotCopiedIsListed() {
     var both = new LinkedClusters();
-    List.of("t", "taken", "_schemas", "__vendor").forEach(it -> both.create(it, 0));
+    List.of("t", "taken", "_schemas", "__vendor").forEach(it -> both.create(it, 1));
     new Topics(both.destination).create("taken", 1);
     both.configure("t", "unclean.leader.election.enable", "true");
     both.source.ask(

@@ -48,6 +48,7 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
     PAUSE("mirror topics exclude"),
     RESUME("mirror topics exclude"),
     CUTOVER("mirror topics exclude timeout cancel"),
+    VERIFY("mirror topics exclude timeout all-records"),
     FAILOVER("mirror topics exclude timeout"),
     FAILBACK("mirror topics exclude timeout"),
     RECOVER("mirror topics exclude timeout"),
@@ -96,10 +97,14 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
   @Option(names = "--resume", description = "Go on copying.")
   boolean resume;
 
-  @Option(
-      names = "--cutover",
-      description = "Wait until nothing is missing, then make topics writable.")
+  @Option(names = "--cutover", description = "Make topics writable once both clusters agree.")
   boolean cutover;
+
+  @Option(
+      names = "--verify",
+      description =
+          "Compare topics, last batches, groups and schemas. Exits with 1 on a difference.")
+  boolean verify;
 
   @Option(
       names = {"--failover", "--stop"},
@@ -134,6 +139,9 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
   @Option(names = "--cancel", description = "With --cutover: call it off.")
   private boolean cancel;
 
+  @Option(names = "--all-records", description = "With --verify: compare every record.")
+  private boolean allRecords;
+
   @Option(names = "--partitions", description = "With --describe: a row for each partition.")
   private boolean partitions;
 
@@ -165,7 +173,7 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
         Objects.requireNonNullElse(
             timeout, verb == Verb.CUTOVER ? Integer.MAX_VALUE : DEFAULT_TIMEOUT_SECONDS);
     try (Cluster cluster = connection.cluster()) {
-      run(verb, cluster, new Waiting(console.out(), seconds));
+      run(verb, cluster, seconds);
     } finally {
       console.out().flush();
     }
@@ -188,7 +196,8 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
     return verb;
   }
 
-  private void run(Verb verb, Cluster cluster, Waiting waiting) {
+  private void run(Verb verb, Cluster cluster, int seconds) {
+    Waiting waiting = new Waiting(console.out(), seconds);
     MirrorAdmin admin = new MirrorAdmin(cluster);
     LinkChanges changes = new LinkChanges(admin, link, console.out(), waiting);
     Promotion promotion = new Promotion(admin, link, console.out(), waiting);
@@ -206,6 +215,9 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
           promotion.cutOver(options.choice());
         }
       }
+      case VERIFY ->
+          new Verification(admin, link, console.out())
+              .verify(options.choice(), allRecords, seconds);
       case FAILOVER -> promotion.failOver(options.choice());
       case FAILBACK -> changes.failBack(cluster, options.choice());
       case RECOVER -> changes.recover(options.choice());

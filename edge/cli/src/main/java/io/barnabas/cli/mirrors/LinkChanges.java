@@ -96,6 +96,9 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
 
   void delete() {
     boolean exists = find().isPresent();
+    if (exists) {
+      new Verification(admin, link, out).beforeDeletion();
+    }
     admin.run(link, new MirrorCommand.Delete());
     out.println((exists ? "Deleted link " : "There is no link ") + link + ".");
   }
@@ -131,6 +134,7 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
                     .map(TopicView::name)
                     .sorted()
                     .toList(),
+                List.of(),
                 "this cluster"));
     if (!topics.isEmpty()) {
       List<TopicPartition> partitions =
@@ -217,7 +221,7 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
         () -> {
           LinkStatus status = admin.status(link).only(topics);
           if (status.progress().anyMatch(it -> !it.problem().isEmpty())) {
-            throw failure(status.problems());
+            throw failure(status.topics().stream().flatMap(it -> it.problems().stream()).toList());
           }
           List<String> starting =
               status.names(

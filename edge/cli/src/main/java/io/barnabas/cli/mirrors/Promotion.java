@@ -12,18 +12,34 @@ import io.barnabas.protocol.mirror.MirrorState;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The commands that make mirror topics writable. The brokers do the work, and this watches. */
 record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waiting) {
   private static final String PENDING =
       "The cutover stays pending without this tool. --cutover waits for it again, and --cutover --cancel calls it off.";
+  private static final String UNCHANGED = "This command changed nothing.";
 
   void cutOver(TopicChoice choice) {
-    LinkStatus before = choice.of(admin.status(link));
-    requireNoFailure(before, "This command changed nothing.");
-    LinkStatus after = promote(Action.CUTOVER, before, choice.filter());
+    // Only the link's report names the topics that have no mirror.
+    if (!choice.excluded().isEmpty()) {
+      waiting.until(
+          () ->
+              admin.status(link).report().isPresent()
+                  ? List.of()
+                  : List.of("the link has not reported yet"),
+          UNCHANGED);
+    }
+    LinkStatus all = admin.status(link);
+    LinkStatus before = choice.of(all);
+    requireNoFailure(before, UNCHANGED);
+    refuse(lasting(all, choice), UNCHANGED);
+    releaseOthers(all, choice);
+    LinkStatus after = promote(Action.CUTOVER, before, choice);
     List<String> failedOver = after.names(it -> it.stored().isFailover());
     if (!failedOver.isEmpty()) {
       throw new ClientException(
@@ -31,12 +47,54 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
               + MirrorText.topics(failedOver)
               + ". --failover prints its report.");
     }
+    new Verification(admin, link, out).afterCutover(choice);
     out.println("Cutover complete. Point the clients of these topics at this cluster.");
+  }
+
+  /** All pending cutovers of a link finish together, so one that is stuck would hold this one. */
+  private void releaseOthers(LinkStatus all, TopicChoice choice) {
+    NameFilter chosen = choice.filter();
+    Map<Boolean, List<String>> pending =
+        all.names(it -> it.state() == MirrorState.DRAINING && !chosen.test(it.name())).stream()
+            .collect(Collectors.partitioningBy(choice::excludes));
+    List<String> excluded = pending.getOrDefault(true, List.of());
+    if (!excluded.isEmpty()) {
+      admin.run(link, new MirrorCommand.Change(Action.CANCEL_CUTOVER, excluded));
+      out.println("Called off, and still mirrors: " + MirrorText.topics(excluded));
+    }
+    MirrorText.section(
+        out,
+        "Pending too, and finishing together unless you --exclude them",
+        pending.getOrDefault(false, List.of()));
+  }
+
+  /** Those of promoted topics hold no other back: the last comparison tells of them. */
+  private static List<String> lasting(LinkStatus all, TopicChoice choice) {
+    Set<String> promoted = Set.copyOf(all.names(TopicStatus::isPromoted));
+    return Verification.texts(
+        all.only(choice.withSchemas().and(it -> !promoted.contains(it))).differences(), false);
+  }
+
+  private void callOffFor(List<String> differences, LinkStatus status) {
+    List<String> draining = status.names(it -> it.state() == MirrorState.DRAINING);
+    if (!differences.isEmpty() && !draining.isEmpty()) {
+      admin.run(link, new MirrorCommand.Change(Action.CANCEL_CUTOVER, draining));
+      refuse(differences, "The cutover is called off, and its topics are still mirrors.");
+    }
+  }
+
+  private void refuse(List<String> differences, String standing) {
+    if (!differences.isEmpty()) {
+      MirrorText.section(out, "Differences", differences);
+      throw new ClientException(
+          "the clusters differ: %s%nMend that, or leave those topics out by --exclude. %s"
+              .formatted(MirrorText.some(differences, "; ", 1), standing));
+    }
   }
 
   void failOver(TopicChoice choice) {
     LinkStatus before = choice.of(admin.status(link));
-    FailoverReport.print(out, before, promote(Action.FAILOVER, before, choice.filter()));
+    FailoverReport.print(out, before, promote(Action.FAILOVER, before, choice));
   }
 
   void cancel(TopicChoice choice) {
@@ -55,7 +113,8 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     }
   }
 
-  private LinkStatus promote(Action action, LinkStatus before, NameFilter topics) {
+  private LinkStatus promote(Action action, LinkStatus before, TopicChoice choice) {
+    NameFilter topics = choice.filter();
     Set<String> asked = new TreeSet<>();
     MirrorPace pace = new MirrorPace();
     if (askForNew(action, before, asked) && action == Action.CUTOVER) {
@@ -63,7 +122,8 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     }
     waiting.until(
         () -> {
-          LinkStatus now = admin.status(link).only(topics);
+          LinkStatus all = admin.status(link);
+          LinkStatus now = all.only(topics);
           if (askForNew(action, now, asked)) {
             return List.of("the source has new topics");
           }
@@ -73,6 +133,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
           }
           if (action == Action.CUTOVER) {
             requireNoFailure(now, PENDING);
+            callOffFor(lasting(all, choice), now);
           }
           return reasons(now, pace);
         },
@@ -80,7 +141,14 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
             ? PENDING
             : "The failover goes on. --failover waits for it again.");
     LinkStatus after = admin.status(link).only(asked::contains);
-    MirrorText.section(out, "Not copied", after.notCopied());
+    // The leaders no longer tell of their gaps.
+    MirrorText.section(
+        out,
+        "Not copied",
+        Stream.concat(
+                after.notCopied().stream(), before.topics().stream().flatMap(TopicStatus::gaps))
+            .distinct()
+            .toList());
     out.println("Writable: " + MirrorText.topics(List.copyOf(asked)));
     return after;
   }

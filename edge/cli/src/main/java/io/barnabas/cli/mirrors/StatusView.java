@@ -22,6 +22,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Function;
 
 /** Lists and describes links. */
@@ -98,11 +99,7 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
   private void print(LinkStatus status, MirrorPace.Estimate pace, Form form) {
     out.printf(
         "Link %s from cluster %s: %s%n",
-        status.link().name(),
-        clusterId(status),
-        status.topics().stream().allMatch(TopicStatus::isPromoted)
-            ? "no mirror topics"
-            : MirrorText.progress(status.lag(), pace));
+        status.link().name(), clusterId(status), headline(status, pace));
     (form == Form.TOPICS ? topics(status) : partitions(status)).printTabbed(out);
     section(
         out,
@@ -112,10 +109,21 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
             .map(Object::toString)
             .toList());
     section(out, "Settings that a link does not use", status.link().ignoredSettings());
-    section(out, "Not copied", status.notCopied());
+    List<String> notCopied = new ArrayList<>(status.notCopied());
+    notCopied.removeAll(Set.copyOf(status.alerts()));
+    section(out, "Not copied", notCopied);
     section(out, "Promotion waits", status.waitsFor());
     section(out, "Problems", status.problems());
     out.println();
+  }
+
+  private static String headline(LinkStatus status, MirrorPace.Estimate pace) {
+    if (!status.alerts().isEmpty()) {
+      return "it differs from its source";
+    }
+    return status.topics().stream().allMatch(TopicStatus::isPromoted)
+        ? "no mirror topics"
+        : MirrorText.progress(status.lag(), pace);
   }
 
   private static TextTable<?> topics(LinkStatus status) {

@@ -5,8 +5,9 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.mirror.LinkStatus;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.MirrorQuestion;
 import java.util.List;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -31,23 +32,58 @@ record TopicChoice(List<String> included, List<String> excluded) {
     }
   }
 
+  /** The link's schemas go with any topics, unless they are excluded. */
+  NameFilter withSchemas() {
+    return included.isEmpty()
+        ? filter()
+        : filter(Stream.concat(included.stream(), Stream.of("_schemas")).toList(), excluded);
+  }
+
+  boolean excludes(String topic) {
+    return filter(excluded, List.of()).test(topic);
+  }
+
+  MirrorQuestion.Compare comparison(boolean waits) {
+    return new MirrorQuestion.Compare(
+        included.isEmpty() ? List.of(".*") : included, excluded, waits);
+  }
+
+  /** A topic that has no mirror can be excluded too. */
   LinkStatus of(LinkStatus link) {
-    return link.only(
-        Set.copyOf(among(link.names(_ -> true), "link " + link.link().name()))::contains);
+    List<Difference> missing = link.differences();
+    try {
+      among(
+          link.names(_ -> true),
+          missing.stream().map(Difference::topic).toList(),
+          "link " + link.link().name());
+    } catch (ClientException e) {
+      NameFilter meant = filter();
+      throw missing.stream()
+          .filter(it -> meant.test(it.topic()))
+          .findFirst()
+          .map(it -> new ClientException(e.getMessage() + "; " + MirrorText.plain(it.text())))
+          .orElse(e);
+    }
+    return link.only(filter());
   }
 
   /** Never empty. Each entry must match: a mistyped exclusion would promote its topic for good. */
-  List<String> among(List<String> topics, String owner) {
-    for (String entry : Stream.concat(included.stream(), excluded.stream()).toList()) {
-      if (topics.stream().noneMatch(filter(List.of(entry), List.of()))) {
-        throw new ClientException("'%s' matches no topic of %s".formatted(entry, owner));
-      }
-    }
+  List<String> among(List<String> topics, List<String> others, String owner) {
+    requireMatches(included, topics, owner);
+    requireMatches(excluded, Stream.concat(topics.stream(), others.stream()).toList(), owner);
     List<String> chosen = topics.stream().filter(filter()).toList();
     if (chosen.isEmpty()) {
       throw new ClientException(
           owner + " has no topics" + (isAll() ? "" : " that are not excluded"));
     }
     return chosen;
+  }
+
+  private static void requireMatches(List<String> entries, List<String> topics, String owner) {
+    for (String entry : entries) {
+      if (topics.stream().noneMatch(filter(List.of(entry), List.of()))) {
+        throw new ClientException("'%s' matches no topic of %s".formatted(entry, owner));
+      }
+    }
   }
 }

@@ -2,6 +2,7 @@ package io.barnabas.cli.mirrors;
 
 import io.barnabas.client.ClientException;
 import java.io.PrintStream;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -46,6 +47,18 @@ final class Waiting {
       }
       pause(pauseMs);
     }
+  }
+
+  /** Asks until there is an answer. */
+  <T> T get(Supplier<T> question, String afterTimeout) {
+    List<T> answer = new ArrayList<>(1);
+    until(
+        () -> {
+          answer.add(question.get());
+          return List.of();
+        },
+        afterTimeout);
+    return answer.getFirst();
   }
 
   private static List<String> poll(Supplier<List<String>> reasons) {

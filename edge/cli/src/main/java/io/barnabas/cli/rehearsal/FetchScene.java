@@ -1,9 +1,9 @@
 package io.barnabas.cli.rehearsal;
 
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.client.consume.SingleFetch;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.record.RecordBatchBuilder;
@@ -64,7 +64,7 @@ record FetchScene(BrokerConnection connection, int times) {
   }
 
   private static FetchRequest request(TopicView topic, int partition, long offset, int maxBytes) {
-    return SingleFetch.request(topic, partition, offset, maxBytes)
+    return Fetches.of(topic.id(), topic.name(), Fetches.at(partition, offset, maxBytes))
         .minBytes(1)
         .maxWaitMs(MAX_WAIT_MS);
   }

@@ -8,8 +8,10 @@ import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.PendingRecords;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import java.nio.ByteBuffer;
@@ -102,18 +104,10 @@ record TopicVerification(Cluster cluster, String topic, Report report) {
   }
 
   private FetchResponse.PartitionData fetch(int broker, int partition, long offset, int waitMs) {
-    FetchRequest.FetchPartition wanted =
-        new FetchRequest.FetchPartition()
-            .partition(partition)
-            .fetchOffset(offset)
-            .partitionMaxBytes(FETCH_BYTES);
     FetchRequest request =
-        new FetchRequest()
+        Fetches.of(Uuid.ZERO, topic, Fetches.at(partition, offset, FETCH_BYTES))
             .minBytes(1)
-            .maxWaitMs(waitMs)
-            .maxBytes(FETCH_BYTES)
-            .topics(
-                List.of(new FetchRequest.FetchTopic().topic(topic).partitions(List.of(wanted))));
+            .maxWaitMs(waitMs);
     FetchResponse response;
     do { // a response that is throttled has no partitions
       response =

@@ -126,8 +126,9 @@ class ClusterMirrorsTest {
     assertThat(run(destination, 0, "--list")).contains("m 2 1 ", source.server());
     assertThat(fails("m --delete")).contains("m.b");
     assertThat(fails("m --cutover --cancel")).contains("too late, copying has ended for m.a");
-    assertThat(does("m --cutover")).contains("Writable: m.a, m.b");
-    assertThat(does("m --delete")).contains("Deleted");
+    assertThat(does("m --verify --all-records")).contains("Records that are equal: 5.", "agree");
+    assertThat(does("m --cutover")).contains("Writable: m.a, m.b", "Topics compared: 2.");
+    assertThat(does("m --delete")).contains("Deleted").doesNotContain("Left at the source");
     assertThat(does("m --delete")).contains("no link");
     assertThat(fails("m --describe")).contains("there is no link 'm'");
   }
@@ -274,6 +275,43 @@ class ClusterMirrorsTest {
     }
     assertThat(fails("x --start --topics a;b")).contains("separate names by commas");
     assertThat(fails("x --failover --exclude ,")).contains("--exclude is empty");
-    assertThat(does("x --describe")).contains("x.a MIRRORING");
+    assertThat(fails("x --describe"))
+        .contains("x.a MIRRORING", "topic x.own")
+        .doesNotContain("caught up");
+  }
+
+  @Test
+  void aTopicInTheWayRefusesACutoverUntilItIsExcludedAndStrandedRecordsAreNamed() {
+    List.of("e.a", "e.early").forEach(it -> write(source, it, 2));
+    write(destination, "e.early", 1);
+    does("e --create --topics e[.].*" + from(source));
+
+    assertThat(fails("e --verify")).contains("topic e.early: a topic of this name exists here");
+    assertThat(fails("e --cutover")).contains("topic e.early", "changed nothing");
+    assertThat(fails("e --cutover --topics e.early")).contains("exists here");
+    assertThat(does("e --cutover --exclude e.early")).contains("Cutover complete");
+
+    does("e --alter --exclude e.early");
+    write(source, "e.a", 3);
+    String stranded = "partition e.a-0: the offsets 2 to 4 are stranded";
+    awaitDescribed("e", stranded);
+    for (String action : List.of("--describe", "--verify", "--cutover")) {
+      assertThat(fails("e " + action)).contains(stranded);
+    }
+    assertThat(does("e --delete")).contains(stranded, "Deleted link");
+  }
+
+  @Test
+  void anExclusionReleasesAPendingCutover() {
+    write(source, "s.a", 1);
+    try (Barnabas _ = openTransaction("s.stuck")) {
+      does("s --create --topics s[.].*" + from(source));
+      fails("s --cutover --timeout 0");
+      assertThat(fails("s --cutover --topics s.a --timeout 0")).contains("Pending too", "s.stuck");
+
+      assertThat(does("s --cutover --exclude s.stuck")).contains("Called off", "Writable: s.a");
+
+      assertThat(does("s --describe")).contains("s.stuck MIRRORING");
+    }
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.client.mirror;
 
+import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.LinkDescription;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.LinkSettings;
@@ -55,7 +56,10 @@ public record LinkStatus(
 
   public LinkStatus only(Predicate<String> names) {
     return new LinkStatus(
-        link, report, topics.stream().filter(it -> names.test(it.name())).toList(), failures);
+        link,
+        report.map(it -> it.only(names)),
+        topics.stream().filter(it -> names.test(it.name())).toList(),
+        failures);
   }
 
   public List<String> names(Predicate<TopicStatus> which) {
@@ -85,9 +89,21 @@ public record LinkStatus(
   }
 
   public List<String> problems() {
-    return Stream.concat(
-            linkProblems().stream(), topics.stream().flatMap(it -> it.problems().stream()))
+    return Stream.of(
+            linkProblems().stream(),
+            alerts().stream(),
+            topics.stream().flatMap(it -> it.problems().stream()))
+        .flatMap(it -> it)
         .toList();
+  }
+
+  /** What the link has found and will not mend. */
+  public List<Difference> differences() {
+    return report.map(LinkReport::differences).orElse(List.of());
+  }
+
+  public List<String> alerts() {
+    return report.map(LinkReport::alerts).orElse(List.of());
   }
 
   public List<String> waitsFor() {
@@ -95,10 +111,13 @@ public record LinkStatus(
   }
 
   public List<String> notCopied() {
-    return Stream.concat(
+    return Stream.of(
             report.stream().flatMap(it -> it.notCopied().stream()),
+            topics.stream().flatMap(TopicStatus::gaps),
             link.deletedTopics().stream()
                 .map(it -> "topic " + it + ": it was deleted here; --start mirrors it again"))
+        .flatMap(it -> it)
+        .distinct()
         .toList();
   }
 }

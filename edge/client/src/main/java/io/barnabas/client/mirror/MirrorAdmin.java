@@ -14,9 +14,11 @@ import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.mirror.LinkDescription;
+import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorDescription;
 import io.barnabas.protocol.mirror.MirrorDescription.Part;
+import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
 import java.util.ArrayList;
@@ -25,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 
 /**
  * Changes and describes links. Throws {@link ServerErrorException} if the cluster refuses.
@@ -36,6 +39,7 @@ public final class MirrorAdmin {
   private static final int BROKER_TIMEOUT_MS = 5_000;
 
   private final Cluster cluster;
+  private int questions;
 
   public MirrorAdmin(Cluster cluster) {
     this.cluster = cluster;
@@ -62,6 +66,20 @@ public final class MirrorAdmin {
       }
       throw ServerErrorException.of(e.error().code(), e.getMessage());
     }
+  }
+
+  /** Asks once, and another broker than the last time. */
+  public <A extends MirrorAnswer> A ask(
+      String link, MirrorQuestion question, Class<A> type, int timeoutMs) {
+    cluster.refresh();
+    List<Node> nodes = List.copyOf(cluster.view().nodes().values());
+    DescribeConfigsRequest request = MirrorWire.ask(link, question);
+    DescribeConfigsResponse response =
+        cluster
+            .connection(nodes.get(questions++ % nodes.size()).address(), timeoutMs)
+            .send(request, DescribeConfigsResponse.class, request.highestVersion())
+            .await();
+    return unlessRefused(() -> MirrorWire.answer(response, type));
   }
 
   public List<LinkDescription> links() {
@@ -146,8 +164,12 @@ public final class MirrorAdmin {
   }
 
   private static MirrorDescription description(DescribeConfigsResponse response) {
+    return unlessRefused(() -> MirrorWire.description(response));
+  }
+
+  private static <T> T unlessRefused(Supplier<T> reading) {
     try {
-      return MirrorWire.description(response);
+      return reading.get();
     } catch (RefusedException e) {
       throw ServerErrorException.of(e.error().code(), e.getMessage());
     }

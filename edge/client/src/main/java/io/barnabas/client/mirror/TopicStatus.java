@@ -9,6 +9,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * A topic that is or was a mirror.
@@ -83,6 +84,21 @@ public record TopicStatus(MirrorTopicDescription stored, List<MirrorProgress> pr
     double copied =
         progress.stream().mapToLong(it -> it.highWatermark() - it.logStartOffset()).sum();
     return (int) (100 * copied / (copied + lag));
+  }
+
+  /** A line for each partition in which the source has deleted what was not copied yet. */
+  public Stream<String> gaps() {
+    return progress.stream()
+        .filter(it -> it.gaps().offsets() > 0)
+        .map(
+            it ->
+                "partition %s-%d: the source deleted %d offsets before they were copied, last %d to %d"
+                    .formatted(
+                        name(),
+                        it.partition(),
+                        it.gaps().offsets(),
+                        it.gaps().lastFromOffset(),
+                        it.gaps().lastToOffset() - 1));
   }
 
   /** One line for all partitions that have the same. */

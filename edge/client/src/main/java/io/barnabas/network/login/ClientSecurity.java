@@ -1,5 +1,6 @@
 package io.barnabas.network.login;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport;
 import io.barnabas.network.NettyTransport;
 import io.barnabas.network.tls.TlsCapableTransport;
@@ -7,9 +8,14 @@ import io.barnabas.network.tls.TlsSettings;
 import io.barnabas.protocol.login.ClientLogins;
 import io.barnabas.protocol.login.JaasText;
 import io.barnabas.protocol.login.LoginTransport;
+import io.barnabas.protocol.login.SecurityPlugins;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,15 +39,29 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
    * @throws InvalidLoginException if a value can't be used
    */
   public static ClientSecurity from(Function<String, @Nullable String> values) {
+    return from(values, null);
+  }
+
+  /**
+   * As {@link #from}, and loads the login classes that the settings name, where there are plugins.
+   * So they must come from whoever runs this process.
+   */
+  @Internal
+  public static ClientSecurity withPlugins(Map<String, String> settings) {
+    return from(settings::get, settings);
+  }
+
+  private static ClientSecurity from(
+      Function<String, @Nullable String> values, @Nullable Map<String, String> trusted) {
     String protocol = values.apply("security.protocol");
     return switch (protocol == null ? "PLAINTEXT" : protocol.toUpperCase(Locale.ROOT)) {
       case "PLAINTEXT" -> NONE;
       case "SSL" -> new ClientSecurity(Optional.of(TlsSettings.from(values)), Optional.empty());
       case "SASL_PLAINTEXT" ->
-          new ClientSecurity(Optional.empty(), Optional.of(credentials(values)));
+          new ClientSecurity(Optional.empty(), Optional.of(credentials(values, trusted)));
       case "SASL_SSL" ->
           new ClientSecurity(
-              Optional.of(TlsSettings.from(values)), Optional.of(credentials(values)));
+              Optional.of(TlsSettings.from(values)), Optional.of(credentials(values, trusted)));
       default ->
           throw new InvalidLoginException(
               "Invalid value "
@@ -51,8 +71,9 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
     };
   }
 
-  private static ClientLogins credentials(Function<String, @Nullable String> values) {
-    String mechanism = values.apply("sasl.mechanism");
+  private static ClientLogins credentials(
+      Function<String, @Nullable String> values, @Nullable Map<String, String> trusted) {
+    String mechanism = Objects.requireNonNullElse(values.apply("sasl.mechanism"), "GSSAPI");
     String text = values.apply("sasl.jaas.config");
     JaasText.Entry entry =
         text != null
@@ -64,7 +85,16 @@ public record ClientSecurity(Optional<TlsSettings> tls, Optional<ClientLogins> c
                         new InvalidLoginException(
                             "SASL needs credentials: set sasl.jaas.config, or name a file with"
                                 + " -Djava.security.auth.login.config in KAFKA_OPTS"));
-    return ClientCredentials.of(mechanism == null ? "GSSAPI" : mechanism, entry, values);
+    boolean namesPlugin =
+        Stream.of(LoginPlugins.CLIENT_HANDLER, LoginPlugins.LOGIN_HANDLER)
+            .anyMatch(it -> SecurityPlugins.refusal(it, values.apply(it)).isPresent());
+    if (trusted != null && namesPlugin) {
+      for (LoginPlugins plugins :
+          ServiceLoader.load(LoginPlugins.class, LoginPlugins.class.getClassLoader())) {
+        return plugins.open(mechanism, entry, trusted);
+      }
+    }
+    return ClientCredentials.of(mechanism, entry, values);
   }
 
   /**

@@ -21,7 +21,19 @@ class LinkStatusTest {
   /** The source ends at 1,000, and each offset has ten bytes. */
   private static MirrorProgress at(int partition, int epoch, long offset, String problem) {
     return new MirrorProgress(
-        "t", partition, epoch, Phase.COPYING, 0, offset, 1000, 0, 0, 10 * offset, 0, problem);
+        "t",
+        partition,
+        epoch,
+        Phase.COPYING,
+        0,
+        offset,
+        1000,
+        0,
+        0,
+        10 * offset,
+        0,
+        problem,
+        MirrorProgress.Gaps.NONE);
   }
 
   private static LinkStatus status(
@@ -42,7 +54,8 @@ class LinkStatusTest {
                     false,
                     Collections.nCopies(partitions, MirrorPartition.NEW))),
             List.of(progress),
-            List.of(new LinkReport("old", reportedRevision, 1, "", List.of(), List.of())));
+            List.of(
+                new LinkReport("old", reportedRevision, 1, "", List.of(), List.of(), List.of())));
     return LinkStatus.of(all, List.of(all), List.of()).get(0);
   }
 

@@ -40,7 +40,7 @@ final class AlertText {
           "Unexpected failures in '%1$s': %2$,d. This node's log has the stack.";
       case REMOTE_STORAGE -> "Remote storage fails on this broker: %4$s";
       case MIRROR_FAILED -> "Failed partitions of mirror link %1$s on this broker: %2$,d. %4$s";
-      case MIRROR_LINK -> "Mirror link %1$s has a problem, and retries: %4$s";
+      case MIRROR_LINK -> "Mirror link %1$s has a problem: %4$s";
       case MIRROR_LAG -> "Mirror link %1$s is %3$,d s behind its source.";
       case UNDER_REPLICATED -> "Under-replicated partitions: %2$,d.";
       case DEAD_LETTERS_BLOCKED ->

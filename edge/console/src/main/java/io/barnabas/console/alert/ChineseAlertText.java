@@ -29,7 +29,7 @@ final class ChineseAlertText {
       case UNEXPECTED_FAILURE -> "“%1$s”发生意外错误：%2$,d 次，堆栈见此节点的日志。";
       case NEAR_LIMIT -> "%1$s 已用到上限的 %2$d%%，达到 100%% 时此节点将拒绝新增。";
       case MIRROR_FAILED -> "镜像链路 %1$s 在此 Broker 上有 %2$,d 个分区失败。%4$s";
-      case MIRROR_LINK -> "镜像链路 %1$s 出错，正在重试：%4$s";
+      case MIRROR_LINK -> "镜像链路 %1$s 出错：%4$s";
       case MIRROR_LAG -> "镜像链路 %1$s 落后源集群 %3$,d 秒。";
       case UNDER_REPLICATED -> "副本不足的分区：%2$,d 个。";
       case DEAD_LETTERS_BLOCKED -> "共享组 %1$s 无法写入死信，%2$,d 条记录被保留，原因见此 Broker 的日志。";

@@ -7,11 +7,11 @@ import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.consume.PendingRecords;
-import io.barnabas.client.consume.SingleFetch;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.ResponseTooLargeException;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
@@ -54,7 +54,7 @@ final class PartitionFetcher {
       TopicPartition partition, long offset, Isolation isolation, int waitMs) {
     TopicView topic = topics.computeIfAbsent(partition.topic(), cluster::topic);
     FetchRequest request =
-        SingleFetch.request(topic, partition.partition(), offset, PIECE_BYTES)
+        Fetches.of(topic.id(), topic.name(), Fetches.at(partition.partition(), offset, PIECE_BYTES))
             .minBytes(1)
             .maxWaitMs(waitMs)
             .isolationLevel((byte) (isolation == Isolation.READ_COMMITTED ? 1 : 0));

@@ -41,7 +41,7 @@ class MirrorCheckTest {
     assertThat(sample(bad))
         .containsExactly("Failed partitions of mirror link old on this broker: 2. t-0: diverged");
     assertThat(sample(bad)).containsExactly("Mirror link old is 301 s behind its source.");
-    assertThat(sample(bad)).containsExactly("Mirror link old has a problem, and retries: refused");
+    assertThat(sample(bad)).containsExactly("Mirror link old has a problem: refused");
     assertThat(sample()).hasSize(3).allMatch(it -> it.startsWith("Resolved"));
   }
 }

@@ -53,7 +53,9 @@ class MirrorsRouteTest {
     return MirrorsRoute.shown(
         new LinkStatus(
             new LinkDescription("old", 1, Map.of(), List.of(), "id", List.of("wages")),
-            Optional.of(new LinkReport("old", 1, 1, "wages", List.of("wages"), List.of("wages"))),
+            Optional.of(
+                new LinkReport(
+                    "old", 1, 1, "wages", List.of("wages"), List.of("wages"), List.of())),
             topics,
             List.of()),
         new MirrorPace.Estimate(-1, -1),

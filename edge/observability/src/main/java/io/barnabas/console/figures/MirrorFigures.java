@@ -8,8 +8,7 @@ import io.barnabas.environment.Internal;
  * @param lagOffsets behind the source's last known ends; paused partitions do not count
  * @param maxLagMs since a partition that is not paused last had everything
  * @param failure of one failed partition; empty if there is none
- * @param problem that is being retried, of the link or else of one partition; empty if there is
- *     none
+ * @param problem of the link or else of one partition; empty if there is none
  */
 @Internal
 public record MirrorFigures(

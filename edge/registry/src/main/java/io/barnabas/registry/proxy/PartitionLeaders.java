@@ -10,7 +10,6 @@ import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.consume.PendingRecords;
-import io.barnabas.client.consume.SingleFetch;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.network.BrokerConnection;
@@ -18,6 +17,7 @@ import io.barnabas.client.network.ClientLoop;
 import io.barnabas.client.network.ResponseTooLargeException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
@@ -94,7 +94,7 @@ record PartitionLeaders(Cluster cluster) {
   PartitionData fetch(
       TopicView topic, int partition, long offset, int maxBytes, boolean readCommitted) {
     FetchRequest request =
-        SingleFetch.request(topic, partition, offset, maxBytes)
+        Fetches.of(topic.id(), topic.name(), Fetches.at(partition, offset, maxBytes))
             .isolationLevel((byte) (readCommitted ? 1 : 0));
     String place = "Offset %d of %s-%d".formatted(offset, topic.name(), partition);
     PartitionData data = dataOf(fetch(topic.leaderOf(partition), request, place));

@@ -7,6 +7,7 @@ import io.barnabas.client.consume.AbortedTransactions;
 import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.Record;
 import io.barnabas.record.RecordBatch;
@@ -140,6 +141,10 @@ final class LogReader {
       boolean isAborted = aborted.contains(batch);
       if (batch.isControl()) {
         batch.records(MAX_EXPANDED_BYTES).forEach(marker -> aborted.end(batch, marker));
+        if (batch.producerId() == RecordBatch.RESET_PRODUCER_ID
+            && EndTransactionMarker.ofFailover().equals(EndTransactionMarker.in(batch))) {
+          state.skipIds();
+        }
       } else if (!isAborted) {
         apply(batch);
       }

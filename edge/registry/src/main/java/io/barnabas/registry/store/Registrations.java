@@ -194,7 +194,8 @@ public final class Registrations {
         .twin()
         .map(twin -> twin.sharedWith(subject, version))
         .orElseGet(
-            () -> candidate.stored(version, after(state.highestId(candidate.context()), "ids")));
+            () ->
+                candidate.stored(version, after(state.lastUnusableId(candidate.context()), "ids")));
   }
 
   private static StoredVersion imported(

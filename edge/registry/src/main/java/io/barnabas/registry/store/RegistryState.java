@@ -36,6 +36,9 @@ public final class RegistryState {
   private static final int CONTEXT_BYTES = 400;
   private static final int MARKS_PER_BATCH = 20;
 
+  /** More ids than a registry gives while its mirror is behind. */
+  private static final int FAILOVER_GAP = 100_000;
+
   private record SettingKey(Kind kind, @Nullable String subject) {}
 
   /** A record as it was read; -1 if it has no timestamp. */
@@ -54,6 +57,13 @@ public final class RegistryState {
 
   private final Map<VersionKey, Long> timestampsMs = new HashMap<>();
   private long heapBytes;
+
+  /**
+   * By context, the ids that a failover's source may have given; and those of any other context.
+   */
+  private final Map<String, Long> skippedIds = new HashMap<>();
+
+  private long skippedElsewhere;
 
   /**
    * @param highestIds that this node has seen before, perhaps in records that are lost now
@@ -334,6 +344,19 @@ public final class RegistryState {
   public synchronized int highestId(String context) {
     ContextIds known = ids.get(context);
     return known == null ? 0 : known.highest();
+  }
+
+  /** The source of a mirror may have given ids that did not arrive, and records may use them. */
+  synchronized void skipIds() {
+    ids.keySet().forEach(it -> skippedIds.put(it, lastUnusableId(it) + (long) FAILOVER_GAP));
+    skippedElsewhere += FAILOVER_GAP;
+  }
+
+  /** A new schema gets the next one. */
+  @Internal
+  public synchronized int lastUnusableId(String context) {
+    long skipped = skippedIds.getOrDefault(context, skippedElsewhere);
+    return Math.clamp(skipped, highestId(context), Integer.MAX_VALUE);
   }
 
   synchronized List<HighestId> highestIds() {

@@ -19,9 +19,9 @@ import io.barnabas.environment.Outbound;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.FetchPartition;
-import io.barnabas.protocol.message.FetchRequest.FetchTopic;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import io.barnabas.protocol.message.ListOffsetsResponse;
@@ -159,16 +159,8 @@ final class SchemasPartition {
    * @param lastEpoch the leader epoch of the batch before, -1 for none
    */
   Optional<PartitionData> fetch(Route route, long offset, int lastEpoch) {
-    FetchPartition wanted =
-        new FetchPartition()
-            .partition(0)
-            .fetchOffset(offset)
-            .lastFetchedEpoch(lastEpoch)
-            .partitionMaxBytes(FETCH_BYTES);
-    FetchTopic topic =
-        new FetchTopic().topic(TOPIC).topicId(route.topic().id()).partitions(List.of(wanted));
-    FetchRequest request =
-        new FetchRequest().maxBytes(FETCH_BYTES).isolationLevel((byte) 1).topics(List.of(topic));
+    FetchPartition wanted = Fetches.at(0, offset, FETCH_BYTES).lastFetchedEpoch(lastEpoch);
+    FetchRequest request = Fetches.of(route.topic().id(), TOPIC, wanted).isolationLevel((byte) 1);
     FetchResponse response = ask(reads, route, request, FetchResponse.class);
     ServerErrorException.check(response.errorCode(), null);
     if (response.responses().isEmpty()) {

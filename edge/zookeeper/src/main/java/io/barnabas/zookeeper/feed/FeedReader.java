@@ -14,6 +14,7 @@ import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
@@ -95,14 +96,10 @@ public final class FeedReader {
             .currentLeaderEpoch(leader.epoch())
             .fetchOffset(sink.offset() + 1);
     FetchRequest request =
-        new FetchRequest()
+        Fetches.of(Feed.TOPIC_ID, "", from)
             .replicaState(new FetchRequest.ReplicaState().replicaId(nodeId))
-            .maxWaitMs(MAX_WAIT_MS)
-            .topics(
-                List.of(
-                    new FetchRequest.FetchTopic()
-                        .topicId(Feed.TOPIC_ID)
-                        .partitions(List.of(from))));
+            .maxBytes(Integer.MAX_VALUE)
+            .maxWaitMs(MAX_WAIT_MS);
     return channel
         .ask(request, FetchResponse.class, ANSWER_TIMEOUT_MS)
         .thenCompose(this::take)

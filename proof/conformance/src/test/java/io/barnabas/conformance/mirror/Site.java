@@ -86,6 +86,10 @@ final class Site implements AutoCloseable {
   }
 
   static Site ofKafka21(Path folder, int brokers) throws IOException {
+    return ofKafka21(folder, brokers, Map.of());
+  }
+
+  static Site ofKafka21(Path folder, int brokers, Map<String, String> more) throws IOException {
     Ensemble zooKeeper = Ensemble.of(folder, 1);
     List<BrokerSettings> nodes = new ArrayList<>();
     for (int id = 1; id <= brokers; id++) {
@@ -95,6 +99,7 @@ final class Site implements AutoCloseable {
               .with("broker.id", "" + id)
               .with("zookeeper.connect", zooKeeper.address())
               .with("zookeeper.connection.timeout.ms", "60000"));
+      more.forEach((name, value) -> nodes.add(nodes.removeLast().with(name, value)));
     }
     return new Site(nodes, zooKeeper);
   }

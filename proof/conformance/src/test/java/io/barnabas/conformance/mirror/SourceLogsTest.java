@@ -7,6 +7,7 @@ import io.barnabas.conformance.broker.Make;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Future;
@@ -156,6 +157,7 @@ class SourceLogsTest {
       }
       target.awaitInSync();
       link.run("--cutover");
+      assertThat(link.run("--verify --all-records")).contains("Records that are equal: 180.");
       for (SiteTopic topic : topics) {
         assertThat(target.topic(topic.name()).read()).hasSize(60).isEqualTo(topic.read());
       }
@@ -164,7 +166,8 @@ class SourceLogsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"2.1", "4.4"})
-  void aRecreatedTopicOrAGapStopsTheCopyUntilItIsRecovered(String release) throws Exception {
+  void aRecreatedTopicStopsTheCopyUntilItIsRecoveredAndAGapIsNamed(String release)
+      throws Exception {
     try (Site source = kafka(release)) {
       List<SiteTopic> topics =
           List.of(
@@ -176,6 +179,8 @@ class SourceLogsTest {
         topic.write("a", "b");
         topic.awaitCopy(target);
       }
+      topics.getFirst().consume("readers", 2);
+      target.topic("running").awaitCommitted("readers", 2);
       link.run("--pause --topics paused,overtaken");
       for (String name : List.of("running", "paused")) {
         source.admin().deleteTopics(List.of(name)).all().get();
@@ -195,16 +200,31 @@ class SourceLogsTest {
                       "running-0 failed",
                       "paused-0 failed",
                       "recreated",
-                      "overtaken-0 failed",
-                      "deleted"));
+                      "overtaken-0: the source deleted 1 offsets"));
       assertThat(link.fail("--cutover")).contains("--recover");
-      for (SiteTopic topic : topics) {
+      for (SiteTopic topic : topics.subList(0, 2)) {
         assertThat(target.topic(topic.name()).values()).containsExactly("a", "b");
       }
 
       link.run("--recover --topics .*");
       topics.forEach(it -> it.awaitCopy(target));
       target.await(() -> link.run("--describe"));
+      link.run("--cutover");
+      target.topic("running").awaitCommitted("readers", 0);
+    }
+  }
+
+  @Test
+  void aQuotaOfAnOldKafkaOnlySlowsTheCopy() throws Exception {
+    try (Site source =
+        Site.ofKafka21(folder.resolve("source"), 1, Map.of("quota.consumer.default", "200000"))) {
+      SiteTopic orders = source.create("orders", 1);
+      orders.write(Collections.nCopies(250, "x".repeat(10_000)).toArray(String[]::new));
+
+      Link link = Link.create(source, target, "orders");
+
+      link.run("--cutover --timeout 120");
+      assertThat(target.topic("orders").values()).hasSize(250);
     }
   }
 

@@ -208,7 +208,7 @@ final class KeptBucket {
       var again = new ProducerRecord<>(COMPACTED.topic(), "round", "" + round);
       Eventually.holds(
           () -> {
-            producer.send(again, (_, _) -> {});
+            var _ = producer.send(again);
             return keys("sequence").getLast().compareTo(sequence) > 0;
           },
           () -> keys("sequence"));

@@ -174,9 +174,14 @@ final class Applications {
     return "group" + term;
   }
 
+  /** Without members at its source, where it is deleted and reset. */
+  String replayedGroup() {
+    return "replayed" + term;
+  }
+
   List<String> groups() {
     return Stream.concat(
-            Stream.of(BOOKMARKS, groupWithMembers()),
+            Stream.of(BOOKMARKS, groupWithMembers(), replayedGroup()),
             transactionalIds(term).stream().map(TransactionWorkload::groupOf))
         .toList();
   }

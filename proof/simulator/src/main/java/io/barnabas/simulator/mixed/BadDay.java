@@ -27,14 +27,10 @@ record BadDay(Scene scene, Storms storms, Link link) {
     link.source().write(PARTITION, 1 + scene.chance().nextInt(3));
     link.awaitCopied(PARTITION);
     List<StoredLog.Stored> copied = link.target().read(PARTITION, 0).records(Long.MAX_VALUE);
-    Runnable reconnect =
-        kind == Mirroring.Mishap.DELETED_BEFORE_COPIED || scene.chance().chance(600)
-            ? disconnect()
-            : () -> {};
+    Runnable reconnect = scene.chance().chance(600) ? disconnect() : () -> {};
     switch (kind) {
       case UNCLEAN_ELECTION -> electUncleanly(startFollower);
       case RECREATED_TOPIC -> recreateTopic();
-      case DELETED_BEFORE_COPIED -> deleteUncopied();
     }
     link.source().write(PARTITION, scene.chance().nextInt(8));
     storms.begin();
@@ -106,13 +102,6 @@ record BadDay(Scene scene, Storms storms, Link link) {
     link.source().deleteTopic(TOPIC);
     scene.pass(500);
     createTopic();
-  }
-
-  /** Waits out the fetch that the source holds, which would take the new records along. */
-  private void deleteUncopied() {
-    scene.patience().waitFor(() -> false, 1_000 * Scene.MS);
-    link.source().write(PARTITION, 2);
-    link.source().deleteRecords(PARTITION, link.source().endOffset(PARTITION));
   }
 
   private void requireFailed(List<StoredLog.Stored> copied) {

@@ -3,10 +3,13 @@ package io.barnabas.simulator.mixed;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
+import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorDescription;
@@ -14,11 +17,16 @@ import io.barnabas.protocol.mirror.MirrorDescription.Part;
 import io.barnabas.protocol.mirror.MirrorPartition;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
+import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.protocol.mirror.OffsetSpan;
+import io.barnabas.simulator.Violation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
@@ -56,6 +64,8 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
                             .collect(Collectors.joining(",")),
                     LinkSettings.TOPICS_INCLUDE,
                         String.join(chance.chance(500) ? "," : "|", topics),
+                    // A share group's state is not copied, which would hold a cutover.
+                    LinkSettings.GROUPS_EXCLUDE, "queue.*",
                     LinkSettings.SYNC_INTERVAL_MS, chance.oneOf(List.of("300", "1000", "3000")),
                     LinkSettings.REQUEST_TIMEOUT_MS, chance.oneOf(List.of("1000", "3000")),
                     LinkSettings.THROTTLE, chance.chance(200) ? "20000" : "-1"))));
@@ -92,6 +102,65 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
 
   private List<MirrorTopic> mirrors() {
     return MirrorTopic.all(target.site().image(), name());
+  }
+
+  boolean isKnownIn(ClusterImage image) {
+    return MirrorLink.of(image, name()).isPresent();
+  }
+
+  /**
+   * For promoted topics that the audits have found equal: it must name just those with more at the
+   * source, and no record.
+   */
+  void requireTruthfulComparison() {
+    if (!isKnownIn(target.site().image())) {
+      return;
+    }
+    Map<Partition, Long> endsBefore = new HashMap<>();
+    List<Partition> compared = partitions().stream().filter(source.partitions()::contains).toList();
+    compared.forEach(it -> endsBefore.put(it, source.endOffset(it)));
+    MirrorAnswer.Compared found =
+        target.insist(
+            () ->
+                ask(
+                    new MirrorQuestion.Compare(topics(), List.of(), false),
+                    MirrorAnswer.Compared.class),
+            it ->
+                it.differences().stream()
+                    .noneMatch(one -> one.severity() == Difference.Severity.PASSING));
+    for (Partition partition : compared) {
+      long copied = noted(partition).end().offset();
+      long before = Objects.requireNonNull(endsBefore.get(partition));
+      boolean isNamed =
+          found.differences().stream()
+              .anyMatch(it -> it.isFinal() && it.text().startsWith("partition " + partition + ":"));
+      if (isNamed
+          ? source.endOffset(partition) <= copied
+          : before > Math.max(copied, source.startOffset(partition))) {
+        throw new Violation(
+            "%s was copied up to %d of %d, but a comparison finds %s"
+                .formatted(partition, copied, before, found.differences()));
+      }
+    }
+    for (List<OffsetSpan> left = found.spans(); !left.isEmpty(); ) {
+      var question = new MirrorQuestion.CompareRecords(left, false);
+      MirrorAnswer.Records records =
+          target.insist(() -> ask(question, MirrorAnswer.Records.class), _ -> true);
+      if (!records.differing().isEmpty()) {
+        throw new Violation("A comparison finds other records: " + records.differing());
+      }
+      left = records.left();
+    }
+  }
+
+  private <A extends MirrorAnswer> Optional<A> ask(MirrorQuestion question, Class<A> type) {
+    Optional<DescribeConfigsResponse> response =
+        target.ask(
+            target.anyBroker(), 4, MirrorWire.ask(name(), question), DescribeConfigsResponse.class);
+    LOG.info("{}: {}", question, response.map(it -> it.results().getFirst().errorMessage()));
+    return response
+        .filter(it -> it.results().getFirst().errorCode() == 0)
+        .map(it -> MirrorWire.answer(it, type));
   }
 
   boolean hasReached(MirrorState state) {

@@ -8,6 +8,8 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.simulator.PartitionHistory;
 import io.barnabas.simulator.Violation;
@@ -75,7 +77,6 @@ final class Migration {
       deleteRecords(first, first, applications.anyPlainPartition());
     }
     Link link = new Link(scene, first, second);
-    limitDeletion(_ -> 0);
     scene.tell(earlyId < 0 ? "link" : "link with colliding ids");
     storms.begin();
     link.create(TOPICS);
@@ -112,10 +113,7 @@ final class Migration {
     tails.forEach(it -> it.requireSetAside(first.site()));
   }
 
-  /**
-   * Not simulated: retention or a purge that overtakes a copy, which stops the partition. {@link
-   * BadDay} has that by itself.
-   */
+  /** Only between a promotion and the next link, while the clusters are compared. */
   private void limitDeletion(ToLongFunction<Partition> limit) {
     for (Partition partition : first.partitions()) {
       if (partition.topic().equals(PlainWorkload.TOPIC)) {
@@ -139,20 +137,17 @@ final class Migration {
 
   private void copy(Link link, Applications applications, Mirroring.Move move) {
     link.tierMirrors();
+    limitDeletion(_ -> Long.MAX_VALUE);
     for (Mirroring.Event event : move.events()) {
       storms.begin();
       scene.pass(600);
 
       scene.tell(event);
       switch (event) {
-        case DELETE_RECORDS ->
-            deleteRecords(
-                link.source(),
-                link.target(),
-                chance.oneOf(
-                    link.partitions().stream()
-                        .filter(it -> Applications.PLAIN.contains(it.topic()))
-                        .toList()));
+        case DELETE_RECORDS -> deleteRecords(link.source(), link.target(), anyPlainPartition(link));
+        case PURGE -> purge(link, anyPlainPartition(link));
+        case REPLAY -> replay(link, applications.replayedGroup(), anyPlainPartition(link));
+        case EARLY_CLIENT -> arriveEarly(link, applications.replayedGroup());
         case NEW_TOPIC ->
             link.source().site().create(List.of(plainTopic(link.source(), LATE)), List.of());
         case NEW_PARTITION -> grow(link.source());
@@ -162,9 +157,50 @@ final class Migration {
         case CATCH_UP -> link.partitionsToCopy().forEach(link::awaitCopied);
       }
       applications.writeToNewPartitions();
-      limitDeletion(link.target()::endOffset);
     }
     interlude.run();
+  }
+
+  private Partition anyPlainPartition(Link link) {
+    return chance.oneOf(
+        link.partitions().stream().filter(it -> Applications.PLAIN.contains(it.topic())).toList());
+  }
+
+  /** Deletes what the copy has not got yet. */
+  private void purge(Link link, Partition partition) {
+    link.pause(partition);
+    scene.pass(1_000);
+    deleteRecords(link.source(), link.source(), partition);
+    link.resume(partition);
+  }
+
+  /** A group that was copied is deleted or reset, and may begin again. */
+  private void replay(Link link, String group, Partition partition) {
+    SiteClient source = link.source();
+    long end = source.endOffset(partition);
+    source.commit(group, partition, end);
+    scene.pass(3_000);
+    if (chance.chance(700)) {
+      source.deleteGroup(group);
+      scene.pass(2_000);
+    }
+    if (chance.chance(600)) {
+      source.commit(group, partition, chance.nextLong(end + 1));
+    }
+  }
+
+  /** One asks for a topic that the source may get, and a member of a group reads another here. */
+  private void arriveEarly(Link link, String group) {
+    SiteClient target = link.target();
+    target.site().awaitKnown(link::isKnownIn, "A node misses the link");
+    var topic = new MetadataRequest.MetadataRequestTopic().name(LATE);
+    var _ =
+        target.ask(
+            target.anyBroker(),
+            12,
+            new MetadataRequest().topics(List.of(topic)),
+            MetadataResponse.class);
+    target.tryJoin(group, "elsewhere");
   }
 
   /** Deletes some or all of what {@code keeper} has. */
@@ -250,6 +286,7 @@ final class Migration {
           comparisons.add(new CopyAudit(link, partition, old, isFailover).begin(deletedBelow));
         });
     comparisons.forEach(Runnable::run);
+    link.requireTruthfulComparison();
     old.stop();
     old.retire(chance.chance(500));
     sites.forEach(it -> it.spareStore(false));

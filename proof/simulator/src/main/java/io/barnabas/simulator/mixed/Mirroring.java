@@ -32,14 +32,16 @@ public record Mirroring(
     COMMIT,
     PAUSE,
     LOCAL_WRITE,
-    CATCH_UP
+    CATCH_UP,
+    PURGE,
+    REPLAY,
+    EARLY_CLIENT
   }
 
   /** What happens to the source on a bad day. */
   public enum Mishap {
     UNCLEAN_ELECTION,
-    RECREATED_TOPIC,
-    DELETED_BEFORE_COPIED
+    RECREATED_TOPIC
   }
 
   List<String> traits() {

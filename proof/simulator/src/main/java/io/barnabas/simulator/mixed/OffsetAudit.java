@@ -46,6 +46,13 @@ final class OffsetAudit {
       Map<Partition, Committed> owed =
           group.equals(applications.groupWithMembers()) ? ofMembers : latest;
       for (Partition partition : link.partitions()) {
+        if (group.equals(applications.replayedGroup())
+            && copies.containsKey(partition)
+            && !latest.containsKey(partition)) {
+          throw new Violation(
+              "%s is deleted, but resumes %s on %s at %s"
+                  .formatted(group, partition, link.target(), copies.get(partition)));
+        }
         if (owed.containsKey(partition)) {
           long least = Math.min(owed.get(partition).offset(), link.noted(partition).end().offset());
           long most =

@@ -1,7 +1,8 @@
 package io.barnabas.simulator.mixed;
 
-import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.StoredLog;
@@ -70,18 +71,11 @@ final class ReplicaRead {
 
   private void fetch() {
     var wanted =
-        new FetchRequest.FetchPartition()
-            .partition(partition.index())
-            .currentLeaderEpoch(cluster.leaderEpoch(partition))
-            .fetchOffset(offset)
-            .partitionMaxBytes(1 << 20);
-    var topic = new FetchRequest.FetchTopic().topic(partition.topic()).partitions(List.of(wanted));
+        Fetches.at(partition.index(), offset, 1 << 20)
+            .currentLeaderEpoch(cluster.leaderEpoch(partition));
     client.ask(
         12,
-        new FetchRequest()
-            .isolationLevel((byte) (committed ? 1 : 0))
-            .sessionEpoch(-1)
-            .topics(List.of(topic)),
+        Fetches.of(Uuid.ZERO, partition.topic(), wanted).isolationLevel((byte) (committed ? 1 : 0)),
         FetchResponse.class,
         response -> onFetched(response.responses().getFirst().partitions().getFirst()),
         this::retry);

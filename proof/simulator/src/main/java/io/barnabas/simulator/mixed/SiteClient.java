@@ -6,6 +6,9 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
+import io.barnabas.protocol.message.DeleteGroupsRequest;
+import io.barnabas.protocol.message.DeleteGroupsResponse;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
@@ -35,6 +38,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
@@ -276,6 +280,27 @@ final class SiteClient {
     insist(
         () -> ask(coordinator(group), 8, request, OffsetCommitResponse.class),
         it -> it.topics().getFirst().partitions().getFirst().errorCode() == 0);
+  }
+
+  void deleteGroup(String group) {
+    var request = new DeleteGroupsRequest().groupsNames(List.of(group));
+    insist(
+        () ->
+            ask(coordinator(group), 2, request, DeleteGroupsResponse.class)
+                .map(it -> WireClient.errorOf(it.results().getFirst().errorCode())),
+        Set.of(ErrorCode.NONE, ErrorCode.GROUP_ID_NOT_FOUND)::contains);
+  }
+
+  /** The member stays until its session ends. */
+  void tryJoin(String group, String topic) {
+    var request =
+        new ConsumerGroupHeartbeatRequest()
+            .groupId(group)
+            .memberId("early")
+            .rebalanceTimeoutMs(300_000)
+            .subscribedTopicNames(List.of(topic))
+            .topicPartitions(List.of());
+    var _ = ask(coordinator(group), 1, request, Message.class);
   }
 
   record Committed(long offset, int leaderEpoch) {}

@@ -8,6 +8,7 @@ import io.barnabas.simulator.cluster.PlantedFault.Change;
 import io.barnabas.simulator.mixed.Mirroring;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ConstantInstruction;
+import java.lang.constant.ClassDesc;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -18,6 +19,8 @@ import org.junit.jupiter.api.Test;
 class MirrorSimulationTest {
   private static final String REPLICATION = "io.barnabas.replication.";
   private static final String MIRROR = REPLICATION + "mirror.PartitionMirror";
+
+  private static final ClassDesc RESET = ClassDesc.of(REPLICATION + "MirrorTerms$Reset");
 
   @Test
   void everySeedHolds() {
@@ -37,7 +40,10 @@ class MirrorSimulationTest {
     assertFound(
         Mirroring::hasCollidingIds,
         "acknowledged|keyed record is refused",
-        returns(REPLICATION + "MirrorTerms", "resetsProducers", false));
+        Change.atReturn(
+            REPLICATION + "MirrorTerms",
+            "reset",
+            code -> code.pop().getstatic(RESET, "NONE", RESET)));
   }
 
   @Test
@@ -48,7 +54,7 @@ class MirrorSimulationTest {
         "hangs at|serves the transactions",
         Change.insteadOfCall(
             REPLICATION + "MirrorLog",
-            "seal",
+            "aborts",
             "currentTransactionStartOffset",
             code -> code.pop().loadConstant(-1L)));
   }
@@ -108,10 +114,6 @@ class MirrorSimulationTest {
                 code.with(element);
               }
             }));
-  }
-
-  private static Change returns(String className, String methodName, boolean result) {
-    return Change.atReturn(className, methodName, code -> code.pop().loadConstant(result ? 1 : 0));
   }
 
   private static void assertFound(Predicate<Mirroring> isRelevant, String symptom, Change... fault)

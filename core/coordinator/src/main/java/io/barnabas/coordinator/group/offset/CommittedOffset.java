@@ -11,7 +11,8 @@ import io.barnabas.protocol.primitive.Uuid;
  * @param offset of the record to go on with; a negative one is kept as Kafka keeps it, and reads as
  *     none
  * @param leaderEpoch of the last record that was read, -1 if the client did not tell
- * @param expireTimestampMs when a client of old set the end itself, else {@link #NO_EXPIRY}
+ * @param expireTimestampMs when a client of old set the end itself, else {@link #NO_EXPIRY} or
+ *     {@link #COPY}
  * @param topicId zero where an earlier release, or Kafka, was told the topic's name only
  */
 record CommittedOffset(
@@ -24,13 +25,22 @@ record CommittedOffset(
   /** The broker's retention decides. */
   static final long NO_EXPIRY = -1;
 
+  /** A mirror link has copied it. A component of its own would add a sixth to each offset. */
+  static final long COPY = -2;
+
+  /** Marks a copy's record. It is far above what Kafka will number. */
+  static final int COPY_TAG = 10_000;
+
   static CommittedOffset of(OffsetCommitValue value) {
+    boolean isCopy =
+        !value.unknownTaggedFields().isEmpty()
+            && value.unknownTaggedFields().stream().anyMatch(it -> it.tag() == COPY_TAG);
     return new CommittedOffset(
         value.offset(),
         value.leaderEpoch(),
         value.metadata(),
         value.commitTimestamp(),
-        value.expireTimestamp(),
+        isCopy ? COPY : value.expireTimestamp(),
         value.topicId());
   }
 
@@ -41,7 +51,7 @@ record CommittedOffset(
   }
 
   boolean hasExpiry() {
-    return expireTimestampMs != NO_EXPIRY;
+    return expireTimestampMs != NO_EXPIRY && expireTimestampMs != COPY;
   }
 
   /**
@@ -57,8 +67,13 @@ record CommittedOffset(
         offset, leaderEpoch, metadata, commitTimestampMs, expireTimestampMs, id);
   }
 
-  /** See {@link OffsetCopies}. */
+  /** 0.3.0 marked a copy only by giving it the very time at which the mirroring began. */
   boolean isCopyIn(TopicCatalog.Mirror mirror) {
-    return commitTimestampMs <= mirror.sinceMs();
+    return expireTimestampMs == COPY || (commitTimestampMs == mirror.sinceMs() && leaderEpoch < 0);
+  }
+
+  /** Whether it was committed in this cluster since the mirroring began. */
+  boolean isLocalIn(TopicCatalog.Mirror mirror) {
+    return !isCopyIn(mirror) && commitTimestampMs >= mirror.sinceMs();
   }
 }

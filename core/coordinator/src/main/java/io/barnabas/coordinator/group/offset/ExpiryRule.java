@@ -79,7 +79,7 @@ record ExpiryRule(
     }
     TopicCatalog.Mirror mirror = topic == null ? null : topic.mirror();
     return mirror != null
-        && offset.isCopyIn(mirror)
+        && !offset.isLocalIn(mirror)
         && (mirror.promotedMs() < 0 || clock.wallMs() - mirror.promotedMs() < retentionMs);
   }
 

@@ -5,7 +5,6 @@ import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Mirror;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
-import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.environment.Internal;
@@ -16,10 +15,16 @@ import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestParti
 import io.barnabas.protocol.message.OffsetCommitResponse;
 import io.barnabas.protocol.message.OffsetCommitResponse.OffsetCommitResponsePartition;
 import io.barnabas.protocol.message.OffsetCommitResponse.OffsetCommitResponseTopic;
+import io.barnabas.protocol.mirror.MirrorAnswer;
+import io.barnabas.protocol.mirror.MirrorAnswer.Origin;
+import io.barnabas.protocol.primitive.MessageReader;
 import io.barnabas.protocol.primitive.RawTaggedField;
+import io.barnabas.protocol.primitive.Uuid;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -27,15 +32,20 @@ import org.jspecify.annotations.Nullable;
 /**
  * Decides on the offsets that a mirror link copies from its source.
  *
- * <p>A copy's commit time is the time at which its topic's mirroring began. That tells it from a
- * commit made here, which no copy moves back, and keeps it from expiring before the promotion.
+ * <p>A copy's record has a tag. That tells it from a commit made here, which no copy moves back,
+ * and keeps it from expiring before the promotion. Its time is the mirroring's start, for 0.3.0.
  */
 @Internal
 public final class OffsetCopies {
+  /** In a response: a copy that the request did not name. The offset -1 deletes it. */
+  public static final ErrorCode UNNAMED = ErrorCode.OFFSET_NOT_AVAILABLE;
+
   /** Far above what Kafka will number. */
   private static final int TAG = 10_000;
 
-  private final CoordinatorContext context;
+  /** Says that the sender knows {@link #UNNAMED}. */
+  private static final int WANTS_UNNAMED_TAG = 10_001;
+
   private final CommittedOffsets offsets;
   private final KnownGroups groups;
   private final OffsetCommits commits;
@@ -44,13 +54,11 @@ public final class OffsetCopies {
   private final List<CoordinatorRecord> records = new ArrayList<>();
 
   OffsetCopies(
-      CoordinatorContext context,
       CommittedOffsets offsets,
       KnownGroups groups,
       OffsetCommits commits,
       TopicCatalog catalog,
       String link) {
-    this.context = context;
     this.offsets = offsets;
     this.groups = groups;
     this.commits = commits;
@@ -58,10 +66,12 @@ public final class OffsetCopies {
     this.link = link;
   }
 
-  /** Marks a commit as a link's, for another broker. */
+  /** Marks a commit as a link's. */
   public static OffsetCommitRequest tagged(OffsetCommitRequest request, String link) {
     return request.unknownTaggedFields(
-        List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(link))));
+        List.of(
+            new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(link)),
+            new RawTaggedField(WANTS_UNNAMED_TAG, MessageReader.NO_BYTES)));
   }
 
   public static Optional<String> linkOf(OffsetCommitRequest request) {
@@ -73,36 +83,54 @@ public final class OffsetCopies {
 
   Decision<OffsetCommitResponse> decide(OffsetCommitRequest request) {
     String groupId = request.groupId();
-    if (request.topics().isEmpty()) {
-      release(groupId);
-      return Decision.of(records, new OffsetCommitResponse());
-    }
     Group group = groups.find(groupId);
-    if (group != null && group.type() == GroupType.SHARE) {
+    if (group != null && group.type() == GroupType.SHARE && !request.topics().isEmpty()) {
       throw new RefusedException(ErrorCode.GROUP_ID_NOT_FOUND, groupId + " is a share group");
     }
-    if (group != null && !group.isEmpty()) {
-      throw new RefusedException(ErrorCode.NON_EMPTY_GROUP, groupId + " has members");
-    }
-    List<OffsetCommitResponseTopic> results = new ArrayList<>();
+    Map<Uuid, Map<Integer, ErrorCode>> results = new LinkedHashMap<>();
     for (var asked : request.topics()) {
       Topic topic = catalog.find(asked.topicId());
       Mirror mirror = mirrorOf(topic);
-      List<OffsetCommitResponsePartition> partitions = new ArrayList<>();
       for (var partition : asked.partitions()) {
-        ErrorCode error =
-            topic == null || mirror == null
-                ? ErrorCode.UNKNOWN_TOPIC_ID
-                : copy(groupId, topic, mirror, partition);
-        partitions.add(
-            new OffsetCommitResponsePartition()
-                .partitionIndex(partition.partitionIndex())
-                .errorCode(error.code()));
+        results
+            .computeIfAbsent(asked.topicId(), _ -> new LinkedHashMap<>())
+            .put(
+                partition.partitionIndex(),
+                topic == null || mirror == null
+                    ? ErrorCode.UNKNOWN_TOPIC_ID
+                    : copy(groupId, topic, mirror, partition));
       }
-      results.add(new OffsetCommitResponseTopic().topicId(asked.topicId()).partitions(partitions));
     }
-    commits.requireHeap(groupId, records, false);
-    return Decision.of(records, new OffsetCommitResponse().topics(results));
+    if (request.unknownTaggedFields().stream().anyMatch(it -> it.tag() == WANTS_UNNAMED_TAG)) {
+      for (MirrorAnswer.Offset held : offsetsOf(groupId)) {
+        Topic topic = catalog.find(held.topic());
+        if (held.origin() == Origin.LINK && topic != null && mirrorOf(topic) != null) {
+          results
+              .computeIfAbsent(topic.id(), _ -> new LinkedHashMap<>())
+              .putIfAbsent(held.partition(), UNNAMED);
+        }
+      }
+    }
+    if (!records.isEmpty()) {
+      commits.requireHeap(groupId, records, false);
+    }
+    return Decision.of(records, response(results));
+  }
+
+  private static OffsetCommitResponse response(Map<Uuid, Map<Integer, ErrorCode>> results) {
+    List<OffsetCommitResponseTopic> topics = new ArrayList<>();
+    results.forEach(
+        (id, errors) -> {
+          List<OffsetCommitResponsePartition> partitions = new ArrayList<>();
+          errors.forEach(
+              (index, error) ->
+                  partitions.add(
+                      new OffsetCommitResponsePartition()
+                          .partitionIndex(index)
+                          .errorCode(error.code())));
+          topics.add(new OffsetCommitResponseTopic().topicId(id).partitions(partitions));
+        });
+    return new OffsetCommitResponse().topics(topics);
   }
 
   private @Nullable Mirror mirrorOf(@Nullable Topic topic) {
@@ -118,11 +146,8 @@ public final class OffsetCopies {
     }
     GroupOffsets found = offsets.find(groupId);
     CommittedOffset before = found == null ? null : found.find(topic.name(), index);
-    if (before != null
-        && before.mayBeOf(topic.id())
-        && !before.isCopyIn(mirror)
-        && before.offset() > partition.committedOffset()) {
-      return ErrorCode.INVALID_UPDATE_VERSION;
+    if (before != null && !before.mayBeOf(topic.id())) {
+      before = null;
     }
     // The source's leader epochs mean nothing here, and a high one would stall consumers.
     var copy =
@@ -131,40 +156,69 @@ public final class OffsetCopies {
             -1,
             Objects.requireNonNullElse(partition.committedMetadata(), ""),
             mirror.sinceMs(),
-            CommittedOffset.NO_EXPIRY,
+            CommittedOffset.COPY,
             topic.id());
-    if (!copy.equals(before)) {
-      records.add(OffsetRecords.commit(groupId, topic.name(), index, copy));
+    boolean deletes = copy.offset() < 0;
+    if (deletes ? before == null || !before.isCopyIn(mirror) : copy.equals(before)) {
+      return ErrorCode.NONE;
     }
+    if (before != null && before.isLocalIn(mirror) && before.offset() > copy.offset()) {
+      return ErrorCode.INVALID_UPDATE_VERSION;
+    }
+    Group group = groups.find(groupId);
+    if (group != null && !group.isEmpty() && group.isSubscribedTo(topic.name())) {
+      return ErrorCode.NON_EMPTY_GROUP;
+    }
+    records.add(
+        deletes
+            ? OffsetRecords.tombstone(groupId, topic.name(), index)
+            : OffsetRecords.commit(groupId, topic.name(), index, copy));
     return ErrorCode.NONE;
   }
 
-  /** Turns the group's copies into ordinary commits, which expire. */
-  private void release(String groupId) {
-    GroupOffsets found = offsets.find(groupId);
-    if (found == null) {
-      return;
+  MirrorAnswer.Offsets read() {
+    List<MirrorAnswer.Group> found = new ArrayList<>();
+    for (Group group : groups.all()) {
+      boolean isShare = group.type() == GroupType.SHARE;
+      List<MirrorAnswer.Offset> held = offsetsOf(group.groupId());
+      if (isShare || !held.isEmpty() || !group.isEmpty()) {
+        found.add(new MirrorAnswer.Group(group.groupId(), isShare, !group.isEmpty(), held));
+      }
     }
-    for (GroupOffsets.OfTopic topic : found.topics()) {
-      Mirror mirror = mirrorOf(catalog.find(topic.topic()));
-      PartitionOffsets partitions = topic.partitions();
-      for (int place = 0; mirror != null && place < partitions.size(); place++) {
-        CommittedOffset copy = partitions.offsetAt(place);
-        if (copy.isCopyIn(mirror)) {
-          records.add(
-              OffsetRecords.commit(
-                  groupId,
-                  topic.topic(),
-                  partitions.partitionAt(place),
-                  new CommittedOffset(
-                      copy.offset(),
-                      -1,
-                      copy.metadata(),
-                      context.clock().wallMs(),
-                      CommittedOffset.NO_EXPIRY,
-                      copy.topicId())));
+    return new MirrorAnswer.Offsets(found);
+  }
+
+  /** As a consumer would get them, in the topics that are or were the link's mirrors. */
+  private List<MirrorAnswer.Offset> offsetsOf(String groupId) {
+    GroupOffsets found = offsets.find(groupId);
+    List<MirrorAnswer.Offset> held = new ArrayList<>();
+    for (GroupOffsets.OfTopic its :
+        found == null ? List.<GroupOffsets.OfTopic>of() : found.topics()) {
+      Topic topic = catalog.find(its.topic());
+      Mirror mirror = topic == null ? null : topic.mirror();
+      if (topic == null || mirror == null || !mirror.link().equals(link)) {
+        continue;
+      }
+      for (int place = 0; place < its.partitions().size(); place++) {
+        CommittedOffset one = its.partitions().offsetAt(place);
+        if (one.offset() >= 0 && one.mayBeOf(topic.id())) {
+          held.add(
+              new MirrorAnswer.Offset(
+                  its.topic(),
+                  its.partitions().partitionAt(place),
+                  one.offset(),
+                  originOf(groupId, one, mirror)));
         }
       }
     }
+    return held;
+  }
+
+  private Origin originOf(String groupId, CommittedOffset offset, Mirror mirror) {
+    if (!offset.isLocalIn(mirror)) {
+      return offset.isCopyIn(mirror) ? Origin.LINK : Origin.EARLIER;
+    }
+    boolean hadMembers = groups.groups().find(groupId) != null;
+    return hadMembers || offset.leaderEpoch() >= 0 ? Origin.CONSUMER : Origin.TOOL;
   }
 }

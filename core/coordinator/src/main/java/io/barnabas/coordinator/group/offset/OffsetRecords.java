@@ -3,6 +3,9 @@ package io.barnabas.coordinator.group.offset;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
+import io.barnabas.protocol.primitive.MessageReader;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.util.List;
 
 /** The records of offsets as Kafka 4 writes them. */
 final class OffsetRecords {
@@ -19,8 +22,13 @@ final class OffsetRecords {
             .leaderEpoch(offset.leaderEpoch())
             .metadata(offset.metadata())
             .commitTimestamp(offset.commitTimestampMs())
-            .expireTimestamp(offset.expireTimestampMs())
             .topicId(offset.topicId());
+    if (offset.expireTimestampMs() == CommittedOffset.COPY) {
+      value.unknownTaggedFields(
+          List.of(new RawTaggedField(CommittedOffset.COPY_TAG, MessageReader.NO_BYTES)));
+    } else {
+      value.expireTimestamp(offset.expireTimestampMs());
+    }
     short version = offset.hasExpiry() ? VERSION_WITH_EXPIRY : OffsetCommitValue.HIGHEST_VERSION;
     return new CoordinatorRecord(key(groupId, topic, partition), value, version);
   }

@@ -59,9 +59,11 @@ public final class OffsetRewind implements Rewind {
     return rewound(offsets, ends, Long.MAX_VALUE);
   }
 
+  /** It is no longer a link's copy, so it stays although the source may have none. */
   private static CommittedOffset at(long end, CommittedOffset old) {
+    long expiryMs = old.hasExpiry() ? old.expireTimestampMs() : CommittedOffset.NO_EXPIRY;
     return new CommittedOffset(
-        end, -1, old.metadata(), old.commitTimestampMs(), old.expireTimestampMs(), old.topicId());
+        end, -1, old.metadata(), old.commitTimestampMs(), expiryMs, old.topicId());
   }
 
   /** The first corrections of a running coordinator. */

@@ -22,6 +22,7 @@ import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponseGroup;
 import io.barnabas.protocol.message.TxnOffsetCommitRequest;
 import io.barnabas.protocol.message.TxnOffsetCommitResponse;
+import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.function.Function;
@@ -56,7 +57,7 @@ public final class Offsets {
     this.replay = new OffsetReplay(offsets, pending);
     KnownGroups groups = new KnownGroups(protocolGroups, offsets);
     this.commits = new OffsetCommits(context, offsets, groups, topics, config);
-    this.copies = link -> new OffsetCopies(context, offsets, groups, commits, topics.get(), link);
+    this.copies = link -> new OffsetCopies(offsets, groups, commits, topics.get(), link);
     this.clock = context.clock();
     this.metrics = metrics;
     this.fetches = new OffsetFetches(offsets, pending, groups, topics);
@@ -80,21 +81,21 @@ public final class Offsets {
     return offsets.contains(groupId);
   }
 
-  /** The groups that have an offset. */
-  @Internal
-  public List<String> groupIds() {
-    return List.copyOf(offsets.groupIds());
-  }
-
   /**
-   * Commits what a mirror link has read at its source, by topic id. No topics say that the source
-   * no longer has the group. A partition that is further here gets INVALID_UPDATE_VERSION.
+   * Commits what a mirror link has read at its source, by topic id. A partition that is further
+   * here gets INVALID_UPDATE_VERSION, and one that members read here NON_EMPTY_GROUP.
    *
-   * @throws RefusedException NON_EMPTY_GROUP, or GROUP_ID_NOT_FOUND for a share group
+   * @throws RefusedException GROUP_ID_NOT_FOUND for a share group
    */
   @Internal
   public Decision<OffsetCommitResponse> copy(String link, OffsetCommitRequest request) {
     return copies.apply(link).decide(request);
+  }
+
+  /** The offsets of all groups in a mirror link's topics. */
+  @Internal
+  public Decision<MirrorAnswer.Offsets> ofLink(String link) {
+    return Decision.answer(copies.apply(link).read());
   }
 
   /** Commits; refusals are told in the answer, for each partition. */

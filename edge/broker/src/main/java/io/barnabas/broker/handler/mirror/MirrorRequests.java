@@ -1,20 +1,25 @@
 package io.barnabas.broker.handler.mirror;
 
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
 import io.barnabas.protocol.mirror.LinkReport;
+import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorDescription;
 import io.barnabas.protocol.mirror.MirrorDescription.Part;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorWire;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,15 +41,15 @@ import org.jspecify.annotations.Nullable;
 public record MirrorRequests(
     BiFunction<Shard, String, CompletionStage<List<MirrorProgress>>> progress,
     Supplier<List<LinkReport>> reports,
-    Cuts cuts) {
+    Cuts cuts,
+    Answers answers) {
   /** Of a node that is no broker. */
   public static final MirrorRequests NONE =
       new MirrorRequests(
           (_, _) -> CompletableFuture.completedStage(List.of()),
           List::of,
-          (_, _, _) ->
-              CompletableFuture.failedStage(
-                  RefusedException.invalidRequest("Send a failback or recovery to a broker.")));
+          (_, _, _) -> notHere(),
+          (_, _, _) -> notHere());
 
   /** Carries out a failback or a recovery. */
   @FunctionalInterface
@@ -52,7 +57,46 @@ public record MirrorRequests(
     CompletionStage<?> run(Shard asker, String link, MirrorCommand command);
   }
 
+  /** Looks at a link's clusters. */
+  @FunctionalInterface
+  public interface Answers {
+    CompletionStage<? extends MirrorAnswer> answer(
+        Shard asker, String link, MirrorQuestion question);
+  }
+
+  private static <T> CompletionStage<T> notHere() {
+    return CompletableFuture.failedStage(
+        new RefusedException(ErrorCode.POLICY_VIOLATION, "Send this to a broker."));
+  }
+
   public CompletionStage<DescribeConfigsResult> describe(
+      Shard asker, ClusterImage image, DescribeConfigsResource resource) {
+    var result =
+        new DescribeConfigsResult()
+            .resourceType(resource.resourceType())
+            .resourceName(resource.resourceName());
+    return Stages.attempt(
+            () ->
+                MirrorWire.question(resource)
+                    .map(
+                        it ->
+                            answers
+                                .answer(asker, resource.resourceName(), it)
+                                .thenApply(MirrorWire::entries))
+                    .orElseGet(
+                        () -> description(asker, image, resource).thenApply(MirrorWire::entries)))
+        .thenApply(result::configs)
+        .exceptionally(
+            Failure.told(
+                why -> {
+                  // That code is left to nodes that do not know the resource type.
+                  boolean isInvalid = why.error() == ErrorCode.INVALID_REQUEST;
+                  ErrorCode error = isInvalid ? ErrorCode.UNSUPPORTED_VERSION : why.error();
+                  return result.errorCode(error.code()).errorMessage(why.message());
+                }));
+  }
+
+  private CompletionStage<MirrorDescription> description(
       Shard asker, ClusterImage image, DescribeConfigsResource resource) {
     String name = resource.resourceName();
     List<String> keys = resource.configurationKeys();
@@ -69,27 +113,21 @@ public record MirrorRequests(
       }
     }
     return gathered.thenApply(
-        _ -> {
-          var description =
-              new MirrorDescription(
-                  wants.test(Part.LINKS)
-                      ? links.stream().map(MirrorLink::describe).toList()
-                      : List.of(),
-                  wants.test(Part.TOPICS)
-                      ? MirrorTopic.all(image).stream()
-                          .filter(it -> isMeant.test(it.link()))
-                          .map(MirrorTopic::describe)
-                          .toList()
-                      : List.of(),
-                  led,
-                  wants.test(Part.REPORTS)
-                      ? reports.get().stream().filter(it -> isMeant.test(it.link())).toList()
-                      : List.of());
-          return new DescribeConfigsResult()
-              .resourceType(resource.resourceType())
-              .resourceName(name)
-              .configs(MirrorWire.entries(description));
-        });
+        _ ->
+            new MirrorDescription(
+                wants.test(Part.LINKS)
+                    ? links.stream().map(MirrorLink::describe).toList()
+                    : List.of(),
+                wants.test(Part.TOPICS)
+                    ? MirrorTopic.all(image).stream()
+                        .filter(it -> isMeant.test(it.link()))
+                        .map(MirrorTopic::describe)
+                        .toList()
+                    : List.of(),
+                led,
+                wants.test(Part.REPORTS)
+                    ? reports.get().stream().filter(it -> isMeant.test(it.link())).toList()
+                    : List.of()));
   }
 
   /** Audits a request's commands, and runs it unless it is for the controller. */

@@ -1,0 +1,29 @@
+package io.barnabas.protocol.mirror;
+
+import java.util.List;
+
+/** Asks a broker to look at a link's clusters. It changes nothing. */
+public sealed interface MirrorQuestion {
+  /**
+   * Compares topics, the ends and last batches of their logs, and groups' offsets.
+   *
+   * @param topics names and patterns; the link's schemas count too unless they are excluded
+   * @param waits whether a running copy gets some seconds to reach what the source had at first
+   */
+  record Compare(List<String> topics, List<String> excluded, boolean waits)
+      implements MirrorQuestion {}
+
+  /**
+   * Compares records for a few seconds.
+   *
+   * @param isForwarded whether the asked broker is taken to lead all these partitions
+   */
+  record CompareRecords(List<OffsetSpan> spans, boolean isForwarded) implements MirrorQuestion {}
+
+  /**
+   * Reads the offsets in the link's topics.
+   *
+   * @param coordinator a partition of {@code __consumer_offsets} that the asked broker leads
+   */
+  record ReadOffsets(int coordinator) implements MirrorQuestion {}
+}

@@ -1,0 +1,61 @@
+package io.barnabas.replication.mirror;
+
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * How far the source's log is known to continue the copy. Any error leads back to Comparing, and a
+ * failed write to Loading.
+ *
+ * <pre>{@code
+ * Unread -> Loading -> Comparing <-> Copying      any -> Sealing
+ *                          ^v
+ *                       Measuring
+ * }</pre>
+ */
+sealed interface CopyState {
+  /**
+   * The end of the copy. It holds while the log ends there.
+   *
+   * @param last null where the log has none on this disk
+   * @param sourceEpoch of the last batch; -1 if unknown
+   */
+  record Tail(long endOffset, @Nullable LastBatch last, int sourceEpoch) {}
+
+  record Unread() implements CopyState {}
+
+  record Loading() implements CopyState {}
+
+  /** The states that fetch. */
+  sealed interface Fetching extends CopyState {
+    Tail tail();
+
+    default long fetchOffset() {
+      return tail().endOffset();
+    }
+  }
+
+  /**
+   * Asks for the last batch again.
+   *
+   * @param sourceStartOffset 0 unless the source has deleted that batch
+   */
+  record Comparing(Tail tail, long sourceStartOffset) implements Fetching {
+    @Override
+    public long fetchOffset() {
+      return Math.max(sourceStartOffset, tail.endOffset() - (tail.last() == null ? 0 : 1));
+    }
+  }
+
+  /** Asks at the copy's end, which is out of range only if the source's log is shorter. */
+  record Measuring(Tail tail) implements Fetching {}
+
+  /**
+   * Appends what the source sends.
+   *
+   * @param isExtended whether batches were appended since the comparison
+   */
+  record Copying(Tail tail, boolean isExtended) implements Fetching {}
+
+  record Sealing(CompletableFuture<Void> markers) implements CopyState {}
+}

@@ -1,0 +1,282 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
+import io.barnabas.protocol.mirror.MirrorAnswer;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.mirror.OffsetSpan;
+import io.barnabas.replication.fetch.LogBound;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Compares a link's topics in both clusters as they are now. It asks logs and group coordinators,
+ * and believes nothing that the link reports. To be used once, on the home shard.
+ */
+final class Comparison {
+  private static final long POLL_MS = 250;
+
+  private final MirrorLink link;
+  private final Destination local;
+  private final Source source;
+  private final Predicate<String> isChosen;
+  private final List<Difference> found = new ArrayList<>();
+  private final Map<TopicPartition, Logs> logs = new LinkedHashMap<>();
+
+  /**
+   * A partition in both clusters.
+   *
+   * @param copiedEnd where its promotion ended the copy; -1 before
+   */
+  record Logs(LogRange here, long sourceStart, long sourceEnd, long copiedEnd) {
+    /** Of what both have. */
+    long start() {
+      return Math.max(here.start(), sourceStart);
+    }
+
+    long end() {
+      return Math.min(sourceEnd, isFinal() ? copiedEnd : here.end());
+    }
+
+    boolean isFinal() {
+      return copiedEnd >= 0;
+    }
+
+    /** After a failback they may be copies of this cluster's own. */
+    boolean hasLaterRecords() {
+      return isFinal() && sourceEnd > Math.max(copiedEnd, sourceStart);
+    }
+  }
+
+  Comparison(MirrorLink link, Destination local, Source source, Predicate<String> isChosen) {
+    this.link = link;
+    this.local = local;
+    this.source = source;
+    this.isChosen = isChosen;
+  }
+
+  /**
+   * @param patienceMs for the logs to reach what the source had at first, and again for the groups
+   */
+  CompletionStage<MirrorAnswer.Compared> run(long patienceMs) {
+    List<MirrorTopic> topics = chosen(MirrorState.values());
+    long waitMs = topics.stream().anyMatch(Comparison::isFollowing) ? patienceMs : 0;
+    var groups = new GroupComparison(link, local, source, logs);
+    return new Selection(link)
+        .missing(source, local)
+        .thenAccept(it -> it.stream().filter(one -> isChosen.test(one.topic())).forEach(found::add))
+        .thenCompose(_ -> compareEnds(topics, local.nowMs() + waitMs))
+        .thenCompose(_ -> compareLastBatches())
+        .thenCompose(_ -> groups.run(local.nowMs() + waitMs))
+        .thenApply(
+            ofGroups ->
+                new MirrorAnswer.Compared(
+                    Note.worst(Stream.concat(found.stream(), ofGroups.stream())),
+                    topics.size(),
+                    groups.count(),
+                    logs.entrySet().stream()
+                        .map(it -> span(it.getKey(), it.getValue().start(), it.getValue().end()))
+                        .filter(it -> it.fromOffset() < it.toOffset())
+                        .toList()));
+  }
+
+  /** What the source has taken since the promotion. It costs one request while there is none. */
+  CompletionStage<List<Difference>> stranded() {
+    List<MirrorTopic> promoted =
+        chosen(MirrorState.PROMOTED).stream().filter(this::isAtSource).toList();
+    return source
+        .offsets(LogBound.LATEST, partitionsOf(promoted))
+        .thenApply(
+            ends ->
+                promoted.stream()
+                    .filter(
+                        topic ->
+                            source.partitionsOf(topic.name()).stream()
+                                .anyMatch(it -> ends.getOrDefault(it, 0L) > copiedEnd(topic, it)))
+                    .toList())
+        .thenCompose(grown -> compareEnds(grown, 0))
+        .thenRun(() -> logs.values().removeIf(it -> !it.hasLaterRecords()))
+        .thenCompose(_ -> compareLastBatches())
+        .thenApply(_ -> found.stream().filter(Difference::isFinal).toList());
+  }
+
+  private List<MirrorTopic> chosen(MirrorState... states) {
+    return local.mirrors(link.name(), states).stream()
+        .filter(it -> isChosen.test(it.name()))
+        .toList();
+  }
+
+  private static boolean isFollowing(MirrorTopic topic) {
+    return topic.state() == MirrorState.MIRRORING || topic.state() == MirrorState.DRAINING;
+  }
+
+  private static boolean hasEnded(MirrorTopic topic) {
+    return topic.isPromoted() || topic.state() == MirrorState.SEALING;
+  }
+
+  /** A forgotten producer may have created a promoted topic anew there. */
+  private boolean isAtSource(MirrorTopic topic) {
+    var origin = source.topics().get(topic.name());
+    return source.originOf(topic).isPresent()
+        || (hasEnded(topic) && origin != null && origin.errorCode() == ErrorCode.NONE.code());
+  }
+
+  private long copiedEnd(MirrorTopic topic, TopicPartition name) {
+    if (!hasEnded(topic)) {
+      return -1;
+    }
+    return source.originOf(topic).isEmpty()
+        ? 0
+        : Math.max(0, topic.partition(name.partition()).end().offset());
+  }
+
+  private List<TopicPartition> partitionsOf(List<MirrorTopic> topics) {
+    return topics.stream().flatMap(it -> source.partitionsOf(it.name()).stream()).toList();
+  }
+
+  /**
+   * The source is asked before and after this cluster, so that running producers make no
+   * difference.
+   */
+  private CompletionStage<Void> compareEnds(List<MirrorTopic> all, long deadlineMs) {
+    List<MirrorTopic> topics = all.stream().filter(this::isAtSource).toList();
+    all.stream()
+        .filter(it -> !isAtSource(it))
+        .forEach(
+            it ->
+                found.add(
+                    Selection.of(
+                        hasEnded(it) ? Severity.REMARK : Severity.OMITTED,
+                        it.name(),
+                        TopicSync.GONE)));
+    List<TopicPartition> names = partitionsOf(topics);
+    return source
+        .offsets(LogBound.LATEST, names)
+        .thenCompose(
+            first ->
+                awaitCopy(topics, first, deadlineMs)
+                    .thenCompose(
+                        here ->
+                            source
+                                .offsets(LogBound.EARLIEST, names)
+                                .thenAcceptBoth(
+                                    source.offsets(LogBound.LATEST, names),
+                                    (starts, ends) ->
+                                        topics.forEach(
+                                            it -> judge(it, here, first, starts, ends)))));
+  }
+
+  private CompletionStage<Map<TopicPartition, LogRange>> awaitCopy(
+      List<MirrorTopic> topics, Map<TopicPartition, Long> ends, long deadlineMs) {
+    List<TopicPartition> moving =
+        partitionsOf(topics.stream().filter(Comparison::isFollowing).toList());
+    return local
+        .ranges(topics.stream().map(MirrorTopic::topic).toList())
+        .thenCompose(
+            here ->
+                local.nowMs() < deadlineMs
+                        && moving.stream()
+                            .anyMatch(
+                                it ->
+                                    here.getOrDefault(it, LogRange.EMPTY).end()
+                                        < ends.getOrDefault(it, 0L))
+                    ? Stages.after(local.home(), POLL_MS)
+                        .thenCompose(_ -> awaitCopy(topics, ends, deadlineMs))
+                    : CompletableFuture.completedStage(here));
+  }
+
+  private void judge(
+      MirrorTopic topic,
+      Map<TopicPartition, LogRange> here,
+      Map<TopicPartition, Long> firstEnds,
+      Map<TopicPartition, Long> starts,
+      Map<TopicPartition, Long> ends) {
+    List<TopicPartition> names = source.partitionsOf(topic.name());
+    int own = topic.topic().partitions().size();
+    if (names.size() != own && !hasEnded(topic)) {
+      String counts = "it has %d partitions at the source and %d here".formatted(names.size(), own);
+      found.add(Selection.of(Severity.PASSING, topic.name(), counts));
+    }
+    for (TopicPartition name : names) {
+      Long firstEnd = firstEnds.get(name);
+      Long start = starts.get(name);
+      Long end = ends.get(name);
+      if (firstEnd == null || start == null || end == null) {
+        note(Severity.PASSING, name, "no leader at the source tells its offsets");
+        continue;
+      }
+      var both =
+          new Logs(here.getOrDefault(name, LogRange.EMPTY), start, end, copiedEnd(topic, name));
+      logs.put(name, both);
+      if (both.isFinal()) {
+        continue;
+      }
+      if (both.here.end() < firstEnd || both.here.end() > end) {
+        note(
+            Severity.PASSING,
+            name,
+            "it ends at offset %d at the source and at %d here".formatted(end, both.here.end()));
+      } else if (both.here.start() > start) {
+        note(
+            Severity.REMARK,
+            name,
+            "it starts at offset %d at the source and at %d here"
+                .formatted(start, both.here.start()));
+      }
+    }
+  }
+
+  private CompletionStage<Void> compareLastBatches() {
+    List<OffsetSpan> spans = new ArrayList<>();
+    logs.forEach(
+        (name, both) -> {
+          long end = both.hasLaterRecords() ? both.sourceEnd : both.end();
+          if (end > both.start() && end <= both.here.end()) {
+            spans.add(span(name, end - 1, end));
+          } else if (both.hasLaterRecords()) {
+            noteStranded(name, both);
+          }
+        });
+    return new RecordComparison(link.name(), local, source)
+        .all(spans)
+        .thenAccept(it -> it.forEach(this::noteMismatch));
+  }
+
+  private void noteMismatch(OffsetSpan span) {
+    TopicPartition name = new TopicPartition(span.topic(), span.partition());
+    Logs both = Objects.requireNonNull(logs.get(name));
+    if (both.hasLaterRecords()) {
+      noteStranded(name, both);
+    } else {
+      found.add(new Difference(Severity.LASTING, span.topic(), span.mismatch()));
+    }
+  }
+
+  private void noteStranded(TopicPartition name, Logs both) {
+    note(
+        Severity.LASTING,
+        name,
+        "the offsets %d to %d are stranded at the source: they were not copied before the promotion"
+            .formatted(Math.max(both.copiedEnd, both.sourceStart), both.sourceEnd - 1));
+  }
+
+  private static OffsetSpan span(TopicPartition name, long fromOffset, long toOffset) {
+    return new OffsetSpan(name.topic(), name.partition(), fromOffset, toOffset);
+  }
+
+  private void note(Severity severity, TopicPartition name, String reason) {
+    found.add(new Note("partition", name.toString(), reason).as(severity, name.topic()));
+  }
+}

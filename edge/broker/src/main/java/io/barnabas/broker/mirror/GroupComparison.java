@@ -1,0 +1,286 @@
+package io.barnabas.broker.mirror;
+
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
+import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorAnswer;
+import io.barnabas.protocol.mirror.MirrorAnswer.Origin;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Compares where each group would go on in both clusters, one coordinator of this cluster at a
+ * time. To be used once, on the home shard.
+ */
+final class GroupComparison {
+  private static final long POLL_MS = 500;
+  private static final int COORDINATORS_AT_ONCE = 4;
+  private static final String EXCLUDE = ", or exclude it in " + LinkSettings.GROUPS_EXCLUDE;
+
+  private final String link;
+  private final NameFilter filter;
+  private final Destination local;
+  private final Source source;
+  private final Map<TopicPartition, Comparison.Logs> logs;
+  private final Map<String, List<Difference>> found = new TreeMap<>();
+  private final Set<String> compared = new HashSet<>();
+  private final Set<String> shareGroupsHere = new HashSet<>();
+
+  /** Of the groups that differed: a copy of any offset that the source had meanwhile is right. */
+  private final Map<Place, LongSummaryStatistics> seen = new HashMap<>();
+
+  private record Place(String group, TopicPartition partition) {}
+
+  /**
+   * @param logs of the partitions to compare, filled before the run
+   */
+  GroupComparison(
+      MirrorLink link,
+      Destination local,
+      Source source,
+      Map<TopicPartition, Comparison.Logs> logs) {
+    this.link = link.name();
+    this.filter = link.groups();
+    this.local = local;
+    this.source = source;
+    this.logs = logs;
+  }
+
+  /** The groups with offsets in these partitions at the source. */
+  int count() {
+    return compared.size();
+  }
+
+  CompletionStage<List<Difference>> run(long deadlineMs) {
+    return logs.isEmpty()
+        ? CompletableFuture.completedStage(List.of())
+        : round(_ -> true, deadlineMs);
+  }
+
+  private CompletionStage<List<Difference>> round(Predicate<String> isOpen, long deadlineMs) {
+    SourceGroups groups = new SourceGroups(source, filter);
+    Set<String> topics =
+        logs.keySet().stream().map(TopicPartition::topic).collect(Collectors.toSet());
+    found.keySet().removeIf(isOpen);
+    return groups
+        .list()
+        .thenCompose(
+            listed -> {
+              List<Integer> coordinators = local.groupCoordinators();
+              if (coordinators.isEmpty()) {
+                return compare(groups, listed, List.of(), topics, isOpen);
+              }
+              Map<Integer, List<String>> theirs =
+                  listed.stream().collect(Collectors.groupingBy(local::coordinatorOf));
+              return Stages.each(
+                  local.home(),
+                  coordinators,
+                  COORDINATORS_AT_ONCE,
+                  it ->
+                      local
+                          .offsets(link, it)
+                          .thenCompose(
+                              here ->
+                                  compare(
+                                      groups,
+                                      theirs.getOrDefault(it, List.of()),
+                                      here.groups(),
+                                      topics,
+                                      isOpen)));
+            })
+        .thenCompose(
+            _ ->
+                Stages.each(
+                    local.home(),
+                    groups.shareGroups().entrySet(),
+                    COORDINATORS_AT_ONCE,
+                    it ->
+                        isOpen.test(it.getKey())
+                            ? compareShareGroup(it.getKey(), it.getValue(), topics)
+                            : Stages.done()))
+        .thenCompose(_ -> conclude(groups, isOpen, deadlineMs));
+  }
+
+  private CompletionStage<List<Difference>> conclude(
+      SourceGroups groups, Predicate<String> isOpen, long deadlineMs) {
+    groups.denied().forEach((group, it) -> add(group, it.as(Severity.LASTING, "")));
+    groups.pending().forEach(it -> add(it.name(), it.as(Severity.PASSING, "")));
+    Set<String> passing = new HashSet<>(found.keySet());
+    passing.removeIf(
+        group ->
+            found.getOrDefault(group, List.of()).stream()
+                .noneMatch(it -> it.severity() == Severity.PASSING));
+    if (passing.isEmpty() || local.nowMs() >= deadlineMs) {
+      return CompletableFuture.completedStage(
+          found.values().stream().flatMap(List::stream).distinct().toList());
+    }
+    // After a failed listing it is unknown which groups were left out.
+    Predicate<String> next = passing.contains("*") ? isOpen.or("*"::equals) : passing::contains;
+    return Stages.after(local.home(), POLL_MS).thenCompose(_ -> round(next, deadlineMs));
+  }
+
+  private CompletionStage<Void> compare(
+      SourceGroups groups,
+      Collection<String> listed,
+      List<MirrorAnswer.Group> ours,
+      Set<String> topics,
+      Predicate<String> isOpen) {
+    Map<String, MirrorAnswer.Group> here = new HashMap<>();
+    Set<String> asked = new TreeSet<>(listed);
+    for (MirrorAnswer.Group group : ours) {
+      here.put(group.id(), group);
+      if (group.isShareGroup()) {
+        shareGroupsHere.add(group.id());
+      }
+      if (filter.test(group.id())
+          && group.offsets().stream().anyMatch(it -> topics.contains(it.topic()) && !isLocal(it))) {
+        asked.add(group.id());
+      }
+    }
+    asked.removeIf(isOpen.negate());
+    return groups.read(
+        asked,
+        topics::contains,
+        false,
+        (id, offsets) -> {
+          compare(
+              here.getOrDefault(id, new MirrorAnswer.Group(id, false, false, List.of())), offsets);
+          return Stages.done();
+        });
+  }
+
+  private static boolean isLocal(MirrorAnswer.Offset offset) {
+    return offset.origin() == Origin.CONSUMER || offset.origin() == Origin.TOOL;
+  }
+
+  private void compare(MirrorAnswer.Group here, List<SourceGroups.Offset> atSource) {
+    Map<TopicPartition, MirrorAnswer.Offset> ours = new LinkedHashMap<>();
+    here.offsets().forEach(it -> ours.put(new TopicPartition(it.topic(), it.partition()), it));
+    for (SourceGroups.Offset theirs : atSource) {
+      TopicPartition name = new TopicPartition(theirs.topic(), theirs.partition());
+      compared.add(here.id());
+      compare(here, name, ours.remove(name), theirs.offset());
+    }
+    ours.forEach((name, it) -> compare(here, name, it, -1));
+  }
+
+  /**
+   * @param theirs -1 for none
+   */
+  private void compare(
+      MirrorAnswer.Group group,
+      TopicPartition name,
+      MirrorAnswer.@Nullable Offset ours,
+      long theirs) {
+    Comparison.Logs log = logs.get(name);
+    // After a promotion the group goes its own way here.
+    if (log == null || (ours != null && isLocal(ours) && (theirs < 0 || log.isFinal()))) {
+      return;
+    }
+    Place place = new Place(group.id(), name);
+    LongSummaryStatistics range = seen.getOrDefault(place, new LongSummaryStatistics());
+    range.accept(theirs);
+    if (ours != null && agree(ours, range, log)) {
+      return;
+    }
+    seen.put(place, range);
+    Origin origin = ours == null ? Origin.LINK : ours.origin();
+    boolean isFurther = ours != null && ours.offset() > theirs;
+    Severity severity = log.isFinal() ? Severity.LASTING : Severity.PASSING;
+    String why = group.hasMembers() ? ", where it has members" : "";
+    if (group.isShareGroup()) {
+      severity = Severity.LASTING;
+      why = ", where it is a share group. Delete that" + EXCLUDE;
+    } else if (isFurther && origin == Origin.TOOL) {
+      severity = Severity.LASTING;
+      why = ", so it would skip records. Reset it here" + EXCLUDE;
+    } else if (isFurther && origin == Origin.CONSUMER) {
+      severity = Severity.REMARK;
+      why = ", as far as its consumers have read";
+    } else if (theirs < 0 && origin == Origin.EARLIER) {
+      severity = Severity.REMARK;
+      why = ", from before the mirroring";
+    }
+    String reason =
+        "in %s it has %s at the source and %s here%s"
+            .formatted(name, shown(theirs), shown(ours == null ? -1 : ours.offset()), why);
+    add(group.id(), new Note("group", group.id(), reason).as(severity, name.topic()));
+  }
+
+  /** An offset outside the log is copied as its start or end. */
+  private static boolean agree(
+      MirrorAnswer.Offset ours, LongSummaryStatistics theirs, Comparison.Logs log) {
+    return theirs.getMax() < 0
+        ? ours.origin() == Origin.EARLIER && ours.offset() <= log.start()
+        : Math.max(ours.offset(), log.start()) >= Math.min(theirs.getMin(), log.sourceEnd())
+            && ours.offset() <= Math.max(theirs.getMax(), log.start());
+  }
+
+  private static String shown(long offset) {
+    return offset < 0 ? "no offset" : "offset " + offset;
+  }
+
+  /** One that nobody has set up here would begin at the end, and skip what it had not worked. */
+  private CompletionStage<?> compareShareGroup(String group, int broker, Set<String> topics) {
+    if (shareGroupsHere.contains(group)) {
+      return Stages.done();
+    }
+    Note note = OffsetSync.shareGroup(group);
+    Note lacking = new Note(note.kind(), group, note.reason() + EXCLUDE);
+    var asked =
+        new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup()
+            .groupId(group)
+            .topics(null);
+    return source
+        .ask(
+            broker,
+            ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
+            new DescribeShareGroupOffsetsRequest().groups(List.of(asked)),
+            DescribeShareGroupOffsetsResponse.class)
+        .thenAccept(
+            response -> {
+              for (var its : response.groups()) {
+                Responses.check(its.errorCode(), "Reading the offsets of " + group);
+                its.topics().stream()
+                    .filter(it -> topics.contains(it.topicName()))
+                    .forEach(it -> add(group, lacking.as(Severity.LASTING, it.topicName())));
+              }
+            })
+        .exceptionally(
+            recovery(
+                failure -> {
+                  add(
+                      group,
+                      lacking.as(
+                          Responses.isDenial(failure) ? Severity.LASTING : Severity.PASSING, ""));
+                  return null;
+                }));
+  }
+
+  private void add(String group, Difference difference) {
+    found.computeIfAbsent(group, _ -> new ArrayList<>()).add(difference);
+  }
+}

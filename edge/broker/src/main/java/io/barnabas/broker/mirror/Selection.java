@@ -1,0 +1,138 @@
+package io.barnabas.broker.mirror;
+
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
+import io.barnabas.protocol.mirror.LinkSettings;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.replication.fetch.LogBound;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The topics that a link's settings ask for. */
+final class Selection {
+  static final String SCHEMAS = "_schemas";
+
+  private final MirrorLink link;
+  private final NameFilter filter;
+  private final Predicate<String> chosen;
+  private final Set<String> deleted;
+  private final Set<String> named;
+
+  Selection(MirrorLink link) {
+    this.link = link;
+    filter = link.topics();
+    chosen = link.chosenTopics();
+    deleted = Set.copyOf(link.deletedTopics());
+    named = new TreeSet<>(filter.names());
+    named.addAll(deleted);
+    if (link.copiesSchemas()) {
+      named.add(SCHEMAS);
+    }
+  }
+
+  /** The topics whose metadata is needed; null for all. */
+  @Nullable Set<String> ofInterest(Destination local) {
+    if (filter.hasPatterns()) {
+      return null;
+    }
+    Set<String> names = new TreeSet<>(named);
+    if (!local.mirrors(link.name(), MirrorState.DRAINING).isEmpty()) {
+      names.add(InternalTopics.OFFSETS);
+    }
+    local.mirrors(link.name(), MirrorState.values()).forEach(it -> names.add(it.name()));
+    return names;
+  }
+
+  /** One for each topic without a mirror. It is passing if the link is to create one. */
+  CompletionStage<List<Difference>> missing(Source source, Destination local) {
+    Set<String> mirrored =
+        local.mirrors(link.name(), MirrorState.values()).stream()
+            .map(MirrorTopic::name)
+            .collect(Collectors.toSet());
+    List<Difference> all =
+        Stream.concat(named.stream(), source.topics().keySet().stream())
+            .filter(it -> !mirrored.contains(it) && chosen.test(it))
+            .filter(it -> named.contains(it) || !InternalTopics.contains(it))
+            .distinct()
+            .sorted()
+            .map(it -> difference(it, source.topics().get(it), local.image()))
+            .toList();
+    if (named.contains(SCHEMAS) || all.stream().noneMatch(it -> it.topic().equals(SCHEMAS))) {
+      return CompletableFuture.completedStage(all);
+    }
+    // A registry creates its topic when it starts, though nobody may use it.
+    TopicPartition log = new TopicPartition(SCHEMAS, 0);
+    return source
+        .offsets(LogBound.LATEST, List.of(log))
+        .exceptionally(recovery(_ -> Map.of()))
+        .thenApply(
+            ends ->
+                all.stream()
+                    .filter(it -> !it.topic().equals(SCHEMAS) || ends.getOrDefault(log, -1L) != 0)
+                    .toList());
+  }
+
+  private Difference difference(
+      String name, @Nullable MetadataResponseTopic origin, ClusterImage image) {
+    boolean isAbsent =
+        origin == null || origin.errorCode() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION.code();
+    if (InternalTopics.contains(name)) {
+      return of(Severity.REMARK, name, "it is internal to each cluster");
+    }
+    if (deleted.contains(name)) {
+      return of(
+          isAbsent ? Severity.REMARK : Severity.OMITTED,
+          name,
+          "it was deleted here; --start mirrors it again");
+    }
+    if (!named.contains(name) && name.equals(SCHEMAS)) {
+      return of(
+          Severity.OMITTED,
+          name,
+          "set " + LinkSettings.SCHEMAS_ENABLE + "=true to copy the schemas");
+    }
+    if (!named.contains(name) && name.startsWith("__")) {
+      return of(
+          Severity.REMARK, name, "a topic that begins with __ is copied only if the link names it");
+    }
+    if (origin == null || isAbsent) {
+      return of(
+          Severity.OMITTED, name, "the source has no such topic, or hides it from the link's user");
+    }
+    if (origin.errorCode() != ErrorCode.NONE.code()) {
+      return of(
+          Severity.OMITTED,
+          name,
+          "the source responds with " + Responses.error(origin.errorCode()));
+    }
+    return image.topics().find(name) == null
+            || (name.equals(SCHEMAS) && MirrorTopic.of(image, name).isEmpty())
+        ? of(Severity.PASSING, name, "it has no mirror here yet")
+        : of(
+            Severity.LASTING,
+            name,
+            "a topic of this name exists here, and is no mirror of this link. Delete it here, fail it back, or exclude it");
+  }
+
+  static Difference of(Severity severity, String topic, String reason) {
+    return new Note("topic", topic, reason).as(severity, topic);
+  }
+}

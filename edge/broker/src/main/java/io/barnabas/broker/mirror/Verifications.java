@@ -1,0 +1,115 @@
+package io.barnabas.broker.mirror;
+
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.handler.mirror.MirrorRequests;
+import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.mirror.MirrorAnswer;
+import io.barnabas.protocol.mirror.MirrorQuestion;
+import io.barnabas.protocol.mirror.OffsetSpan;
+import io.barnabas.replication.mirror.SourceCluster;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/** Answers questions about a link's clusters. It keeps nothing between them. Home shard. */
+public final class Verifications implements MirrorRequests.Answers {
+  private static final int MAX_AT_ONCE = 8;
+
+  /** Two rounds of a link on its defaults. */
+  private static final long PATIENCE_MS = 12_000;
+
+  private final ClusterMember member;
+  private final HostedCoordinators<GroupCoordinator> groups;
+  private final Supplier<Destination> destinations;
+  private int running;
+
+  public Verifications(
+      BrokerConfig config,
+      ClusterMember member,
+      NodeTransports network,
+      HostedCoordinators<GroupCoordinator> groups) {
+    this.member = member;
+    this.groups = groups;
+    this.destinations = () -> new Destination(config, member, network, groups);
+  }
+
+  @Override
+  public CompletionStage<? extends MirrorAnswer> answer(
+      Shard asker, String link, MirrorQuestion question) {
+    return switch (question) {
+      case MirrorQuestion.ReadOffsets it ->
+          groups.askPartition(
+              asker, it.coordinator(), coordinator -> coordinator.offsets().ofLink(link));
+      case MirrorQuestion.Compare it ->
+          look(
+              asker,
+              link,
+              null,
+              (found, local, source) ->
+                  new Comparison(found, local, source, choice(it))
+                      .run(it.waits() ? PATIENCE_MS : 0));
+      case MirrorQuestion.CompareRecords it ->
+          look(
+              asker,
+              link,
+              it.spans().stream().map(OffsetSpan::topic).distinct().toList(),
+              (_, local, source) ->
+                  new RecordComparison(link, local, source).turn(it.spans(), it.isForwarded()));
+    };
+  }
+
+  private static Predicate<String> choice(MirrorQuestion.Compare question) {
+    List<String> topics = new ArrayList<>(question.topics());
+    topics.add(Selection.SCHEMAS);
+    return new NameFilter(topics, question.excluded());
+  }
+
+  private interface Look<A> {
+    CompletionStage<A> at(MirrorLink link, Destination local, Source source);
+  }
+
+  /**
+   * @param topics whose metadata is needed; null for all
+   */
+  private <A> CompletionStage<A> look(
+      Shard asker, String name, @Nullable List<String> topics, Look<A> look) {
+    return ShardQuestion.ask(
+        asker, member.home(), () -> Stages.attempt(() -> look(name, topics, look)));
+  }
+
+  private <A> CompletionStage<A> look(String name, @Nullable List<String> topics, Look<A> look) {
+    MirrorLink link =
+        MirrorLink.of(member.image().get(), name).orElseThrow(() -> MirrorLink.unknown(name));
+    if (link.sourceClusterId().isEmpty()) {
+      throw CutPlan.tryAgain("The mirror " + name + " has not reached its source yet");
+    }
+    if (running >= MAX_AT_ONCE) {
+      throw CutPlan.tryAgain("Other comparisons are under way");
+    }
+    running++;
+    Destination local = destinations.get();
+    SourceCluster cluster = member.mirrors().connect(member.home(), link);
+    return Source.of(member.home(), cluster, topics)
+        .thenCompose(source -> look.at(link, local, source))
+        .whenComplete(
+            (_, _) -> {
+              running--;
+              cluster.close();
+              local.close();
+            })
+        .exceptionallyCompose(recovery(Responses::toTryAgain));
+  }
+}

@@ -1,0 +1,312 @@
+package io.barnabas.broker.mirror;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.broker.simulated.Topics;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
+import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
+import io.barnabas.protocol.mirror.MirrorAnswer;
+import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorCommand.Action;
+import io.barnabas.protocol.mirror.MirrorQuestion;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.mirror.OffsetSpan;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What a cutover must not take for success, and what a comparison says of it. */
+class ComparisonTest {
+  /** As Kafka before 2.8. */
+  private static final Map<ApiKey, Integer> NO_TOPIC_IDS =
+      Map.of(ApiKey.METADATA, 9, ApiKey.FETCH, 11);
+
+  private LinkedClusters both;
+
+  private void start(Map<ApiKey, Integer> versions, String... settings) {
+    both = new LinkedClusters(Map.of(), Map.of(), versions);
+    both.create("orders", 100);
+    both.commit(both.source, "g", "orders", 10);
+    both.link(".*", settings);
+  }
+
+  private void cutOver() {
+    both.change(Action.CUTOVER);
+    both.awaitPromoted("orders");
+    assertThat(both.differences()).allMatch(it -> it.startsWith("REMARK"));
+  }
+
+  private void assertHeld(String reason) {
+    both.change(Action.CUTOVER);
+    both.settle();
+    assertThat(both.mirror("orders").state()).isEqualTo(MirrorState.DRAINING);
+    assertThat(both.report().waitsFor()).anyMatch(it -> it.contains(reason));
+  }
+
+  @ParameterizedTest
+  @CsvSource({"30,false", "30,true", "-1,false", "-1,true"})
+  void aGroupThatIsDeletedForAReplayIsWhereTheSourceHasIt(long offset, boolean restarts) {
+    start(Map.of());
+    both.commit(both.source, "g", "orders", 100);
+    both.settle();
+    both.deleteGroup(both.source, "g");
+    if (restarts) {
+      both.restartCoordinator();
+    } else {
+      both.settle();
+    }
+    if (offset >= 0) {
+      both.commit(both.source, "g", "orders", offset);
+    }
+
+    cutOver();
+
+    assertThat(both.offset("g", "orders")).isEqualTo(offset);
+  }
+
+  @Test
+  void anOffsetThatTheGroupNoLongerHasInOneTopicGoes() {
+    start(Map.of());
+    both.create("other", 5);
+    both.deleteGroup(both.source, "g");
+    both.commit(both.source, "g", "other", 3);
+    assertThat(both.differences())
+        .anyMatch(
+            it -> it.contains("in orders-0 it has no offset at the source and offset 10 here"));
+
+    both.settle();
+
+    assertThat(both.offset("g", "orders")).isEqualTo(-1);
+    assertThat(both.offset("g", "other")).isEqualTo(3);
+  }
+
+  @Test
+  void aMemberThatMovedEarlyForAnotherTopicHoldsNoOffsetBack() {
+    start(Map.of());
+    both.join("g", "elsewhere");
+    both.commit(both.source, "g", "orders", 90);
+
+    cutOver();
+
+    assertThat(both.offset("g", "orders")).isEqualTo(90);
+  }
+
+  @Test
+  void aMemberThatReadsTheTopicHereHoldsTheCutoverUntilItsGroupIsExcluded() {
+    start(Map.of());
+    both.join("g", "orders");
+    both.commit(both.source, "g", "orders", 90);
+
+    assertHeld("offset 90 at the source and offset 10 here, where it has members");
+
+    both.command(new MirrorCommand.Alter(Map.of("mirror.groups.exclude", "g"), List.of()));
+    both.awaitPromoted("orders");
+  }
+
+  @Test
+  void aHigherOffsetThatNoConsumerCommittedHereHoldsTheCutover() {
+    start(Map.of());
+    var reset = both.commitOf("g", "orders", 100);
+    reset.topics().getFirst().partitions().getFirst().committedLeaderEpoch(-1);
+    assertThat(LinkedClusters.error(both.coordinator(both.destination, "g").ask(8, reset)))
+        .isEqualTo(ErrorCode.NONE);
+
+    assertHeld("so it would skip records");
+
+    assertThat(both.report().alerts()).hasSize(1);
+  }
+
+  @Test
+  void aShareGroupThatIsNotSetUpHereHoldsTheCutover() {
+    start(Map.of());
+    var join =
+        new ShareGroupHeartbeatRequest()
+            .groupId("queue")
+            .memberId("m")
+            .subscribedTopicNames(List.of("orders"));
+    both.cluster.await(
+        () -> both.source.<ShareGroupHeartbeatResponse>ask(1, join).errorCode() == 0);
+
+    assertHeld("share group queue");
+  }
+
+  @Test
+  void aNameThatTheLinkCoversIsNotCreatedUntilAllIsPromoted() {
+    start(Map.of(), "mirror.topics.exclude=own");
+    assertThat(Stream.of("early", "own").filter(this::isAutoCreated)).containsExactly("own");
+
+    cutOver();
+
+    assertThat(isAutoCreated("early")).isTrue();
+  }
+
+  private boolean isAutoCreated(String topic) {
+    both.destination.ask(
+        12,
+        new MetadataRequest()
+            .topics(List.of(new MetadataRequest.MetadataRequestTopic().name(topic))));
+    both.passMs(500);
+    return both.image().topics().find(topic) != null;
+  }
+
+  @Test
+  void topicsWithoutAMirrorAreDifferencesUnlessExcluded() {
+    start(Map.of());
+    new Topics(both.destination).create("taken", 1);
+    List.of("taken", "dropped", "_schemas").forEach(it -> both.create(it, 1));
+    both.settle();
+    new Topics(both.destination).delete("dropped");
+    both.settle();
+
+    assertThat(both.differences())
+        .map(it -> it.substring(0, it.indexOf(':')))
+        .containsExactly("LASTING topic taken", "OMITTED topic _schemas", "OMITTED topic dropped");
+    assertThat(both.report().alerts()).singleElement().asString().startsWith("topic taken");
+    assertThat(both.differences("taken", "dropped", "_schemas")).isEmpty();
+  }
+
+  @Test
+  void aGroupOfATopicThatAnOldKafkaRecreatedBeginsAnewAfterTheRecovery() {
+    start(NO_TOPIC_IDS);
+    both.commit(both.source, "g", "orders", 80);
+    both.settle();
+    new Topics(both.source).delete("orders");
+    both.create("orders", 0);
+    for (int i = 0; i < 120; i++) {
+      new Topics(both.source).produce("orders", 0, Topics.batch(11));
+    }
+    both.settle();
+    assertThat(both.differences())
+        .anyMatch(it -> it.contains("the record at offset 99 is not the source's"));
+
+    both.command(new MirrorCommand.Recover(List.of()));
+    both.settle();
+    cutOver();
+
+    assertThat(both.offset("g", "orders")).isZero();
+    assertThat(both.mirror("orders").partition(0).end().offset()).isEqualTo(120);
+  }
+
+  @Test
+  void whatAForgottenProducerWritesIsNamedEvenInARecreatedTopic() {
+    start(Map.of());
+    cutOver();
+    new Topics(both.destination).produce("orders", 0, Topics.batch(3));
+    both.settle();
+    assertThat(both.report().alerts()).isEmpty();
+
+    both.produce("orders", 1);
+    both.settle();
+    assertThat(both.report().alerts())
+        .singleElement()
+        .asString()
+        .contains("offsets 100 to 100 are stranded");
+
+    new Topics(both.source).delete("orders");
+    both.settle();
+    assertThat(both.report().alerts()).isEmpty();
+    both.create("orders", 0);
+    new Topics(both.source).produce("orders", 0, Topics.batch(4));
+    both.settle();
+    assertThat(both.report().alerts())
+        .singleElement()
+        .asString()
+        .contains("offsets 0 to 0 are stranded");
+  }
+
+  @Test
+  void onlyAllRecordsShowADifferenceBeforeTheLastBatch() {
+    both = new LinkedClusters(Map.of(), Map.of(), NO_TOPIC_IDS);
+    both.create("orders", 3);
+    both.link("orders");
+    both.change(Action.PAUSE);
+    new Topics(both.source).delete("orders");
+    both.create("orders", 1);
+    new Topics(both.source).produce("orders", 0, Topics.batch(11));
+    both.produce("orders", 1);
+
+    var found =
+        both.ask(
+            new MirrorQuestion.Compare(List.of(".*"), List.of(), false),
+            MirrorAnswer.Compared.class);
+
+    assertThat(found.differences()).isEmpty();
+    assertThat(
+            both.ask(
+                    new MirrorQuestion.CompareRecords(found.spans(), false),
+                    MirrorAnswer.Records.class)
+                .differing())
+        .containsExactly(new OffsetSpan("orders", 0, 1, 3));
+  }
+
+  @Test
+  void aRunningCopyGetsTimeToCatchUpAndAPausedOneDoesNot() {
+    start(Map.of());
+    var waiting = new MirrorQuestion.Compare(List.of(".*"), List.of(), true);
+    both.produce("orders", 1);
+    both.commit(both.source, "g", "orders", 101);
+    assertThat(both.ask(waiting, MirrorAnswer.Compared.class).differences()).isEmpty();
+
+    both.change(Action.PAUSE);
+    both.settle();
+    both.produce("orders", 1);
+
+    assertThat(both.ask(waiting, MirrorAnswer.Compared.class).differences())
+        .singleElement()
+        .asString()
+        .contains("offset 102 at the source and at 101 here");
+  }
+
+  @Test
+  void groupsThatTheSourceDoesNotListHoldACutoverUntilTheyAreNamed() {
+    start(Map.of(ApiKey.LIST_GROUPS, -1));
+    both.commit(both.source, "$Default", "orders", 20);
+    both.commit(both.source, "a+b", "orders", 30);
+    assertHeld("the source refuses to list them");
+
+    both.command(
+        new MirrorCommand.Alter(
+            Map.of("mirror.groups.include", "g,$Default,\\Qa+b\\E"), List.of()));
+    both.awaitPromoted("orders");
+
+    assertThat(Stream.of("g", "$Default", "a+b").map(it -> both.offset(it, "orders")))
+        .containsExactly(10L, 20L, 30L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "FETCH=11",
+        "FETCH=12 LIST_OFFSETS=1 OFFSET_FETCH=7 LIST_GROUPS=0",
+        "METADATA=9 FIND_COORDINATOR=0 OFFSET_FETCH=2 DESCRIBE_CONFIGS=1",
+        "METADATA=4 FETCH=5 LIST_OFFSETS=2 OFFSET_FETCH=3 DESCRIBE_CONFIGS=0",
+        "FETCH=4 DESCRIBE_CONFIGS=-1 DESCRIBE_ACLS=-1 DESCRIBE_CLIENT_QUOTAS=-1 DESCRIBE_USER_SCRAM_CREDENTIALS=-1"
+      })
+  void aSourceWithUnusualVersionsIsCopiedComparedAndCutOver(String limits) {
+    Map<ApiKey, Integer> versions = new HashMap<>();
+    Stream.of(limits.split(" ", -1))
+        .map(it -> it.split("=", 2))
+        .forEach(it -> versions.put(ApiKey.valueOf(it[0]), Integer.valueOf(it[1])));
+    start(versions, "mirror.groups.include=.*,idle");
+    both.configure("orders", "cleanup.policy", "compact,delete");
+    both.settle();
+    // The last batch is compared again, with its epoch where the version has one.
+    both.change(Action.PAUSE);
+    both.settle();
+    both.change(Action.RESUME);
+    both.commit(both.source, "g", "orders", 50);
+
+    cutOver();
+
+    assertThat(both.offset("g", "orders")).isEqualTo(50);
+    assertThat(both.mirror("orders").partition(0).end().offset()).isEqualTo(100);
+  }
+}

@@ -1,0 +1,152 @@
+package io.barnabas.cli.mirrors;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.mirror.LinkStatus;
+import io.barnabas.client.mirror.MirrorAdmin;
+import io.barnabas.client.mirror.TopicStatus;
+import io.barnabas.protocol.mirror.Difference;
+import io.barnabas.protocol.mirror.Difference.Severity;
+import io.barnabas.protocol.mirror.MirrorAnswer;
+import io.barnabas.protocol.mirror.MirrorQuestion;
+import io.barnabas.protocol.mirror.OffsetSpan;
+import java.io.PrintStream;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Has the brokers compare both clusters, and prints what they find. */
+record Verification(MirrorAdmin admin, String link, PrintStream out) {
+  /** For a comparison of very many partitions. */
+  private static final int ANSWER_TIMEOUT_MS = 540_000;
+
+  /** A link is often deleted when its source is gone. */
+  private static final int DELETION_TIMEOUT_MS = 15_000;
+
+  private static final int SPANS_AT_ONCE = 5_000;
+  private static final long REPORT_MS = 10_000;
+  private static final String UNKNOWN = "The clusters could not be compared.";
+
+  /**
+   * @param seconds for which a failed question is repeated
+   */
+  void verify(TopicChoice choice, boolean readsAll, int seconds) {
+    if (!choice.isAll()) {
+      var _ = choice.of(admin.status(link));
+    }
+    MirrorAnswer.Compared found = compare(choice, seconds, UNKNOWN);
+    List<Difference> differences = new ArrayList<>(found.differences());
+    if (readsAll) {
+      compareRecords(found.spans(), seconds)
+          .forEach(
+              it -> differences.add(new Difference(Severity.LASTING, it.topic(), it.mismatch())));
+    }
+    require(differences, "the clusters differ");
+    if (found.topics() == 0) {
+      throw new ClientException("link " + link + " has no topics to compare");
+    }
+    printAgreement(found);
+  }
+
+  void afterCutover(TopicChoice choice) {
+    MirrorAnswer.Compared found =
+        compare(
+            choice,
+            30,
+            "The topics are writable, but the cutover is not proven. --verify tries again.");
+    require(found.differences(), "the topics are writable, but the clusters differ");
+    printAgreement(found);
+  }
+
+  /** Afterwards nothing watches the source. */
+  void beforeDeletion() {
+    LinkStatus status = admin.status(link);
+    if (status.topics().isEmpty() || !status.topics().stream().allMatch(TopicStatus::isPromoted)) {
+      return;
+    }
+    List<Difference> differences = status.differences();
+    try {
+      var all = new TopicChoice(List.of(), List.of()).comparison(false);
+      differences =
+          admin.ask(link, all, MirrorAnswer.Compared.class, DELETION_TIMEOUT_MS).differences();
+    } catch (ClientException e) {
+      out.println(
+          "What the source has now is unknown: "
+              + MirrorText.plain(String.valueOf(e.getMessage())));
+    }
+    MirrorText.section(out, "Left at the source", texts(differences, false));
+  }
+
+  private MirrorAnswer.Compared compare(TopicChoice choice, int seconds, String afterTimeout) {
+    try {
+      return new Waiting(out, seconds)
+          .get(
+              () ->
+                  admin.ask(
+                      link,
+                      choice.comparison(true),
+                      MirrorAnswer.Compared.class,
+                      ANSWER_TIMEOUT_MS),
+              afterTimeout);
+    } catch (ServerErrorException e) {
+      throw new ClientException(e.getMessage() + System.lineSeparator() + afterTimeout, e);
+    }
+  }
+
+  /** Returns those that differ, each from its first such record. */
+  private List<OffsetSpan> compareRecords(List<OffsetSpan> spans, int seconds) {
+    Deque<OffsetSpan> open = new ArrayDeque<>(spans);
+    List<OffsetSpan> differing = new ArrayList<>();
+    long compared = 0;
+    long compacted = 0;
+    for (long reportAtMs = Waiting.nowMs() + REPORT_MS; !open.isEmpty(); ) {
+      List<OffsetSpan> some =
+          Stream.generate(open::remove).limit(Math.min(open.size(), SPANS_AT_ONCE)).toList();
+      var question = new MirrorQuestion.CompareRecords(some, false);
+      MirrorAnswer.Records found =
+          new Waiting(out, seconds)
+              .get(
+                  () -> admin.ask(link, question, MirrorAnswer.Records.class, ANSWER_TIMEOUT_MS),
+                  UNKNOWN);
+      open.addAll(found.left());
+      differing.addAll(found.differing());
+      compared += found.compared();
+      compacted += found.compacted();
+      if (Waiting.nowMs() >= reportAtMs) {
+        reportAtMs = Waiting.nowMs() + REPORT_MS;
+        out.println(
+            "Offsets left: "
+                + open.stream().mapToLong(it -> it.toOffset() - it.fromOffset()).sum());
+      }
+    }
+    out.println("Records that are equal: " + compared + ".");
+    if (compacted > 0) {
+      out.println("Records that compaction has left in one cluster only: " + compacted + ".");
+    }
+    return differing;
+  }
+
+  private void require(List<Difference> differences, String otherwise) {
+    MirrorText.section(out, "Remarks", texts(differences, true));
+    List<String> lines = texts(differences, false);
+    MirrorText.section(out, "Differences", lines);
+    if (!lines.isEmpty()) {
+      throw new ClientException(otherwise + ": " + MirrorText.some(lines, "; ", 1));
+    }
+  }
+
+  private void printAgreement(MirrorAnswer.Compared found) {
+    out.printf(
+        "Both clusters agree. Topics compared: %s. Groups: %s.%n", found.topics(), found.groups());
+  }
+
+  static List<String> texts(List<Difference> differences, boolean areRemarks) {
+    return differences.stream()
+        .filter(it -> it.isRemark() == areRemarks)
+        .map(Difference::text)
+        .distinct()
+        .toList();
+  }
+}
