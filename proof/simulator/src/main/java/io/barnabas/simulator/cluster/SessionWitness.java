@@ -338,7 +338,11 @@ final class SessionWitness {
     }
 
     private void compare(Map<FetchKey, Told> told, Map<FetchKey, Told> after, int throttleMs) {
-      boolean mayBeFull = bytesOf(told) > 0 && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
+      // A read that is refused for being late has taken its room in the response.
+      boolean hasTakenRoom =
+          bytesOf(told) > 0
+              || (hasSeveralDirectories() && told.values().stream().anyMatch(Told::isNotLeader));
+      boolean mayBeFull = hasTakenRoom && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
       // In a full fetch, the order is the client's.
       int rivals = request.sessionEpoch() > 0 ? positions.size() : NO_LIMIT;
       for (FetchKey key : positions.keySet()) {
