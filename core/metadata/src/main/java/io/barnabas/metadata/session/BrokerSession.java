@@ -12,7 +12,7 @@ final class BrokerSession {
   private static final long NO_CONNECTION = Long.MIN_VALUE + 1;
 
   /** Further ones are treated as any other process that asks for the id. */
-  private static final int MAX_DUPLICATES = 16;
+  static final int MAX_DUPLICATES = 16;
 
   private final long epoch;
 

@@ -12,9 +12,12 @@ import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
+import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -58,6 +61,10 @@ public final class BrokerSessions {
   private final Map<Integer, BrokerSession> sessions = new HashMap<>();
   private final Map<Long, Integer> followers = new HashMap<>();
   private final Map<Integer, Long> heartbeatNs = new HashMap<>();
+
+  /** By broker that is not in service yet, the incarnations that have asked for its id. */
+  private final Map<Integer, Set<Uuid>> starting = new HashMap<>();
+
   private final ReachedBrokers reached;
   private @Nullable Timer nextTick;
   private long followedNs;
@@ -184,12 +191,21 @@ public final class BrokerSessions {
       BrokerRegistrationRequest request, boolean isOwn) {
     BrokerRegistration known = controller.image().brokers().get(request.brokerId());
     BrokerSession session = sessions.get(request.brokerId());
-    if (known == null || session == null || !isTaken(known, session, request, isOwn)) {
+    if (known != null && session != null && isTaken(known, session, request, isOwn)) {
+      session.onRejected(request.incarnationId());
+    } else if (isOwn || !mayBeLate(request)) {
       return controller.submit(new Command.RegisterBroker(request));
     }
-    session.onRejected(request.incarnationId());
     return CompletableFuture.completedStage(
         new BrokerRegistrationResponse().errorCode(ErrorCode.DUPLICATE_BROKER_REGISTRATION.code()));
+  }
+
+  /** The request of a dead process may arrive after its successor's. A live one asks again. */
+  private boolean mayBeLate(BrokerRegistrationRequest request) {
+    Set<Uuid> asked = starting.computeIfAbsent(request.brokerId(), _ -> new HashSet<>());
+    return asked.size() < BrokerSession.MAX_DUPLICATES
+        && asked.add(request.incarnationId())
+        && asked.size() > 1;
   }
 
   /** Fencing early moves leaders. It does not hand the id to another node before Kafka would. */
@@ -241,6 +257,9 @@ public final class BrokerSessions {
       note(broker, probe.probeOnce(broker));
     }
     heartbeatNs.put(broker.id(), shard.clock().monotonicNs());
+    if (!broker.isFenced()) {
+      starting.remove(broker.id());
+    }
     return response.whenComplete((_, _) -> session.onHeartbeatAnswered());
   }
 
@@ -422,6 +441,7 @@ public final class BrokerSessions {
     }
     sessions.clear();
     heartbeatNs.clear();
+    starting.clear();
     followers.clear();
   }
 }

@@ -8,14 +8,22 @@ import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.Warnings;
+import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import io.barnabas.protocol.message.BrokerRegistrationRequest.Feature;
+import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +131,36 @@ class DuplicateBrokerTest {
     pass(12_000);
 
     assertThat(second).isNotDone();
+  }
+
+  @Test
+  void aDeadProcesssLateRegistrationDoesNotReplaceItsSuccessor() {
+    cluster.start(1);
+    WireClient controller = new WireClient(cluster.world(), SimulatedCluster.CONTROLLER_PORT);
+    List<Feature> features =
+        KnownFeature.finalized().stream()
+            .map(it -> new Feature().name(it.featureName()).maxSupportedVersion(Short.MAX_VALUE))
+            .toList();
+    var listener =
+        new BrokerRegistrationRequest.Listener().name("PLAINTEXT").host("127.0.0.1").port(9);
+    String id = cluster.connect(1).<MetadataResponse>ask(9, new MetadataRequest()).clusterId();
+    var request =
+        new BrokerRegistrationRequest()
+            .brokerId(2)
+            .clusterId(id)
+            .features(features)
+            .listeners(List.of(listener));
+    IntFunction<ErrorCode> registration =
+        run ->
+            ErrorCode.forCode(
+                controller
+                    .<BrokerRegistrationResponse>ask(3, request.incarnationId(new Uuid(1, run)))
+                    .errorCode());
+
+    assertThat(registration.apply(2)).isEqualTo(ErrorCode.NONE);
+    assertThat(registration.apply(1)).isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
+    // One that asks again lives, and the other may have died during its start.
+    assertThat(registration.apply(1)).isEqualTo(ErrorCode.NONE);
   }
 
   @Test
