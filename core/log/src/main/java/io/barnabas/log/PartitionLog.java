@@ -393,10 +393,7 @@ public final class PartitionLog {
     return trimmed;
   }
 
-  /**
-   * Deletes the segments that are beyond the settings' limits of age or size, the active one too if
-   * it comes to that; completes when they are gone.
-   */
+  /** Deletes what retention lets go, even the active segment; completes when it is gone. */
   public CompletionStage<Void> deleteOldSegments() {
     return life.ask(
         parts ->
@@ -410,9 +407,7 @@ public final class PartitionLog {
   }
 
   CompletionStage<Void> deleteOldSegments(long startOffset, String reason) {
-    life.parts().trimmer().rollBefore(startOffset);
-    boolean hasBelow = !segments().floor(startOffset).equals(segments().first());
-    boolean trims = startOffset > logStartOffset() || (startOffset == logStartOffset() && hasBelow);
+    boolean trims = life.parts().trimmer().prepare(startOffset);
     return trims ? trimTo(startOffset, reason) : Stages.done();
   }
 

@@ -82,6 +82,15 @@ public final class LogTrimmer {
     return lastTrim;
   }
 
+  /** Rolls as {@link #rollBefore} does; returns whether a trim to that offset changes anything. */
+  @Internal
+  public boolean prepare(long startOffset) {
+    rollBefore(startOffset);
+    boolean hasBelow = !state.segments().floor(startOffset).equals(state.segments().first());
+    long current = state.logStartOffset();
+    return startOffset > current || (startOffset == current && hasBelow);
+  }
+
   /** Completes when the log's files have followed the current log start offset. */
   @Internal
   public CompletionStage<Void> lastTrim() {

@@ -33,8 +33,11 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
    * @param seconds for which a failed question is repeated
    */
   void verify(TopicChoice choice, boolean readsAll, int seconds) {
-    if (!choice.isAll()) {
-      var _ = choice.of(admin.status(link));
+    LinkStatus status = admin.status(link);
+    if (choice.isAll()) {
+      MirrorText.section(out, "Not copied", status.notCopied());
+    } else {
+      var _ = choice.of(status);
     }
     MirrorAnswer.Compared found = compare(choice, seconds, UNKNOWN);
     List<Difference> differences = new ArrayList<>(found.differences());
