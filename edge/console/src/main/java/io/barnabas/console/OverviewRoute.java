@@ -1,9 +1,12 @@
 package io.barnabas.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import io.barnabas.client.metadata.Node;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.Timely;
+import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.overview.Overview;
@@ -12,12 +15,16 @@ import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.metadata.placement.RackGoal;
+import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Answers the first page in time, also in an outage, and says what it could not read. */
 final class OverviewRoute implements Routes.Handler {
@@ -33,6 +40,11 @@ final class OverviewRoute implements Routes.Handler {
   private final Timely<List<GroupLag>> groups;
   private final Watch watch;
   private final TrafficHistory traffic;
+
+  /** Partitions that lie in too few racks, and the topic of one. */
+  record Misplaced(int count, String about) {}
+
+  record Page(@JsonUnwrapped Overview overview, Misplaced inTooFewRacks) {}
 
   OverviewRoute(
       Supplier<ClusterState> cluster,
@@ -54,12 +66,33 @@ final class OverviewRoute implements Routes.Handler {
     Optional<ClusterState> state = cluster.within(timeoutMs).join().map(sight::cluster);
     Optional<List<GroupLag>> lags = reading.join().map(sight::groups);
     Optional<ClusterHealth> health = watch.health();
-    return Answer.json(
+    Overview overview =
         Overview.of(
             state.orElse(NOTHING),
             lags.orElse(List.of()),
             sight.alerts(watch.problems()),
             traffic,
-            Status.of(health, state, lags)));
+            Status.of(health, state, lags));
+    return Answer.json(new Page(overview, misplaced(state.orElse(NOTHING))));
+  }
+
+  /** The rack of brokers that hold nothing does not count: they may be drained. */
+  static Misplaced misplaced(ClusterState cluster) {
+    Set<Integer> empty = cluster.brokers().stream().map(Node::id).collect(Collectors.toSet());
+    for (TopicState topic : cluster.topics().values()) {
+      topic.partitions().forEach(it -> it.replicas().forEach(empty::remove));
+    }
+    var goal =
+        new RackGoal(
+            cluster.brokers().stream().map(it -> new Place(it.id(), it.rack())).toList(), empty);
+    List<String> topics =
+        cluster.topics().values().stream()
+            .flatMap(
+                topic ->
+                    topic.partitions().stream()
+                        .filter(it -> goal.lacking(it.replicas()) > 0)
+                        .map(_ -> topic.name()))
+            .toList();
+    return new Misplaced(topics.size(), topics.isEmpty() ? "" : topics.getFirst());
   }
 }

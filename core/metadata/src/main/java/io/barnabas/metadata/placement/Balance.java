@@ -1,69 +1,59 @@
 package io.barnabas.metadata.placement;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.metadata.placement.Placement.Host;
+import io.barnabas.metadata.placement.Placement.Part;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.IntPredicate;
-import org.jspecify.annotations.Nullable;
+import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 
 /**
- * Proposes moves until no broker has much more than another, by size and by what is written. Each
- * partition moves once at most, and never into a rack that has it already if it was spread before.
- * Then the lead is shared out, which copies nothing.
+ * Plans moves by ordered goals. No move breaks a hard one: racks, cordons and disk room. Leaving
+ * brokers are emptied and racks repaired first; then each topic's replicas are spread evenly, then
+ * bytes and writes, then each topic's leaders. A later goal never undoes an earlier one.
  */
 public final class Balance {
   /** Brokers that differ by less than this part of a fair share are left alone. */
   private static final double TOLERANCE = 0.1;
 
-  private final Map<Integer, Place> places = new TreeMap<>();
-  private final Set<Integer> leaving;
-  private final Map<String, PartitionLoad> partitions = new LinkedHashMap<>();
-  private final Map<Integer, Double> shares = new TreeMap<>();
-  private final Map<Integer, Long> roomBytes = new TreeMap<>();
-  private final Set<String> moved = new HashSet<>();
-  private final Map<String, Move> moves = new LinkedHashMap<>();
-  private final Scope scope;
-  private final double totalBytes;
-  private final double totalRate;
-  private final double totalReplicas;
+  /** What rules out so many brokers of a rack usually rules out the rest. */
+  private static final int TRIES_PER_RACK = 4;
 
-  /** Which brokers may give, which may take, and how many partitions may be copied. */
-  private record Scope(IntPredicate gives, IntPredicate takes, int maxCopies) {}
+  /** A move for one goal may allow one for another. Two rounds are the rule. */
+  private static final int MAX_ROUNDS = 50;
 
-  private Balance(
-      List<Place> brokers,
-      Set<Integer> leaving,
-      List<PartitionLoad> all,
-      Map<Integer, Long> roomBytes,
-      Scope scope) {
-    this.scope = scope;
-    this.roomBytes.putAll(roomBytes);
-    brokers.forEach(place -> places.put(place.broker(), place));
-    this.leaving = leaving;
-    this.totalBytes = sum(all, PartitionLoad::bytes);
-    this.totalRate = sum(all, PartitionLoad::bytesPerSecond);
-    this.totalReplicas = sum(all, _ -> 1);
-    places.keySet().forEach(id -> shares.put(id, 0.0));
-    for (PartitionLoad partition : all) {
-      partitions.put(partition.toString(), partition);
-      partition.replicas().forEach(id -> shares.merge(id, share(partition), Double::sum));
-    }
-  }
+  private static final double ANY = Double.MAX_VALUE;
 
-  private interface Cost {
-    long of(PartitionLoad partition);
-  }
+  private static final Comparator<Host> BY_SHARE = Comparator.comparingDouble(it -> it.share);
 
-  private static double sum(List<PartitionLoad> all, Cost cost) {
-    return all.stream().mapToDouble(it -> (double) cost.of(it) * it.replicas().size()).sum();
+  private final Placement placement;
+  private final int maxCopies;
+  private final SortedMap<String, Integer> obstacleCounts = new TreeMap<>();
+  private final Map<String, String> obstacleExamples = new HashMap<>();
+
+  /**
+   * What is to be done.
+   *
+   * @param moves in the order in which they are best made
+   * @param obstacles why a leaving broker keeps replicas or a partition stays in too few racks
+   */
+  @Internal
+  public record Plan(List<Move> moves, List<String> obstacles) {}
+
+  private Balance(Layout layout, int maxCopies) {
+    this.placement = new Placement(layout);
+    this.maxCopies = maxCopies;
   }
 
   /**
@@ -78,185 +68,245 @@ public final class Balance {
       Set<Integer> leaving,
       List<PartitionLoad> partitions,
       Map<Integer, Long> roomBytes) {
-    Scope all = new Scope(_ -> true, _ -> true, Integer.MAX_VALUE);
-    return new Balance(brokers, leaving, partitions, roomBytes, all).plan();
+    return plan(new Layout(brokers, Set.of(), leaving, partitions, roomBytes)).moves();
+  }
+
+  @Internal
+  public static Plan plan(Layout layout) {
+    Balance balance = new Balance(layout, Integer.MAX_VALUE);
+    balance.meetHardGoals();
+    balance.spread(_ -> true, _ -> true);
+    return balance.result();
   }
 
   /**
-   * The next few moves to some receivers: off the leaving brokers if there are any, else off all
-   * others. Replicas go one way only, so repeated steps end however the load changes.
+   * The next few moves for the hard goals, then from all others to the newcomers. Replicas go one
+   * way only, so repeated steps end however the load changes.
    */
   @Internal
-  public static List<Move> step(
-      List<Place> brokers,
-      Set<Integer> leaving,
-      Set<Integer> receivers,
-      List<PartitionLoad> partitions,
-      Map<Integer, Long> roomBytes,
-      int maxCopies) {
-    Scope scope =
-        new Scope(
-            id -> leaving.isEmpty() && !receivers.contains(id), receivers::contains, maxCopies);
-    return new Balance(brokers, leaving, partitions, roomBytes, scope).plan();
+  public static Plan step(Layout layout, Set<Integer> newcomers, int maxCopies) {
+    Balance balance = new Balance(layout, maxCopies);
+    balance.meetHardGoals();
+    if (!newcomers.isEmpty()) {
+      balance.spread(it -> !newcomers.contains(it.id), it -> newcomers.contains(it.id));
+    }
+    return balance.result();
   }
 
-  private List<Move> plan() {
-    leaving.forEach(this::empty);
-    while (mayCopyMore() && moveOne()) {
-      // The next one is chosen by what is then where.
-    }
-    if (mayCopyMore()) {
-      shareLeads();
-    }
-    return new ArrayList<>(moves.values());
+  private Plan result() {
+    List<String> obstacles = new ArrayList<>();
+    obstacleCounts.forEach(
+        (why, count) ->
+            obstacles.add(
+                obstacleExamples.get(why)
+                    + (count > 1 ? " and " + (count - 1) + " more " : " ")
+                    + why));
+    return new Plan(placement.moves(), obstacles);
   }
 
   private boolean mayCopyMore() {
-    return moved.size() < scope.maxCopies();
+    return placement.copies() < maxCopies;
   }
 
-  /** What a replica is of all there is; the number of replicas decides between empty ones. */
-  private double share(PartitionLoad partition) {
-    return (totalBytes == 0 ? 0 : partition.bytes() / totalBytes)
-        + (totalRate == 0 ? 0 : partition.bytesPerSecond() / totalRate)
-        + 0.1 / totalReplicas;
+  private void meetHardGoals() {
+    for (List<Part> topic : placement.topics()) {
+      for (Part part : topic) {
+        for (int broker : part.replicas) {
+          if (placement.isLeaving(broker) && (mayCopyMore() || part.isCopied())) {
+            evacuate(part, broker);
+          }
+        }
+      }
+    }
+    placement.topics().forEach(topic -> topic.forEach(this::repairRacks));
   }
 
-  private double shareOf(int broker) {
-    return shares.getOrDefault(broker, 0.0);
+  private void evacuate(Part part, int from) {
+    Optional<Host> to = neediest(part, it -> placement.allows(part, from, it));
+    if (to.isPresent()) {
+      placement.move(part, from, to.get(), "broker " + from + " is to be emptied");
+    } else {
+      boolean isForRacks =
+          neediest(part, it -> !part.replicas.contains(it.id) && it.hasRoomFor(part.load.bytes()))
+              .isPresent();
+      block(
+          part,
+          "can't leave broker " + from,
+          isForRacks
+              ? "that would lose a rack, whose other brokers are down, cordoned or full"
+              : "no other broker that is in service and not cordoned has room");
+    }
   }
 
-  private List<Integer> staying() {
-    return places.keySet().stream()
-        .filter(id -> !leaving.contains(id))
-        .sorted(Comparator.comparingDouble(this::shareOf))
-        .toList();
-  }
-
-  private void empty(int broker) {
-    for (PartitionLoad partition : List.copyOf(partitions.values())) {
-      if (partition.replicas().contains(broker)
-          && (mayCopyMore() || moved.contains(partition.toString()))) {
-        staying().stream()
-            .filter(id -> scope.takes().test(id) && canMove(partition, id))
-            .min(Comparator.comparing((Integer id) -> !keepsRacks(partition, broker, id)))
-            .ifPresent(
-                id -> move(partition, broker, id, "broker %d is to be emptied".formatted(broker)));
+  private void repairRacks(Part part) {
+    while (placement.lackingRacks(part) > 0 && (mayCopyMore() || part.isCopied())) {
+      if (!addRack(part)) {
+        block(part, "can't get into enough racks", "their brokers are down, cordoned or full");
+        return;
       }
     }
   }
 
-  /** Moves the replica that brings the fullest and the emptiest broker closest together. */
-  private boolean moveOne() {
-    List<Integer> ordered = staying();
-    double fair = ordered.stream().mapToDouble(this::shareOf).average().orElse(0);
-    for (int from : ordered.reversed()) {
-      for (int to : ordered) {
-        double gap = shareOf(from) - shareOf(to);
-        if (gap <= TOLERANCE * fair) {
-          break;
-        }
-        PartitionLoad best =
-            scope.gives().test(from) && scope.takes().test(to) ? best(from, to, gap) : null;
-        if (best != null) {
-          move(best, from, to, reason(from, to));
-          return true;
-        }
+  private boolean addRack(Part part) {
+    int lacking = placement.lackingRacks(part);
+    List<Host> givers = new ArrayList<>(placement.hostsOf(part));
+    givers.sort(byCount(part.topic()).reversed());
+    for (Host from : givers) {
+      Optional<Host> to =
+          neediest(
+              part,
+              it ->
+                  placement.allows(part, from.id, it)
+                      && placement.lackingRacks(part, from.id, it.id) < lacking);
+      if (to.isPresent()) {
+        placement.move(part, from.id, to.get(), "rack " + from.rack + " has several replicas");
+        return true;
       }
     }
     return false;
   }
 
-  private @Nullable PartitionLoad best(int from, int to, double gap) {
-    return partitions.values().stream()
-        .filter(it -> it.replicas().contains(from) && canMove(it, to))
-        .filter(it -> !moved.contains(it.toString()) && keepsRacks(it, from, to))
-        .filter(it -> share(it) < gap * (1 - TOLERANCE))
-        .min(Comparator.comparingDouble(it -> Math.abs(gap - 2 * share(it))))
-        .orElse(null);
+  private Optional<Host> neediest(Part part, Predicate<Host> isPossible) {
+    return placement.hosts().stream().filter(isPossible).min(byCount(part.topic()));
   }
 
-  /** A move needs a replica to copy from, and ends only when all that stay are in sync. */
-  private boolean canMove(PartitionLoad partition, int to) {
-    List<Integer> replicas = partition.replicas();
-    return !replicas.contains(to)
-        && partition.bytes() <= roomBytes.getOrDefault(to, Long.MAX_VALUE)
-        && replicas.stream().anyMatch(places::containsKey)
-        && replicas.stream().allMatch(id -> places.containsKey(id) || leaving.contains(id));
+  private static Comparator<Host> byCount(String topic) {
+    return Comparator.<Host>comparingInt(it -> it.count(topic)).thenComparing(BY_SHARE);
   }
 
-  private String reason(int from, int to) {
-    double all = shares.values().stream().mapToDouble(it -> it).sum();
-    return "broker %d has %.0f %% of the load, broker %d has %.0f %%"
-        .formatted(from, 100 * shareOf(from) / all, to, 100 * shareOf(to) / all);
+  private void block(Part part, String what, String why) {
+    String obstacle = what + ": " + (part.isMovable() ? why : "a broker with a replica is down");
+    obstacleCounts.merge(obstacle, 1, Integer::sum);
+    obstacleExamples.putIfAbsent(obstacle, part.load.toString());
   }
 
-  private boolean keepsRacks(PartitionLoad partition, int from, int to) {
-    return racks(replaced(partition, from, to)) >= racks(partition.replicas());
-  }
-
-  private long racks(List<Integer> brokers) {
-    return brokers.stream()
-        .map(id -> places.containsKey(id) ? places.get(id).rack() : null)
-        .filter(Objects::nonNull)
-        .distinct()
-        .count();
-  }
-
-  private static List<Integer> replaced(PartitionLoad partition, int from, int to) {
-    return partition.replicas().stream().map(id -> id == from ? to : id).toList();
-  }
-
-  private void move(PartitionLoad partition, int from, int to, String reason) {
-    shares.merge(from, -share(partition), Double::sum);
-    shares.merge(to, share(partition), Double::sum);
-    roomBytes.computeIfPresent(to, (_, room) -> room - partition.bytes());
-    moved.add(partition.toString());
-    change(partition, replaced(partition, from, to), reason);
-  }
-
-  private void change(PartitionLoad partition, List<Integer> replicas, String reason) {
-    partitions.put(partition.toString(), partition.on(replicas));
-    moves.merge(
-        partition.toString(),
-        new Move(partition, replicas, reason),
-        (before, _) -> new Move(before.partition(), replicas, before.reason() + "; " + reason));
-  }
-
-  /** Has a follower lead in place of a broker that leads more than one partition more. */
-  private void shareLeads() {
-    Map<Integer, Integer> leads = new TreeMap<>();
-    staying().forEach(id -> leads.put(id, 0));
-    partitions
-        .values()
-        .forEach(it -> leads.computeIfPresent(it.replicas().getFirst(), (_, count) -> count + 1));
-    boolean isChanging = true;
-    while (isChanging) {
-      isChanging = false;
-      for (PartitionLoad partition : List.copyOf(partitions.values())) {
-        int leader = partition.replicas().getFirst();
-        int other =
-            partition.replicas().stream()
-                .filter(scope.takes()::test)
-                .min(Comparator.comparingInt(id -> leads.getOrDefault(id, Integer.MAX_VALUE)))
-                .orElse(leader);
-        int gap = leads.getOrDefault(leader, 0) - leads.getOrDefault(other, 0);
-        if (gap > 1 && scope.gives().test(leader)) {
-          leads.merge(leader, -1, Integer::sum);
-          leads.merge(other, 1, Integer::sum);
-          change(
-              partition,
-              led(partition.replicas(), other),
-              "broker %d leads %d more than broker %d".formatted(leader, gap, other));
-          isChanging = true;
-        }
+  private void spread(Predicate<Host> gives, Predicate<Host> takes) {
+    List<Host> givers = placement.hosts().stream().filter(gives).toList();
+    List<Host> takers =
+        placement.hosts().stream().filter(takes.and(it -> it.hasRoomFor(0))).toList();
+    double fair = placement.hosts().stream().mapToDouble(it -> it.share).average().orElse(0);
+    boolean hasMoved = true;
+    for (int round = 0; round < MAX_ROUNDS && hasMoved && mayCopyMore(); round++) {
+      hasMoved = false;
+      for (List<Part> topic : placement.topics()) {
+        hasMoved |= spreadTopic(topic, gives, takers);
       }
+      hasMoved |=
+          level(
+              givers,
+              takers,
+              BY_SHARE,
+              (from, to) -> from.share - to.share > TOLERANCE * fair,
+              (from, to) ->
+                  giveLoad(from, to) || (gives.test(to) && takes.test(from) && swapLoad(from, to)));
+    }
+    if (mayCopyMore()) {
+      new LeaderSpread(placement).run();
     }
   }
 
-  private static List<Integer> led(List<Integer> replicas, int leader) {
-    List<Integer> ordered = new ArrayList<>(List.of(leader));
-    replicas.stream().filter(id -> id != leader).forEach(ordered::add);
-    return List.copyOf(ordered);
+  private boolean spreadTopic(List<Part> parts, Predicate<Host> gives, List<Host> takers) {
+    String topic = parts.getFirst().topic();
+    List<Host> givers =
+        parts.stream()
+            .flatMap(it -> placement.hostsOf(it).stream())
+            .filter(gives.and(it -> it.count(topic) > 1))
+            .distinct()
+            .toList();
+    double usual = parts.stream().mapToDouble(it -> it.share).average().orElse(0);
+    return level(
+        givers,
+        takers,
+        byCount(topic),
+        (from, to) -> from.count(topic) > to.count(topic) + 1,
+        (from, to) -> {
+          double lacking = usual * (to.count(topic) + 1) - to.of(topic).share;
+          double wanted = Math.min(lacking, (from.share - to.share) / 2);
+          Part part =
+              Placement.nearest(
+                  from.of(topic).parts, wanted, ANY, it -> placement.allows(it, from.id, to));
+          if (part != null) {
+            placement.move(part, from.id, to, "uneven topic; " + loadReason(from, to));
+          }
+          return part != null;
+        });
+  }
+
+  /** Has the fullest give to the emptiest while it can; returns whether anything has moved. */
+  private boolean level(
+      List<Host> givers,
+      List<Host> takers,
+      Comparator<Host> order,
+      BiPredicate<Host, Host> isUneven,
+      BiPredicate<Host, Host> give) {
+    if (givers.isEmpty()) {
+      return false;
+    }
+    boolean hasMoved = false;
+    List<Host> open = new ArrayList<>(givers);
+    List<Host> ordered = new ArrayList<>(takers);
+    Map<Host, Set<Host>> failures = new HashMap<>();
+    while (!open.isEmpty() && mayCopyMore()) {
+      Host from = Collections.max(open, order);
+      ordered.sort(order);
+      Map<String, Integer> tries = new HashMap<>();
+      Set<Host> failed = failures.computeIfAbsent(from, _ -> new HashSet<>());
+      Optional<Host> taker =
+          ordered.stream()
+              .takeWhile(to -> isUneven.test(from, to))
+              .filter(to -> tries.merge(to.rack, 1, Integer::sum) <= TRIES_PER_RACK)
+              .filter(to -> failed.add(to) && give.test(from, to))
+              .findFirst();
+      taker.ifPresentOrElse(failed::remove, () -> open.remove(from));
+      hasMoved |= taker.isPresent();
+    }
+    return hasMoved;
+  }
+
+  private boolean giveLoad(Host from, Host to) {
+    double gap = from.share - to.share;
+    Part part =
+        Placement.nearest(
+            from.parts,
+            gap / 2,
+            gap * (1 - TOLERANCE),
+            it ->
+                from.count(it.topic()) > to.count(it.topic()) && placement.allows(it, from.id, to));
+    if (part != null) {
+      placement.move(part, from.id, to, loadReason(from, to));
+    }
+    return part != null;
+  }
+
+  /** Within a topic, so that its spread stays. Worth two copies only if it gains enough. */
+  private boolean swapLoad(Host from, Host to) {
+    double gap = from.share - to.share;
+    for (Part large : from.parts.descendingSet()) {
+      if (large.share < gap * TOLERANCE) {
+        break;
+      }
+      Part small =
+          to.count(large.topic()) > 0 && placement.allows(large, from.id, to)
+              ? Placement.nearest(
+                  to.of(large.topic()).parts,
+                  large.share - gap / 2,
+                  large.share - gap * TOLERANCE,
+                  it -> placement.allows(it, to.id, from))
+              : null;
+      if (small != null && large.share - small.share < gap * (1 - TOLERANCE)) {
+        String reason = loadReason(from, to);
+        placement.move(large, from.id, to, reason);
+        placement.move(small, to.id, from, "in exchange for " + large.load);
+        return true;
+      }
+    }
+    return false;
+  }
+
+  private String loadReason(Host from, Host to) {
+    double all = placement.hosts().stream().mapToDouble(it -> it.share).sum();
+    return "broker %d has %d %% of the load, broker %d has %d %%"
+        .formatted(
+            from.id, Math.round(100 * from.share / all), to.id, Math.round(100 * to.share / all));
   }
 }

@@ -3,6 +3,7 @@ package io.barnabas.metadata.session;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Task;
@@ -15,13 +16,13 @@ import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives new brokers their share and empties draining ones, by the steps of {@link BalancerPlan}. It
- * sets no throttle: brokers limit replicas that arrive by themselves. To be used on the
- * controller's shard.
+ * Gives new brokers their share, empties draining ones and repairs the spread over racks, by the
+ * steps of {@link BalancerPlan}. It sets no throttle: brokers limit replicas that arrive by
+ * themselves. To be used on the controller's shard.
  */
 @Internal
 public final class Balancer {
@@ -42,16 +43,20 @@ public final class Balancer {
 
   private static final long BUSY_PAUSE_MS = 100;
 
-  /** A step reads all partitions on the controller's shard, so the pause grows with them. */
+  /** A step reads all partitions, so the pause grows with them. */
   private static final int PARTITIONS_PER_PAUSE_MS = 10;
 
   private final Tasks tasks;
   private final Task steps;
+  private final Lane lane;
   private final Controller controller;
   private final BrokerConfig statics;
   private final Supplier<CompletionStage<Disks>> disks;
   private BalancerConfig config;
   private String lastObstacle = "";
+
+  /** The last image in which there was nothing to do. */
+  private @Nullable ClusterImage atRest;
 
   /** A partition of a topic. */
   public record PartitionName(String topic, int partition) {
@@ -71,6 +76,7 @@ public final class Balancer {
       Supplier<CompletionStage<Disks>> disks) {
     this.tasks = new Tasks(shard);
     this.steps = tasks.loop("balancer", new Backoff(1_000, 30_000), this::run);
+    this.lane = shard.disk().coldLane(0);
     this.controller = controller;
     this.statics = statics;
     this.disks = disks;
@@ -110,7 +116,7 @@ public final class Balancer {
   }
 
   private CompletionStage<Long> run() {
-    return step(Optional.empty())
+    return step()
         .handle(
             outcome(
                 (isBusy, failure) -> {
@@ -122,45 +128,78 @@ public final class Balancer {
   }
 
   /** Completes with whether the next step is due soon. */
-  private CompletionStage<Boolean> step(Optional<Disks> measured) {
-    if (tasks.isClosed() || !config.isEnabled() || !controller.isLeading()) {
+  private CompletionStage<Boolean> step() {
+    ClusterImage image = controller.image();
+    boolean isAsAtRest =
+        atRest != null && atRest.topics() == image.topics() && hasSameBrokers(atRest, image);
+    if (!isWorking() || isAsAtRest) {
       return CompletableFuture.completedStage(false);
     }
-    // An operator's reassignment that is not yet committed would be overwritten.
-    return controller.isIdle()
-        ? take(BalancerPlan.next(controller.image(), config.maxMoves()), measured)
-        : CompletableFuture.completedStage(true);
+    atRest = null;
+    int maxMoves = config.maxMoves();
+    return take(() -> BalancerPlan.next(image, maxMoves), image);
   }
 
-  private CompletionStage<Boolean> take(BalancerPlan.Step step, Optional<Disks> measured) {
+  private boolean isWorking() {
+    return !tasks.isClosed() && config.isEnabled() && controller.isLeading();
+  }
+
+  private static boolean hasSameBrokers(ClusterImage one, ClusterImage other) {
+    return one.brokers().equals(other.brokers())
+        && one.configs(ConfigResource.ALL_BROKERS)
+            .equals(other.configs(ConfigResource.ALL_BROKERS));
+  }
+
+  /** Plans off the shard, so the cluster may have changed when the step is known. */
+  private CompletionStage<Boolean> take(Supplier<BalancerPlan.Step> planning, ClusterImage image) {
+    return lane.submit(_ -> planning.get())
+        .thenCompose(
+            step ->
+                // An operator's reassignment that is not yet committed would be overwritten.
+                isWorking() && controller.isIdle() && hasSameBrokers(image, controller.image())
+                    ? take(step, image)
+                    : CompletableFuture.completedStage(true));
+  }
+
+  private CompletionStage<Boolean> take(BalancerPlan.Step step, ClusterImage image) {
     return switch (step) {
-      case BalancerPlan.Rest _ -> CompletableFuture.completedStage(false);
+      case BalancerPlan.Rest _ -> {
+        atRest = image;
+        yield CompletableFuture.completedStage(false);
+      }
       case BalancerPlan.AwaitMoves _ -> CompletableFuture.completedStage(true);
       case BalancerPlan.Blocked it -> {
         report(it.reason());
         yield CompletableFuture.completedStage(false);
       }
       case BalancerPlan.Measure it ->
-          measured.isPresent()
-              ? take(it.then().apply(measured.get()), measured)
-              : disks.get().thenApply(Optional::of).thenCompose(this::step);
+          disks.get().thenCompose(measured -> take(() -> it.then().apply(measured), image));
       case BalancerPlan.Reassign it ->
           reassign(
+              image,
               it.moves().stream()
                   .map(
                       move ->
                           wish(
                               move.partition().topic(),
                               move.partition().partition(),
-                              move.replicas()))
-                  .toList());
+                              move.replicas())));
       case BalancerPlan.Cancel it ->
           reassign(
-              it.partitions().stream()
-                  .map(name -> wish(name.topic(), name.partition(), null))
-                  .toList());
+              image,
+              it.partitions().stream().map(name -> wish(name.topic(), name.partition(), null)));
       case BalancerPlan.Remember it -> elect(it.elections()).thenCompose(_ -> remember(it.known()));
     };
+  }
+
+  private boolean isUnchangedSince(ClusterImage image, ReassignableTopic wish) {
+    TopicImage then = image.topics().find(wish.name());
+    TopicImage now = controller.image().topics().find(wish.name());
+    int index = wish.partitions().getFirst().partitionIndex();
+    return then != null
+        && now != null
+        && then.id().equals(now.id())
+        && then.partitions().get(index).equals(now.partitions().get(index));
   }
 
   private static ReassignableTopic wish(
@@ -171,7 +210,11 @@ public final class Balancer {
             List.of(new ReassignablePartition().partitionIndex(partition).replicas(replicas)));
   }
 
-  private CompletionStage<Boolean> reassign(List<ReassignableTopic> wishes) {
+  private CompletionStage<Boolean> reassign(ClusterImage image, Stream<ReassignableTopic> planned) {
+    List<ReassignableTopic> wishes = planned.filter(it -> isUnchangedSince(image, it)).toList();
+    if (wishes.isEmpty()) {
+      return CompletableFuture.completedStage(true);
+    }
     var request = new AlterPartitionReassignmentsRequest().topics(wishes);
     return controller
         .submit(new Command.AlterReassignments(request))

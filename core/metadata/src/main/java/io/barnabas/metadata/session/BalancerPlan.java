@@ -8,12 +8,15 @@ import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.placement.Balance;
+import io.barnabas.metadata.placement.Layout;
 import io.barnabas.metadata.placement.Move;
 import io.barnabas.metadata.placement.PartitionLoad;
+import io.barnabas.metadata.placement.RackGoal;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import io.barnabas.metadata.session.Balancer.PartitionName;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -72,81 +75,89 @@ final class BalancerPlan {
   static Step next(ClusterImage image, int maxMoves) {
     Drains drains = Drains.of(image);
     Set<Integer> known = new TreeSet<>(ClusterState.BALANCED.get(image));
-    return drains.brokers().isEmpty() && known.containsAll(drains.receivers(image))
+    return drains.brokers().isEmpty()
+            && known.containsAll(drains.receivers(image))
+            && !new RackGoal(places(image), Set.of()).applies()
         ? new Rest()
         : new BalancerPlan(image, drains, known).next(maxMoves);
   }
 
+  private static List<Place> places(ClusterImage image) {
+    return image.brokers().values().stream().map(it -> new Place(it.id(), it.rack())).toList();
+  }
+
   private Step next(int maxMoves) {
-    // Turning the balancer on moves nothing between brokers that are in use.
+    // Turning the balancer on does not even out brokers that are in use.
     Set<Integer> served = without(known.isEmpty() ? holders : known, draining);
     if (!served.equals(known)) {
       return new Remember(served, List.of());
     }
     Set<Integer> newcomers = without(receivers, known);
-    boolean isDrained = Collections.disjoint(holders, draining);
-    if (isDrained && newcomers.isEmpty()) {
+    RackGoal racks = new RackGoal(places(image), draining);
+    List<PartitionName> undrained = where(it -> !Collections.disjoint(it.replicas(), draining));
+    List<PartitionName> misplaced =
+        undrained.isEmpty() ? where(it -> racks.lacking(it.replicas()) > 0) : undrained;
+    if (misplaced.isEmpty() && newcomers.isEmpty()) {
       return new Rest();
     }
     if (!where(it -> ReplicaPlan.of(it).isUnderWay()).isEmpty()) {
       List<PartitionName> hopeless = where(this::awaitsAbandonedBroker);
       return hopeless.isEmpty() ? new AwaitMoves() : new Cancel(hopeless);
     }
-    if (!isDrained) {
-      return new Measure(disks -> drain(disks, maxMoves));
-    }
     List<PartitionName> behind = where(it -> !isMovable(it));
-    return behind.isEmpty()
-        ? new Measure(disks -> fill(newcomers, disks, maxMoves))
-        : new Blocked(
-            "brokers %s get their share when %s is in sync"
-                .formatted(newcomers, behind.getFirst()));
+    if (undrained.isEmpty() && behind.isEmpty() && !newcomers.isEmpty()) {
+      return new Measure(disks -> fill(newcomers, disks, maxMoves));
+    }
+    return misplaced.isEmpty()
+        ? new Blocked(
+            "brokers %s get their share when %s is in sync".formatted(newcomers, behind.getFirst()))
+        : new Measure(disks -> meetHardGoals(misplaced.getFirst(), disks, maxMoves));
   }
 
-  private Step drain(Balancer.Disks disks, int maxMoves) {
-    List<Move> moves = propose(draining, receivers, disks, maxMoves);
-    return moves.isEmpty()
-        ? new Blocked(
-            "%s can't leave brokers %s: its other replicas are not in sync, or no broker can take it"
-                .formatted(
-                    where(it -> !Collections.disjoint(it.replicas(), draining)).getFirst(),
-                    draining))
-        : new Reassign(moves);
+  private Step meetHardGoals(PartitionName misplaced, Balancer.Disks disks, int maxMoves) {
+    Balance.Plan plan = Balance.step(layout(disks), Set.of(), maxMoves);
+    if (!plan.moves().isEmpty()) {
+      return reassign(plan);
+    }
+    return new Blocked(
+        plan.obstacles().isEmpty()
+            ? misplaced + " moves when its other replicas are in sync"
+            : String.join("; ", plan.obstacles()));
   }
 
   private Step fill(Set<Integer> newcomers, Balancer.Disks disks, int maxMoves) {
-    List<Move> moves = propose(Set.of(), newcomers, disks, maxMoves);
-    if (!moves.isEmpty()) {
-      return new Reassign(moves);
+    Balance.Plan plan = Balance.step(layout(disks), newcomers, maxMoves);
+    if (!plan.moves().isEmpty()) {
+      return reassign(plan);
     }
     Set<Integer> served = new TreeSet<>(known);
     served.addAll(newcomers);
-    return new Remember(served, where(it -> newcomers.contains(it.replicas().getFirst())));
+    return new Remember(served, where(it -> it.leader() != it.replicas().getFirst()));
   }
 
-  private List<Move> propose(
-      Set<Integer> leaving, Set<Integer> takers, Balancer.Disks disks, int maxMoves) {
-    List<Place> places =
-        image.brokers().values().stream()
-            .filter(BrokerRegistration::isInService)
-            .map(it -> new Place(it.id(), it.rack()))
-            .toList();
+  private static Step reassign(Balance.Plan plan) {
+    return new Reassign(plan.moves().stream().limit(MAX_CHANGES).toList());
+  }
+
+  private Layout layout(Balancer.Disks disks) {
+    Set<Integer> down = new TreeSet<>();
+    Map<Integer, Long> roomBytes = new HashMap<>(disks.roomBytes());
+    for (BrokerRegistration broker : image.brokers().values()) {
+      if (!broker.isInService()) {
+        down.add(broker.id());
+      } else if (broker.isCordoned()) {
+        roomBytes.put(broker.id(), -1L);
+      }
+    }
     List<PartitionLoad> loads = new ArrayList<>();
     partitions.forEach(
         (name, it) -> {
           if (isMovable(it)) {
-            loads.add(
-                new PartitionLoad(
-                    name.topic(),
-                    name.partition(),
-                    it.replicas(),
-                    Math.max(MIN_BYTES, disks.sizeBytes().getOrDefault(name, 0L)),
-                    0));
+            long bytes = Math.max(MIN_BYTES, disks.sizeBytes().getOrDefault(name, 0L));
+            loads.add(new PartitionLoad(name.topic(), name.partition(), it.replicas(), bytes, 0));
           }
         });
-    return Balance.step(places, leaving, takers, loads, disks.roomBytes(), maxMoves).stream()
-        .limit(MAX_CHANGES)
-        .toList();
+    return new Layout(places(image), down, draining, loads, roomBytes);
   }
 
   /** A reassignment ends only when all replicas that stay are in sync. */

@@ -74,7 +74,8 @@ record LocalHealth(
     for (TopicImage topic : image.topics().all()) {
       int index = 0;
       for (PartitionImage it : topic.partitions()) {
-        tally.add(topic.name(), index++, it.leader(), it.replicas().size(), it.isr());
+        int replicas = it.replicas().size() - it.replicaSet().adding().size();
+        tally.add(topic.name(), index++, it.leader(), replicas, it.isr());
       }
     }
     return tally.faults();

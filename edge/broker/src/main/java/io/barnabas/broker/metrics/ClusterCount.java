@@ -75,10 +75,15 @@ final class ClusterCount {
     }
     if (partition.leader() == nodeId) {
       led++;
-      if (inSync(partition, unreachable) < partition.replicas().size()) {
+      if (inSync(partition, unreachable) < replicationFactor(partition)) {
         underReplicated++;
       }
     }
+  }
+
+  /** As in Kafka, replicas that a reassignment is adding are not missed. */
+  static int replicationFactor(PartitionImage partition) {
+    return partition.replicas().size() - partition.replicaSet().adding().size();
   }
 
   static int inSync(PartitionImage partition, Set<Integer> unreachable) {

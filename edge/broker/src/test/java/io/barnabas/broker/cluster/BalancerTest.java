@@ -112,6 +112,33 @@ class BalancerTest {
   }
 
   @Test
+  void aDrainWaitsForTheRacksOtherBrokerAndABrokenSpreadIsRepaired() {
+    for (int node = 1; node <= 3; node++) {
+      cluster.stop(node);
+      cluster.start(node, Map.of("broker.rack", node < 3 ? "a" : "b"));
+    }
+    join("b");
+    awaitShare();
+    IntStream.range(0, 8).forEach(it -> reassign(it, 1, 2));
+    pass(15);
+    assertThat(partitions())
+        .allMatch(it -> it.replicas().stream().filter(id -> id > 2).count() == 1);
+
+    set("balancer.enable", "false");
+    IntStream.range(0, 8).forEach(it -> reassign(it, 1 + it % 2, 3));
+    pass(5);
+    cluster.kill(4);
+    pass(3);
+    set("balancer.enable", "true");
+    set(DRAIN, "3");
+    pass(10);
+    assertThat(replicasOn(3)).isEqualTo(8);
+    join("b");
+    cluster.await(() -> replicasOn(3) == 0);
+    assertThat(replicasOn(4)).isEqualTo(8);
+  }
+
+  @Test
   void aDrainThatCannotKeepAllReplicasIsRefused() {
     assertThat(trySet(DRAIN, "3")).contains("t has 3 replicas, and only brokers [1, 2]");
     assertThat(trySet(DRAIN, "1,2,3")).contains("no other broker");
@@ -143,6 +170,13 @@ class BalancerTest {
     set("balancer.enable", "true");
     pass(3);
     assertThat(moving(image())).isOne();
+    assertThat(
+            cluster
+                .broker(partitions().findFirst().orElseThrow().leader())
+                .observed()
+                .cluster()
+                .underReplicated())
+        .isZero();
     assertThat(replicasOn(4)).isOne();
     set(RATE, "50000000");
     awaitShare();
@@ -192,6 +226,19 @@ class BalancerTest {
 
     assertThat(reassign(0, 1, 2, 4)).contains("Broker 4 takes no new replicas");
     assertThat(replicasOn(4)).isZero();
+  }
+
+  private void join(String rack) {
+    cluster.await(
+        cluster.begin(
+            4,
+            Map.of(
+                "process.roles",
+                "broker",
+                "listeners",
+                "PLAINTEXT://127.0.0.1:10004",
+                "broker.rack",
+                rack)));
   }
 
   private Broker join() {

@@ -115,12 +115,22 @@ public final class SimulatedQuorum {
     for (int node : nodes) {
       starting.put(node, begin(node, Map.of()));
     }
-    starting.forEach(
-        (node, started) -> {
-          Machine machine = machines.get(node);
-          machine.broker = await(started);
-          machine.broker.follow(image -> machine.image = image);
-        });
+    starting.forEach(this::awaitStart);
+  }
+
+  public void start(int node, Map<String, String> settings) {
+    awaitStart(node, begin(node, settings));
+  }
+
+  private void awaitStart(int node, CompletableFuture<Broker> started) {
+    Machine machine = machines.get(node);
+    machine.broker = await(started);
+    machine.broker.follow(image -> machine.image = image);
+  }
+
+  /** One that {@link #start} has started. */
+  public Broker broker(int node) {
+    return machines.get(node).broker;
   }
 
   /** The metadata of a node that {@link #start} has started. */

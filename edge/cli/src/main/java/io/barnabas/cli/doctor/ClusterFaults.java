@@ -96,7 +96,7 @@ record ClusterFaults(HealthReading reading) {
         : findings;
   }
 
-  private static String told(String what, Affected partitions) {
+  static String told(String what, Affected partitions) {
     return "%s: %d (%s%s)."
         .formatted(
             what,

@@ -37,6 +37,7 @@ public final class DoctorCommand implements Callable<Integer> {
                   faults.findings(),
                   new AdvertisedAddresses(cluster, faults).findings(),
                   Settings.findings(cluster, faults),
+                  new RackSpread(cluster).findings(),
                   new DiskSpace(cluster, faults).findings(),
                   new BackgroundTasks(cluster, faults).findings(),
                   ThisMachine.findings())

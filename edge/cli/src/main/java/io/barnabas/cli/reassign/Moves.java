@@ -105,6 +105,9 @@ final class Moves {
             + " the throttle is removed.");
     if (terms.bytesPerSecond() >= 0) {
       Map<TopicPartition, PartitionMove> moves = new TreeMap<>(ongoing);
+      // Nobody would clear the lists of others' moves that had no throttle, such as the balancer's.
+      Set<TopicPartition> throttled = throttles.limited(ongoing.keySet());
+      moves.keySet().removeIf(it -> !throttled.contains(it) && !plan.replicas().containsKey(it));
       plan.replicas()
           .forEach(
               (partition, wanted) ->
@@ -173,7 +176,11 @@ final class Moves {
                         ? "Reassignment of partition " + partition + " is still in progress."
                         : ended(partition, wanted, current.getOrDefault(partition, List.of()))));
     boolean areInPlace = directories.report(plan.directories());
-    if (ongoing.isEmpty() && areInPlace && !preservesThrottles) {
+    // The balancer's moves have no throttle, and may go on for hours.
+    boolean isNeeded =
+        ongoing.keySet().stream().anyMatch(plan.replicas()::containsKey)
+            || !throttles.limited(ongoing.keySet()).isEmpty();
+    if (!isNeeded && areInPlace && !preservesThrottles) {
       clearThrottles(plan);
     }
   }

@@ -11,10 +11,13 @@ import io.barnabas.client.admin.PartitionMove;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Limits how fast moving partitions are copied, by configs of brokers and topics (KIP-73). */
 public final class Throttles {
@@ -67,6 +70,24 @@ public final class Throttles {
           ConfigResource.broker(broker),
           List.of(ConfigChange.set(LEADER_RATE, rate), ConfigChange.set(FOLLOWER_RATE, rate)));
     }
+  }
+
+  /** Those of which their topic names a replica as throttled. */
+  Set<TopicPartition> limited(Collection<TopicPartition> partitions) {
+    if (partitions.isEmpty()) {
+      return Set.of();
+    }
+    var topics =
+        configs.describeTopics(partitions.stream().map(TopicPartition::topic).distinct().toList());
+    return partitions.stream()
+        .filter(
+            partition ->
+                topics.getOrDefault(partition.topic(), List.of()).stream()
+                    .filter(it -> it.name().equals(LEADERS) || it.name().equals(FOLLOWERS))
+                    .flatMap(it -> Stream.of(Objects.toString(it.value(), "").split(",")))
+                    .map(String::strip)
+                    .anyMatch(it -> it.equals("*") || it.startsWith(partition.partition() + ":")))
+        .collect(Collectors.toSet());
   }
 
   /** Limits copies between log directories. */

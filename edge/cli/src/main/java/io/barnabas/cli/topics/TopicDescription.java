@@ -35,14 +35,14 @@ record TopicDescription(Cluster cluster, DescribeOptions options, TopicTable tab
     }
     int minIsr = ConfigAdmin.minIsr(configs);
     topic.partitions().stream()
-        .filter(partition -> isAskedFor(partition, minIsr))
+        .filter(partition -> isAskedFor(topic, partition, minIsr))
         .forEach(partition -> table.printPartition(topic, partition));
   }
 
-  private boolean isAskedFor(PartitionView partition, int minIsr) {
+  private boolean isAskedFor(TopicView topic, PartitionView partition, int minIsr) {
     int inSync = partition.inSyncReplicas().size();
     return !options.asksForSomePartitionsOnly()
-        || (options.underReplicated && inSync < partition.replicas().size())
+        || (options.underReplicated && inSync < table.replicationFactor(topic, partition))
         || (options.unavailable && !partition.hasLeader())
         || (options.underMinIsr && inSync < minIsr)
         || (options.atMinIsr && inSync == minIsr);

@@ -1,7 +1,9 @@
 package io.barnabas.cli.topics;
 
+import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.ConfigSource;
+import io.barnabas.client.admin.PartitionMove;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
 import java.io.PrintStream;
@@ -15,7 +17,13 @@ import org.jspecify.annotations.Nullable;
  * Prints descriptions of topics, in the layout of Kafka's tool: a line for the topic, then a line
  * for each partition, with tabs between the fields. Scripts parse it.
  */
-record TopicTable(PrintStream out) {
+record TopicTable(PrintStream out, Map<TopicPartition, PartitionMove> moving) {
+  /** Without the replicas that a reassignment is adding. */
+  int replicationFactor(TopicView topic, PartitionView partition) {
+    PartitionMove move = moving.get(new TopicPartition(topic.name(), partition.index()));
+    return (move == null ? partition.replicas() : move.origin()).size();
+  }
+
   void printTopic(TopicView topic, List<ConfigEntry> configs) {
     out.println(
         "Topic: "
@@ -25,12 +33,15 @@ record TopicTable(PrintStream out) {
             + "\tPartitionCount: "
             + topic.partitions().size()
             + "\tReplicationFactor: "
-            + (topic.partitions().isEmpty() ? 0 : topic.partitions().getFirst().replicas().size())
+            + (topic.partitions().isEmpty()
+                ? 0
+                : replicationFactor(topic, topic.partitions().getFirst()))
             + "\tConfigs: "
             + overrides(configs));
   }
 
   void printPartition(TopicView topic, PartitionView partition) {
+    PartitionMove move = moving.get(new TopicPartition(topic.name(), partition.index()));
     out.println(
         "\tTopic: "
             + topic.name()
@@ -42,6 +53,8 @@ record TopicTable(PrintStream out) {
             + joined(partition.replicas())
             + "\tIsr: "
             + joined(partition.inSyncReplicas())
+            + (move == null ? "" : "\tAdding Replicas: " + joined(move.adding()))
+            + (move == null ? "" : "\tRemoving Replicas: " + joined(move.removing()))
             + "\tElr: "
             + joinedIfTold(partition.eligibleLeaderReplicas())
             + "\tLastKnownElr: "

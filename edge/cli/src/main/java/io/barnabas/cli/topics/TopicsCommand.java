@@ -8,6 +8,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.NewTopic;
+import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.client.admin.TopicDescriber;
 import io.barnabas.client.metadata.TopicView;
@@ -111,7 +112,8 @@ public final class TopicsCommand implements Callable<Integer> {
 
   private void describe(Cluster cluster) {
     List<String> topics = requireSome(cluster);
-    new TopicDescription(cluster, describing, new TopicTable(console.out())).print(topics);
+    var table = new TopicTable(console.out(), new ReassignmentAdmin(cluster).ongoingIfTold());
+    new TopicDescription(cluster, describing, table).print(topics);
   }
 
   private void alter(Cluster cluster) {

@@ -29,15 +29,8 @@ class DrainTest {
   @Tag("long")
   @Timeout(180)
   void aDrainThatIsCancelledMeanwhileFails() throws IOException {
-    String address;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      address = "127.0.0.1:" + free.getLocalPort();
-    }
-    Map<String, String> own = node(9, "controller", address);
-    own.put("listeners", "C://" + address);
-    BrokerProcess controller =
-        BrokerProcess.start(
-            BrokerConfig.parse(own, new HostDefaults(1, folder.resolve("9").toString())));
+    String address = freeAddress();
+    BrokerProcess controller = controller(address);
     try (TestBroker first = TestBroker.start(folder.resolve("1"), node(1, "broker", address));
         TestBroker second = TestBroker.start(folder.resolve("2"), node(2, "broker", address))) {
       var created = second.run(TopicsCommand::new, "--create --topic t --replica-assignment 2");
@@ -56,6 +49,63 @@ class DrainTest {
     } finally {
       controller.stop();
     }
+  }
+
+  @Test
+  @Timeout(180)
+  void racksAreCheckedAndRepairedPastADrainedBroker() throws IOException {
+    String address = freeAddress();
+    BrokerProcess controller = controller(address);
+    try (TestBroker first = inRack(1, "a", address);
+        TestBroker _ = inRack(2, "a", address);
+        TestBroker _ = inRack(3, "b", address);
+        TestBroker _ = inRack(4, "b", address)) {
+      first.run(TopicsCommand::new, "--create --topic t --replica-assignment 1:2,2:1,1:2,2:1");
+      assertThat(drain(first, "--broker=3").exitCode()).isZero();
+      assertThat(barnabas(first, "doctor").out()).contains("too few racks: 4 (t-0, t-1");
+
+      ToolRun balanced = barnabas(first, "cluster balance --watch=0 --execute");
+      assertThat(balanced.out()).as("%s", balanced).contains("The cluster is balanced.");
+      assertThat(first.run(TopicsCommand::new, "--describe").out().lines().skip(1))
+          .hasSize(4)
+          .allMatch(it -> it.matches(".*Replicas: ([12],4|4,[12])\\s.*"));
+      assertThat(barnabas(first, "doctor").out()).contains("spread over the racks.");
+
+      first.run(TopicsCommand::new, "--create --topic u --replica-assignment 1:2");
+      first.run(ConfigsCommand::new, "--alter --broker 4 --add-config cordoned.log.dirs=*");
+      ToolRun blocked;
+      do {
+        blocked = barnabas(first, "cluster balance --watch=0");
+      } while (blocked.out().contains("u-0: 1,2 ->"));
+      assertThat(blocked.exitCode()).as("%s", blocked).isOne();
+      assertThat(blocked.err()).contains("u-0 can't get into enough racks");
+    } finally {
+      controller.stop();
+    }
+  }
+
+  private static ToolRun barnabas(TestBroker at, String words) {
+    return ToolRun.of(
+        BarnabasCommand::create, (words + " --bootstrap-server " + at.server()).split(" "));
+  }
+
+  private TestBroker inRack(int id, String rack, String controller) throws IOException {
+    Map<String, String> settings = node(id, "broker", controller);
+    settings.put("broker.rack", rack);
+    return TestBroker.start(folder.resolve("" + id), settings);
+  }
+
+  private static String freeAddress() throws IOException {
+    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+      return "127.0.0.1:" + free.getLocalPort();
+    }
+  }
+
+  private BrokerProcess controller(String address) throws IOException {
+    Map<String, String> own = node(9, "controller", address);
+    own.put("listeners", "C://" + address);
+    return BrokerProcess.start(
+        BrokerConfig.parse(own, new HostDefaults(1, folder.resolve("9").toString())));
   }
 
   private static Map<String, String> node(int id, String role, String controller) {

@@ -5,6 +5,8 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.metadata.ByTopic;
+import io.barnabas.client.metadata.Node;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignablePartition;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsRequest.ReassignableTopic;
@@ -31,6 +33,8 @@ import org.jspecify.annotations.Nullable;
  * }</pre>
  */
 public final class ReassignmentAdmin {
+  private static final int BRIEFLY_MS = 2_000;
+
   private final Cluster cluster;
 
   public ReassignmentAdmin(Cluster cluster) {
@@ -39,12 +43,32 @@ public final class ReassignmentAdmin {
 
   /** The partitions that are on their way. */
   public SortedMap<TopicPartition, PartitionMove> ongoing() {
-    ListPartitionReassignmentsResponse response =
-        cluster.askController(
-            new ListPartitionReassignmentsRequest()
-                .topics(null)
-                .timeoutMs(cluster.config().requestTimeoutMs()),
-            ListPartitionReassignmentsResponse.class);
+    var request = listing(cluster.config().requestTimeoutMs());
+    return movesOf(cluster.askController(request, ListPartitionReassignmentsResponse.class));
+  }
+
+  /** As {@link #ongoing}, but none where the cluster does not tell this client at once. */
+  @Internal
+  public SortedMap<TopicPartition, PartitionMove> ongoingIfTold() {
+    Node controller = cluster.view().nodes().get(cluster.view().controllerId());
+    try {
+      return controller == null
+          ? new TreeMap<>()
+          : movesOf(
+              cluster
+                  .connection(controller.address(), BRIEFLY_MS)
+                  .ask(listing(BRIEFLY_MS), ListPartitionReassignmentsResponse.class));
+    } catch (ClientException e) {
+      return new TreeMap<>();
+    }
+  }
+
+  private static ListPartitionReassignmentsRequest listing(int timeoutMs) {
+    return new ListPartitionReassignmentsRequest().topics(null).timeoutMs(timeoutMs);
+  }
+
+  private static SortedMap<TopicPartition, PartitionMove> movesOf(
+      ListPartitionReassignmentsResponse response) {
     ServerErrorException.check(response.errorCode(), response.errorMessage());
     SortedMap<TopicPartition, PartitionMove> moves = new TreeMap<>();
     for (OngoingTopicReassignment topic : response.topics()) {

@@ -4,8 +4,11 @@ import static io.barnabas.console.figures.ClusterHealth.NO_CONTROLLER;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigEntry;
+import io.barnabas.client.admin.PartitionMove;
+import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
@@ -49,10 +52,15 @@ public record HealthReading(ClusterHealth health, Set<Integer> unreachable, bool
     Map<String, Integer> minIsr = minIsr(cluster, view, down);
     PartitionFaults.Tally tally =
         new PartitionFaults.Tally(down, topic -> Math.max(1, minIsr.getOrDefault(topic, 1)));
+    Map<TopicPartition, PartitionMove> moving =
+        minIsr.isEmpty() || quorum.state() != Quorum.AVAILABLE
+            ? Map.of()
+            : new ReassignmentAdmin(cluster).ongoingIfTold();
     for (TopicView topic : view.allTopics()) {
       for (PartitionView it : topic.partitions()) {
-        tally.add(
-            topic.name(), it.index(), it.leaderId(), it.replicas().size(), it.inSyncReplicas());
+        PartitionMove move = moving.get(new TopicPartition(topic.name(), it.index()));
+        int replicas = (move == null ? it.replicas() : move.origin()).size();
+        tally.add(topic.name(), it.index(), it.leaderId(), replicas, it.inSyncReplicas());
       }
     }
     ClusterHealth health =

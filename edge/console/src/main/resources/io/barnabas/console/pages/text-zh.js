@@ -7,6 +7,8 @@ export const zh = {
   'A consumer group has at most one active member for each partition; a share group may have more.': '消费组中每个分区最多由一个成员消费；共享组则可以有多个。',
   'A consumer group without a threshold alerts when its lag has grown for a minute. A * at the end matches any suffix. Share groups are not checked for lag.': '未设阈值的消费组在积压持续增长一分钟后告警。末尾的 * 匹配任意后缀。不检查共享组的积压。',
   'A header needs a colon: {line}': '消息头缺少冒号：{line}',
+  'Partitions in too few racks: {count}, some of them in {about}.': '所跨机架过少的分区：{count} 个，其中一些属于 {about}。',
+  'The balancer moves them, or barnabas cluster balance does.': '均衡器会迁移它们，也可以运行 barnabas cluster balance。',
   'a header.': '表示一个消息头。',
   'A literal * is every name.': '精确匹配的 * 表示所有名称。',
   'A negative number moves back.': '负数表示回退。',

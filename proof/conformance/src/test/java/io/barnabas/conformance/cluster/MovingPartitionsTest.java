@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.configs.ConfigsCommand;
+import io.barnabas.cli.doctor.DoctorCommand;
 import io.barnabas.cli.election.LeaderElectionCommand;
 import io.barnabas.cli.reassign.ReassignPartitionsCommand;
+import io.barnabas.cli.topics.TopicsCommand;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Tools;
@@ -219,6 +221,10 @@ class MovingPartitionsTest {
     ours(ReassignPartitionsCommand::new, "--execute", file, "--throttle=1000");
     assertThat(ours(ReassignPartitionsCommand::new, "--list"))
         .contains("slow-0: replicas: 1,3,2. adding: 3. removing: 2.");
+    assertThat(ours(TopicsCommand::new, "--describe", "--topic=slow"))
+        .contains("ReplicationFactor: 2", "\tAdding Replicas: 3\tRemoving Replicas: 2\t");
+    assertThat(ours(TopicsCommand::new, "--describe", "--under-replicated-partitions"))
+        .doesNotContain("slow");
     assertThat(refusalOf(plan("slow", "2,3")))
         .contains("there is an existing partition assignment");
     assertThat(ours(ReassignPartitionsCommand::new, "--cancel", file))
@@ -228,6 +234,44 @@ class MovingPartitionsTest {
     ours(ReassignPartitionsCommand::new, "--execute", "--reassignment-json-file", fewer);
     awaitCompletion("slow", fewer);
     assertThat(read("slow")).hasSize(8);
+  }
+
+  @Test
+  void throttlesAreClearedBesideAMoveThatHasNone() throws IOException {
+    try (OfficialAdmin admin = admin();
+        OfficialProducer producer = Clients.newest(broker()).producer()) {
+      admin.createAssignedTopic("manual", Map.of(0, List.of(1)));
+      admin.createAssignedTopic("other", Map.of(0, List.of(1)));
+      producer.send(Collections.nCopies(8, Outgoing.of("other", 0, null, "x".repeat(600_000))));
+    }
+    String rate = "replica.move.max.bytes.per.second";
+    ours(ConfigsCommand::new, "--alter", "--broker=3", "--add-config=" + rate + "=1000");
+    Eventually.holds(
+        () -> ours(ConfigsCommand::new, "--describe", "--broker=3").contains(rate), () -> rate);
+    String other = "--reassignment-json-file=" + plan("other", "3");
+    String manual = plan("manual", "2");
+    try {
+      ours(ReassignPartitionsCommand::new, "--execute", other);
+      ours(
+          ReassignPartitionsCommand::new,
+          "--execute",
+          "--additional",
+          "--throttle=9000000",
+          "--reassignment-json-file",
+          manual);
+      awaitCompletion("manual", manual);
+
+      assertThat(ours(ReassignPartitionsCommand::new, "--list")).contains("other-0");
+      Supplier<String> configs = () -> ours(ConfigsCommand::new, "--describe", "--topic=manual");
+      Eventually.holds(() -> !configs.get().contains("throttled"), configs);
+      assertThat(ours(ConfigsCommand::new, "--describe", "--topic=other"))
+          .doesNotContain("throttled");
+      assertThat(run(DoctorCommand::new).output())
+          .contains("No partition is offline or under-replicated.");
+    } finally {
+      ours(ReassignPartitionsCommand::new, "--cancel", other);
+      ours(ConfigsCommand::new, "--alter", "--broker=3", "--delete-config=" + rate);
+    }
   }
 
   @Test

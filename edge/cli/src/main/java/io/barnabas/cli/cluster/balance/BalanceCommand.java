@@ -2,7 +2,9 @@ package io.barnabas.cli.cluster.balance;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.metadata.placement.Balance;
 import java.util.Set;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -41,13 +43,13 @@ public final class BalanceCommand implements Callable<Integer> {
     try (Cluster cluster = connection.cluster()) {
       cluster.refresh();
       Balancing balancing = options.balancing(cluster, console, Set.of());
-      if (execute) {
-        balancing.carryOut();
-        console.out().println("The cluster is balanced.");
-      } else if (balancing.propose().isEmpty()) {
-        console.out().println("The cluster is balanced: nothing to move.");
-      } else {
+      Balance.Plan plan = execute ? balancing.run() : balancing.propose();
+      if (!execute && !plan.moves().isEmpty()) {
         console.out().println("Nothing is moved yet: --execute does it.");
+      } else if (plan.obstacles().isEmpty()) {
+        console.out().println("The cluster is balanced" + (execute ? "." : ": nothing to move."));
+      } else {
+        throw new ClientException("the cluster is not balanced: " + plan.obstacles().getFirst());
       }
     }
     return 0;

@@ -3,11 +3,9 @@ package io.barnabas.cli.cluster.balance;
 import io.barnabas.client.Cluster;
 import io.barnabas.metadata.placement.Balance;
 import io.barnabas.metadata.placement.Move;
-import io.barnabas.metadata.placement.PartitionLoad;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -31,14 +29,12 @@ public final class Balancing {
   }
 
   /** Says what is to happen, and why. */
-  List<Move> propose() throws InterruptedException {
-    ClusterLoads loads = new ClusterLoads(cluster);
-    List<PartitionLoad> partitions = loads.measure(watch);
-    Map<Integer, Long> room = loads.roomBytes();
-    List<Move> moves = Balance.propose(loads.brokers(), leaving, partitions, room);
-    moves.forEach(this::explain);
+  Balance.Plan propose() throws InterruptedException {
+    Balance.Plan plan = Balance.plan(new ClusterLoads(cluster).layout(leaving, watch));
+    plan.moves().forEach(this::explain);
+    plan.obstacles().forEach(out::println);
     out.flush();
-    return moves;
+    return plan;
   }
 
   private void explain(Move move) {
@@ -57,9 +53,16 @@ public final class Balancing {
 
   /** Returns when all has arrived. */
   public void carryOut() throws InterruptedException {
+    var _ = run();
+  }
+
+  /** Returns the plan that was carried out. */
+  Balance.Plan run() throws InterruptedException {
     steps.awaitEarlier();
-    while (!steps.run(propose())) {
+    Balance.Plan plan = propose();
+    for (; !steps.run(plan.moves()); plan = propose()) {
       out.println("Planning anew.");
     }
+    return plan;
   }
 }

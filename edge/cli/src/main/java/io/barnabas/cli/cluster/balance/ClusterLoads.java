@@ -9,6 +9,7 @@ import io.barnabas.client.admin.PartitionMove;
 import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.metadata.placement.Layout;
 import io.barnabas.metadata.placement.PartitionLoad;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import io.barnabas.protocol.ErrorCode;
@@ -19,19 +20,35 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** Measures what partitions cost their brokers: their size, and how much is written to them. */
 record ClusterLoads(Cluster cluster) {
-  /** The brokers that work. */
-  List<Place> brokers() {
+  /**
+   * What a plan begins with. Brokers that the controller drains are leaving too.
+   *
+   * @param watch the time in which what is written is counted
+   */
+  Layout layout(Set<Integer> leaving, Duration watch) throws InterruptedException {
+    List<PartitionLoad> partitions = measure(watch);
+    Map<Integer, Long> room = roomBytes();
+    Set<Integer> allLeaving = new TreeSet<>(leaving);
+    allLeaving.addAll(patiently(cluster, () -> new Racks(cluster).draining()));
     cluster.refresh();
-    return cluster.view().nodes().values().stream()
-        .map(node -> new Place(node.id(), node.rack()))
-        .toList();
+    Set<Integer> inService = cluster.view().nodes().keySet();
+    List<Place> brokers = patiently(cluster, new Racks(cluster)::brokers);
+    Set<Integer> down =
+        brokers.stream()
+            .map(Place::broker)
+            .filter(id -> !inService.contains(id))
+            .collect(Collectors.toSet());
+    return new Layout(brokers, down, allLeaving, partitions, room);
   }
 
   /** What more each broker can take; less than an empty partition where it is cordoned. */
-  Map<Integer, Long> roomBytes() {
+  private Map<Integer, Long> roomBytes() {
     Map<Integer, Long> room = new HashMap<>(Disks.of(cluster).roomBytes());
     patiently(
             cluster,
@@ -56,7 +73,7 @@ record ClusterLoads(Cluster cluster) {
    *
    * @param between the time between the two looks, in which what is written is counted
    */
-  List<PartitionLoad> measure(Duration between) throws InterruptedException {
+  private List<PartitionLoad> measure(Duration between) throws InterruptedException {
     Map<TopicPartition, Long> before = Disks.of(cluster).sizeBytes();
     Thread.sleep(between);
     Map<TopicPartition, Long> after = Disks.of(cluster).sizeBytes();

@@ -25,6 +25,10 @@ const sentences = {
     what: ({ count, about }) => t('Under-replicated partitions: {count}, some of them in {about}.', { count, about }),
     then: t('A broker is down, or slow to replicate.'),
   },
+  TOO_FEW_RACKS: {
+    what: ({ count, about }) => t('Partitions in too few racks: {count}, some of them in {about}.', { count, about }),
+    then: t('The balancer moves them, or barnabas cluster balance does.'),
+  },
 };
 
 const Trouble = ({ trouble }) => {
@@ -107,7 +111,8 @@ const most = (rows, value) => Math.max(1, ...rows.map(value));
 
 const Content = ({ data, isStale }) => {
   const { traffic } = data;
-  const [title, tone] = verdict(data, isStale);
+  const troubles = [...data.troubles, ...(data.inTooFewRacks?.count ? [{ kind: 'TOO_FEW_RACKS', ...data.inTooFewRacks }] : [])];
+  const [title, tone] = verdict({ ...data, troubles }, isStale);
   const lacks = (part) => data.status.unknown.includes(part);
   const lacksSizes = lacks('TOPICS') || lacks('LOG_DIRECTORIES') || [...data.troubles, ...data.alerts].some(({ kind }) => kind === 'WITHOUT_LEADER');
   const unknown = html`<dd class="soft">${t('unknown')}</dd>`;
@@ -118,7 +123,7 @@ const Content = ({ data, isStale }) => {
       above=${html`<span class="crumb"><span class="dot ${tone}"></span> ${t('Overview')}</span>`} />
     <div class="stack">
       ${news(true)}
-      ${data.troubles.map((trouble) => html`<${Trouble} trouble=${trouble} />`)}
+      ${troubles.map((trouble) => html`<${Trouble} trouble=${trouble} />`)}
       ${news(false)}
       ${data.status.unknown.length > 0 && html`
         <div class="notice plain"><span class="dot"></span><div>${data.status.unknown.map((part) => unknowns[part]).join(' ')}</div></div>`}

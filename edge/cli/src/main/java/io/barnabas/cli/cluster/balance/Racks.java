@@ -1,0 +1,79 @@
+package io.barnabas.cli.cluster.balance;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.ConfigAdmin;
+import io.barnabas.client.admin.ConfigEntry;
+import io.barnabas.client.admin.ConfigResource;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.image.ClusterState;
+import io.barnabas.metadata.placement.RackGoal;
+import io.barnabas.metadata.placement.ReplicaSpread.Place;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.UnwritableMessageException;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Reads what the rack goal depends on. */
+@Internal
+public record Racks(Cluster cluster) {
+  private static final ConfigResource ALL_BROKERS =
+      new ConfigResource(ConfigResource.Type.BROKER, "");
+
+  /** With those that are down, which brokers before Kafka 4.0 do not list. */
+  List<Place> brokers() {
+    if (!cluster.anyConnection().serves(ApiKey.DESCRIBE_CLUSTER)) {
+      return inService();
+    }
+    DescribeClusterResponse response;
+    try {
+      response =
+          cluster.askAny(
+              new DescribeClusterRequest().includeFencedBrokers(true),
+              DescribeClusterResponse.class);
+    } catch (ClientException e) {
+      if (e.getCause() instanceof UnwritableMessageException) {
+        return inService();
+      }
+      throw e;
+    }
+    ServerErrorException.check(response.errorCode(), response.errorMessage());
+    return response.brokers().stream().map(it -> new Place(it.brokerId(), it.rack())).toList();
+  }
+
+  private List<Place> inService() {
+    return cluster.view().nodes().values().stream()
+        .map(it -> new Place(it.id(), it.rack()))
+        .toList();
+  }
+
+  Set<Integer> draining() {
+    Map<String, String> shown = new HashMap<>();
+    for (ConfigEntry it : new ConfigAdmin(cluster).describe(ALL_BROKERS)) {
+      if (it.value() != null) {
+        shown.put(it.name(), it.value());
+      }
+    }
+    return ClusterState.DRAINING.read(shown);
+  }
+
+  /** The partitions that lie in fewer racks than they could; null where racks are not used. */
+  public @Nullable List<TopicPartition> misplaced() {
+    if (!new RackGoal(inService(), Set.of()).applies()) {
+      return null;
+    }
+    RackGoal goal = new RackGoal(brokers(), draining());
+    return cluster.describeAllTopics().partitions().entrySet().stream()
+        .filter(it -> goal.lacking(it.getValue().replicas()) > 0)
+        .map(Map.Entry::getKey)
+        .sorted()
+        .toList();
+  }
+}
