@@ -24,6 +24,7 @@ import io.barnabas.broker.security.ConsoleAccounts;
 import io.barnabas.broker.security.Entrance;
 import io.barnabas.broker.security.HttpAccess;
 import io.barnabas.broker.security.Network;
+import io.barnabas.broker.share.HostedShares;
 import io.barnabas.broker.storage.LogDirSizes;
 import io.barnabas.broker.storage.OwnNode;
 import io.barnabas.console.figures.ObservedBroker;
@@ -130,18 +131,14 @@ public final class Broker {
     AccessControl access =
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
-    var links = new LinkCoordinators(config, member, network, coordination.groups());
+    HostedShares shares = coordination.shares().orElseThrow();
+    var links = new LinkCoordinators(config, member, network, coordination.groups(), shares);
     var mirrors =
         new MirrorRequests(
             member.mirrors()::progress,
             links::reports,
-            new Failbacks(
-                config,
-                member,
-                network,
-                coordination.groups(),
-                coordination.shares().orElseThrow().coordinators()),
-            new Verifications(config, member, network, coordination.groups()));
+            new Failbacks(config, member, network, coordination.groups(), shares),
+            new Verifications(config, member, network, coordination.groups(), shares));
     ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination), mirrors);
     BrokerMetrics metrics =
         new BrokerMetrics(

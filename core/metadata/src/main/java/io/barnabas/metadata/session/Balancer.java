@@ -146,8 +146,7 @@ public final class Balancer {
 
   private static boolean hasSameBrokers(ClusterImage one, ClusterImage other) {
     return one.brokers().equals(other.brokers())
-        && one.configs(ConfigResource.ALL_BROKERS)
-            .equals(other.configs(ConfigResource.ALL_BROKERS));
+        && one.state(ConfigResource.ALL_BROKERS).equals(other.state(ConfigResource.ALL_BROKERS));
   }
 
   /** Plans off the shard, so the cluster may have changed when the step is known. */

@@ -51,7 +51,12 @@ final class Conversation implements AnswerHandler {
     Outbound frame;
     try {
       frame =
-          RequestFrame.encode(request.api(), version, correlationId, clientId, request.request());
+          RequestFrame.encode(
+              request.api(),
+              version,
+              correlationId,
+              clientId,
+              OlderVersions.fit(request.request(), version));
     } catch (UnwritableMessageException e) {
       request.fail(e);
       return;

@@ -8,6 +8,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
@@ -51,7 +52,15 @@ final class TopicSettings {
     return current;
   }
 
+  /** A mirror deletes what its source has deleted: the copy of the settings may be stale. */
   TopicTerms of(ClusterImage image, String topic) {
+    TopicTerms configured = configured(image, topic);
+    return MirrorTopic.of(image, topic).filter(it -> !it.isPromoted()).isPresent()
+        ? configured.withoutRetention()
+        : configured;
+  }
+
+  private TopicTerms configured(ClusterImage image, String topic) {
     readBroker(image);
     ConfigResource resource = ConfigResource.ofTopic(topic);
     Map<String, String> committed = image.configs(resource);

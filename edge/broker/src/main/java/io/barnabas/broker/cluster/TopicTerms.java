@@ -38,6 +38,26 @@ record TopicTerms(
         config.tiering());
   }
 
+  /** The local retention of a tiered topic stays. */
+  TopicTerms withoutRetention() {
+    LogConfig it = logConfig;
+    Retention none = new Retention(-1, -1, it.retention().compact());
+    return new TopicTerms(
+        minInsyncReplicas,
+        new LogConfig(
+            it.segments(),
+            it.messages(),
+            none,
+            it.compaction(),
+            it.flush(),
+            it.fileDeleteDelayMs(),
+            it.producerIdExpirationMs()),
+        limitedSenders,
+        limitedGetters,
+        allowsUnclean,
+        tiering);
+  }
+
   /** The terms of one partition on a broker. */
   ReplicaTerms on(
       int number, PartitionImage partition, @Nullable PartitionImage before, int broker) {

@@ -115,7 +115,7 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
         .filter(Objects::nonNull)
         .filter(name -> current.topics().find(name) == null)
         .filter(name -> TopicNameRules.isLegal(name) && mayBeMade(name))
-        .filter(name -> reserved.linkOf(current, name).isEmpty())
+        .filter(name -> reserved.allowsCreation(current, name))
         .distinct()
         .toList();
   }

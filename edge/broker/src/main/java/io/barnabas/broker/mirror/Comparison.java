@@ -112,9 +112,11 @@ final class Comparison {
         .thenApply(_ -> found.stream().filter(Difference::isFinal).toList());
   }
 
+  /** A promoted topic may be of an earlier link with this name. */
   private List<MirrorTopic> chosen(MirrorState... states) {
+    Predicate<String> isSelected = link.chosenTopics();
     return local.mirrors(link.name(), states).stream()
-        .filter(it -> isChosen.test(it.name()))
+        .filter(it -> isChosen.test(it.name()) && (!it.isPromoted() || isSelected.test(it.name())))
         .toList();
   }
 
@@ -220,10 +222,7 @@ final class Comparison {
       var both =
           new Logs(here.getOrDefault(name, LogRange.EMPTY), start, end, copiedEnd(topic, name));
       logs.put(name, both);
-      if (both.isFinal()) {
-        continue;
-      }
-      if (both.here.end() < firstEnd || both.here.end() > end) {
+      if (!both.isFinal() && (both.here.end() < firstEnd || both.here.end() > end)) {
         note(
             Severity.PASSING,
             name,
@@ -268,7 +267,7 @@ final class Comparison {
     note(
         Severity.LASTING,
         name,
-        "the offsets %d to %d are stranded at the source: they were not copied before the promotion"
+        "the offsets %d to %d are stranded at the source: they were not copied before the promotion, and only --failback follows them"
             .formatted(Math.max(both.copiedEnd, both.sourceStart), both.sourceEnd - 1));
   }
 

@@ -13,6 +13,7 @@ import io.barnabas.broker.group.EndOffsets;
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
+import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -62,6 +63,7 @@ final class Destination {
   /** A commit or a comparison may take long, and a failover must not wait behind it. */
   private final OtherBrokers coordinators;
 
+  private final ShareStateAdmin shareStates;
   private final boolean enforcesAcls;
   private final Map<String, List<MirrorTopic>> mirrors = new HashMap<>();
   private boolean isClosed;
@@ -70,7 +72,9 @@ final class Destination {
       BrokerConfig config,
       ClusterMember member,
       NodeTransports network,
-      HostedCoordinators<GroupCoordinator> groups) {
+      HostedCoordinators<GroupCoordinator> groups,
+      ShareStateAdmin shareStates) {
+    this.shareStates = shareStates;
     this.config = config;
     this.member = member;
     this.groups = groups;
@@ -83,6 +87,10 @@ final class Destination {
 
   Shard home() {
     return member.home();
+  }
+
+  ShareStateAdmin shareStates() {
+    return shareStates;
   }
 
   long nowMs() {

@@ -8,8 +8,8 @@ import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.broker.share.HostedShares;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -52,6 +52,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
   private final ClusterMember member;
   private final NodeTransports network;
   private final GroupRewinds rewinds;
+  private final HostedShares shares;
   private boolean isRunning;
 
   public Failbacks(
@@ -59,11 +60,12 @@ public final class Failbacks implements MirrorRequests.Cuts {
       ClusterMember member,
       NodeTransports network,
       HostedCoordinators<GroupCoordinator> groups,
-      HostedCoordinators<ShareCoordinator> shares) {
+      HostedShares shares) {
     this.config = config;
     this.member = member;
     this.network = network;
-    this.rewinds = new GroupRewinds(config.nodeId(), member, groups, shares);
+    this.rewinds = new GroupRewinds(config.nodeId(), member, groups, shares.coordinators());
+    this.shares = shares;
   }
 
   @Override
@@ -96,7 +98,8 @@ public final class Failbacks implements MirrorRequests.Cuts {
   private final class Run {
     private final MirrorLink link;
     private final SourceCluster source;
-    private final Destination local = new Destination(config, member, network, rewinds.groups());
+    private final Destination local =
+        new Destination(config, member, network, rewinds.groups(), shares.states(member.home()));
     private final OtherBrokers others =
         new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
 

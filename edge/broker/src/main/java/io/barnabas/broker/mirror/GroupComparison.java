@@ -2,8 +2,11 @@ package io.barnabas.broker.mirror;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.coordinator.share.state.ShareStateSummary;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
@@ -22,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -87,6 +91,7 @@ final class GroupComparison {
     found.keySet().removeIf(isOpen);
     return groups
         .list()
+        .thenCompose(listed -> groups.probeAccess().thenApply(_ -> listed))
         .thenCompose(
             listed -> {
               List<Integer> coordinators = local.groupCoordinators();
@@ -119,7 +124,7 @@ final class GroupComparison {
                     COORDINATORS_AT_ONCE,
                     it ->
                         isOpen.test(it.getKey())
-                            ? compareShareGroup(it.getKey(), it.getValue(), topics)
+                            ? compareShareGroup(it.getKey(), it.getValue())
                             : Stages.done()))
         .thenCompose(_ -> conclude(groups, isOpen, deadlineMs));
   }
@@ -203,7 +208,11 @@ final class GroupComparison {
     Place place = new Place(group.id(), name);
     LongSummaryStatistics range = seen.getOrDefault(place, new LongSummaryStatistics());
     range.accept(theirs);
-    if (ours != null && agree(ours, range, log)) {
+    boolean lacksRecords =
+        theirs >= 0
+            && !log.isFinal()
+            && log.here().start() > Math.max(range.getMax(), log.sourceStart());
+    if (ours != null && !lacksRecords && agree(ours, range, log)) {
       return;
     }
     seen.put(place, range);
@@ -214,6 +223,13 @@ final class GroupComparison {
     if (group.isShareGroup()) {
       severity = Severity.LASTING;
       why = ", where it is a share group. Delete that" + EXCLUDE;
+    } else if (lacksRecords && origin != Origin.CONSUMER) {
+      severity = Severity.LASTING;
+      why =
+          ", where the log starts at %d. Let it read that far at the source%s"
+              .formatted(log.here().start(), EXCLUDE);
+    } else if (theirs < 0 && log.isFinal()) {
+      severity = Severity.REMARK;
     } else if (isFurther && origin == Origin.TOOL) {
       severity = Severity.LASTING;
       why = ", so it would skip records. Reset it here" + EXCLUDE;
@@ -221,8 +237,8 @@ final class GroupComparison {
       severity = Severity.REMARK;
       why = ", as far as its consumers have read";
     } else if (theirs < 0 && origin == Origin.EARLIER) {
-      severity = Severity.REMARK;
-      why = ", from before the mirroring";
+      severity = Severity.LASTING;
+      why = ", from before the mirroring. Delete that offset here" + EXCLUDE;
     }
     String reason =
         "in %s it has %s at the source and %s here%s"
@@ -244,10 +260,7 @@ final class GroupComparison {
   }
 
   /** One that nobody has set up here would begin at the end, and skip what it had not worked. */
-  private CompletionStage<?> compareShareGroup(String group, int broker, Set<String> topics) {
-    if (shareGroupsHere.contains(group)) {
-      return Stages.done();
-    }
+  private CompletionStage<?> compareShareGroup(String group, int broker) {
     Note note = OffsetSync.shareGroup(group);
     Note lacking = new Note(note.kind(), group, note.reason() + EXCLUDE);
     var asked =
@@ -260,14 +273,34 @@ final class GroupComparison {
             ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
             new DescribeShareGroupOffsetsRequest().groups(List.of(asked)),
             DescribeShareGroupOffsetsResponse.class)
-        .thenAccept(
+        .thenCompose(
             response -> {
+              Map<TopicPartition, Long> starts = new LinkedHashMap<>();
               for (var its : response.groups()) {
                 Responses.check(its.errorCode(), "Reading the offsets of " + group);
-                its.topics().stream()
-                    .filter(it -> topics.contains(it.topicName()))
-                    .forEach(it -> add(group, lacking.as(Severity.LASTING, it.topicName())));
+                for (var topic : its.topics()) {
+                  topic
+                      .partitions()
+                      .forEach(
+                          it ->
+                              starts.put(
+                                  new TopicPartition(topic.topicName(), it.partitionIndex()),
+                                  it.startOffset()));
+                }
               }
+              starts.keySet().retainAll(logs.keySet());
+              return Stages.each(
+                  local.home(),
+                  starts.entrySet(),
+                  COORDINATORS_AT_ONCE,
+                  it ->
+                      startsInTime(group, it.getKey(), it.getValue())
+                          .thenAccept(
+                              isInTime -> {
+                                if (!isInTime) {
+                                  add(group, lacking.as(Severity.LASTING, it.getKey().topic()));
+                                }
+                              }));
             })
         .exceptionally(
             recovery(
@@ -278,6 +311,25 @@ final class GroupComparison {
                           Responses.isDenial(failure) ? Severity.LASTING : Severity.PASSING, ""));
                   return null;
                 }));
+  }
+
+  /** After a promotion it has worked on here. */
+  private CompletionStage<Boolean> startsInTime(String group, TopicPartition name, long theirs) {
+    TopicImage topic = local.image().topics().find(name.topic());
+    Comparison.Logs log = Objects.requireNonNull(logs.get(name));
+    if (topic == null || !shareGroupsHere.contains(group)) {
+      return CompletableFuture.completedStage(false);
+    }
+    // One that has no start at the source has fetched nothing there.
+    return local
+        .shareStates()
+        .summarize(new SharePartitionKey(group, topic.id(), name.partition()))
+        .thenApply(ShareStateSummary::startOffset)
+        .thenApply(
+            ours ->
+                theirs < 0
+                    || (ours >= 0
+                        && (log.isFinal() || ours <= Math.max(theirs, log.sourceStart()))));
   }
 
   private void add(String group, Difference difference) {

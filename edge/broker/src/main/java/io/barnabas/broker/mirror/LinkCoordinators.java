@@ -3,6 +3,7 @@ package io.barnabas.broker.mirror;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.share.HostedShares;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
@@ -32,10 +33,12 @@ public final class LinkCoordinators {
       BrokerConfig config,
       ClusterMember member,
       NodeTransports network,
-      HostedCoordinators<GroupCoordinator> groups) {
+      HostedCoordinators<GroupCoordinator> groups,
+      HostedShares shares) {
     this.member = member;
     this.nodeId = config.nodeId();
-    this.destinations = () -> new Destination(config, member, network, groups);
+    this.destinations =
+        () -> new Destination(config, member, network, groups, shares.states(member.home()));
   }
 
   /** To be called when the broker is in service. */

@@ -3,6 +3,7 @@ package io.barnabas.broker.mirror;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.message.FetchRequest;
@@ -213,9 +214,17 @@ final class RecordComparison {
       }
       Responses.check(data.errorCode(), "Fetching " + name + " from the source");
       ByteBuffer theirs = FetchedBatches.whole(data);
+      // Behind a promotion's end this cluster has its own records, so only a match shows a copy.
+      boolean needsMatch =
+          MirrorTopic.of(local.image(), name.topic())
+              .filter(
+                  it ->
+                      it.isPromoted()
+                          && span.fromOffset() >= it.partition(name.partition()).end().offset())
+              .isPresent();
       return theirs.hasRemaining()
           ? local
-              .askLeader(name, leader -> compare(leader, span, theirs))
+              .askLeader(name, leader -> compare(leader, span, theirs, needsMatch))
               .thenAccept(it -> onCompared(span, it))
           : Stages.done();
     }
@@ -237,7 +246,7 @@ final class RecordComparison {
 
   /** On the partition's shard. */
   private static CompletionStage<BatchComparison.Result> compare(
-      PartitionLeader leader, OffsetSpan span, ByteBuffer theirs) {
+      PartitionLeader leader, OffsetSpan span, ByteBuffer theirs, boolean needsMatch) {
     PartitionLog log = leader.log();
     if (span.fromOffset() < leader.whole().startOffset()) {
       return CompletableFuture.completedStage(
@@ -248,6 +257,8 @@ final class RecordComparison {
         .read(span.fromOffset(), theirs.remaining(), Reading.AS_STORED, log.highWatermark())
         .thenCompose(log::bytesOf)
         .thenApply(
-            ours -> new BatchComparison(span, log.config().retention().compact()).of(theirs, ours));
+            ours ->
+                new BatchComparison(span, !needsMatch && log.config().retention().compact())
+                    .of(theirs, ours));
   }
 }

@@ -7,6 +7,8 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.DescribeGroupsRequest;
+import io.barnabas.protocol.message.DescribeGroupsResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.ListGroupsRequest;
@@ -49,6 +51,7 @@ final class SourceGroups {
   private final Map<String, Note> denied = new TreeMap<>();
   private final List<Note> pending = new ArrayList<>();
   private int requests;
+  private boolean hasSeenGroups;
 
   record Offset(
       String topic, int partition, long offset, @Nullable String metadata, short errorCode) {}
@@ -93,6 +96,31 @@ final class SourceGroups {
     return Stages.all(source.brokers(), broker -> list(broker, lists)).thenApply(_ -> listed);
   }
 
+  /** A source lists no group to a user who may describe none, and does not say so. */
+  CompletionStage<Void> probeAccess() {
+    if (!filter.hasWildcards() || hasSeenGroups || !filter.literals().isEmpty()) {
+      return Stages.done();
+    }
+    var request = new DescribeGroupsRequest().groups(List.of("barnabas-mirror-probe"));
+    return guarded(
+        source
+            .ask(SourceCluster.ANY, ApiKey.DESCRIBE_GROUPS, request, DescribeGroupsResponse.class)
+            .thenAccept(
+                response -> {
+                  if (response.groups().stream()
+                      .anyMatch(it -> Responses.isDenial(Responses.error(it.errorCode())))) {
+                    denied.put(
+                        "*",
+                        new Note(
+                            "groups",
+                            "*",
+                            "the link's user may describe none. Grant Describe on them, name them in "
+                                + LinkSettings.GROUPS_INCLUDE
+                                + ", or set that to the empty value"));
+                  }
+                }));
+  }
+
   /** Only a listing tells of share groups, so it is tried for names too. */
   private CompletionStage<Void> list(int broker, boolean isNeeded) {
     return source
@@ -121,6 +149,7 @@ final class SourceGroups {
   /** While its coordinator moves, a group is listed twice or not at all. */
   private void onListed(int broker, ListedGroup found) {
     String group = found.groupId();
+    hasSeenGroups = true;
     if (!filter.test(group)) {
       return;
     }

@@ -7,6 +7,7 @@ import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.partition.ShardQuestion;
+import io.barnabas.broker.share.HostedShares;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -29,7 +30,10 @@ public final class Verifications implements MirrorRequests.Answers {
   private static final int MAX_AT_ONCE = 8;
 
   /** Two rounds of a link on its defaults. */
-  private static final long PATIENCE_MS = 12_000;
+  private static final long MIN_PATIENCE_MS = 12_000;
+
+  /** A comparison may wait twice, and the tool waits nine minutes for it. */
+  private static final long MAX_PATIENCE_MS = 180_000;
 
   private final ClusterMember member;
   private final HostedCoordinators<GroupCoordinator> groups;
@@ -40,10 +44,12 @@ public final class Verifications implements MirrorRequests.Answers {
       BrokerConfig config,
       ClusterMember member,
       NodeTransports network,
-      HostedCoordinators<GroupCoordinator> groups) {
+      HostedCoordinators<GroupCoordinator> groups,
+      HostedShares shares) {
     this.member = member;
     this.groups = groups;
-    this.destinations = () -> new Destination(config, member, network, groups);
+    this.destinations =
+        () -> new Destination(config, member, network, groups, shares.states(member.home()));
   }
 
   @Override
@@ -60,7 +66,13 @@ public final class Verifications implements MirrorRequests.Answers {
               null,
               (found, local, source) ->
                   new Comparison(found, local, source, choice(it))
-                      .run(it.waits() ? PATIENCE_MS : 0));
+                      .run(
+                          it.waits()
+                              ? Math.clamp(
+                                  2L * found.syncIntervalMs() + 2_000,
+                                  MIN_PATIENCE_MS,
+                                  MAX_PATIENCE_MS)
+                              : 0));
       case MirrorQuestion.CompareRecords it ->
           look(
               asker,

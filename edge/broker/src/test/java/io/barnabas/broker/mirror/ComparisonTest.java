@@ -3,11 +3,16 @@ package io.barnabas.broker.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
+import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsResponse;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
-import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
-import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Action;
@@ -111,9 +116,14 @@ class ComparisonTest {
     both.awaitPromoted("orders");
   }
 
-  @Test
-  void aHigherOffsetThatNoConsumerCommittedHereHoldsTheCutover() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aHigherOffsetThatNoConsumerCommittedHereHoldsTheCutover(boolean hadMembers) {
     start(Map.of());
+    if (hadMembers) {
+      both.join("g", "elsewhere");
+      both.leave("g");
+    }
     var reset = both.commitOf("g", "orders", 100);
     reset.topics().getFirst().partitions().getFirst().committedLeaderEpoch(-1);
     assertThat(LinkedClusters.error(both.coordinator(both.destination, "g").ask(8, reset)))
@@ -125,17 +135,108 @@ class ComparisonTest {
   }
 
   @Test
+  void aConsumerThatFoundNoCopyAndBeganAtTheEndHoldsTheCutover() {
+    start(Map.of());
+    both.join("early", "orders");
+    both.commit(both.source, "early", "orders", 10);
+    both.settle();
+    both.leave("early");
+    both.commit(both.destination, "early", "orders", 99);
+    both.commit(both.destination, "early", "orders", 100);
+    both.restartCoordinator();
+
+    assertHeld("offset 10 at the source and offset 100 here, so it would skip records");
+
+    both.commit(both.destination, "early", "orders", 0);
+    both.awaitPromoted("orders");
+    assertThat(both.offset("early", "orders")).isEqualTo(10);
+  }
+
+  @Test
+  void aMirrorDeletesOnlyWhatItsSourceHasDeletedUntilThePromotion() {
+    both = new LinkedClusters(Map.of(), Map.of("log.retention.check.interval.ms", "1000"));
+    both.create("orders", 100);
+    both.configure("orders", "retention.bytes", "1");
+    both.link(".*");
+    both.killSource();
+    both.passMs(5_000);
+    assertThat(startHere()).isZero();
+
+    both.change(Action.FAILOVER);
+    both.awaitPromoted("orders");
+    new Topics(both.destination).produce("orders", 0, Topics.batch(3));
+    both.cluster.await(() -> startHere() > 0);
+  }
+
+  private long startHere() {
+    var partition = new ListOffsetsRequest.ListOffsetsPartition().timestamp(-2);
+    var topic =
+        new ListOffsetsRequest.ListOffsetsTopic().name("orders").partitions(List.of(partition));
+    int leader = both.mirror("orders").topic().partitions().getFirst().leader();
+    ListOffsetsResponse response =
+        both.cluster
+            .connect(leader)
+            .ask(5, new ListOffsetsRequest().replicaId(-1).topics(List.of(topic)));
+    return response.topics().getFirst().partitions().getFirst().offset();
+  }
+
+  @Test
+  void aUserWhoMayDescribeNoGroupHoldsTheCutover() {
+    both = new LinkedClusters(LinkedClusters.AUTHORIZER, Map.of());
+    both.create("orders", 100);
+    both.commit(both.source, "g", "orders", 10);
+    both.addAcls(
+        both.source, "DENY User:* DESCRIBE GROUP *", "DENY User:* DESCRIBE CLUSTER kafka-cluster");
+    both.link(".*");
+
+    assertHeld("may describe none");
+
+    both.command(new MirrorCommand.Alter(Map.of("mirror.groups.include", ""), List.of()));
+    both.awaitPromoted("orders");
+  }
+
+  @Test
+  void aTopicThatAnEarlierLinkOfTheNamePromotedIsNotCompared() {
+    start(Map.of());
+    cutOver();
+    both.deleteGroup(both.source, "g");
+    assertThat(both.differences()).singleElement().asString().startsWith("REMARK group g");
+    both.command(new MirrorCommand.Delete());
+    both.produce("orders", 1);
+    both.create("next", 1);
+    both.link("next");
+
+    assertThat(both.differences()).isEmpty();
+  }
+
+  @Test
   void aShareGroupThatIsNotSetUpHereHoldsTheCutover() {
     start(Map.of());
-    var join =
-        new ShareGroupHeartbeatRequest()
-            .groupId("queue")
-            .memberId("m")
-            .subscribedTopicNames(List.of("orders"));
-    both.cluster.await(
-        () -> both.source.<ShareGroupHeartbeatResponse>ask(1, join).errorCode() == 0);
+    both.create("other", 1);
+    setShareStart(both.source, "orders", 20);
 
     assertHeld("share group queue");
+
+    // Neither does a group of that name here do, unless it begins early enough in this topic.
+    setShareStart(both.destination, "other", 0);
+    assertThat(both.differences()).anyMatch(it -> it.contains("share group queue"));
+    setShareStart(both.destination, "orders", 21);
+    assertThat(both.differences()).anyMatch(it -> it.contains("share group queue"));
+    setShareStart(both.destination, "orders", 20);
+    both.awaitPromoted("orders");
+  }
+
+  private void setShareStart(WireClient side, String topic, long offset) {
+    var partition = new AlterShareGroupOffsetsRequestPartition().startOffset(offset);
+    var its =
+        new AlterShareGroupOffsetsRequestTopic().topicName(topic).partitions(List.of(partition));
+    var request = new AlterShareGroupOffsetsRequest().groupId("queue").topics(List.of(its));
+    both.cluster.await(
+        () -> {
+          AlterShareGroupOffsetsResponse response = both.coordinator(side, "queue").ask(0, request);
+          return response.errorCode() == 0
+              && response.responses().getFirst().partitions().getFirst().errorCode() == 0;
+        });
   }
 
   @Test

@@ -217,6 +217,15 @@ final class LinkedClusters {
                 == 0);
   }
 
+  void leave(String group) {
+    var leave = new ConsumerGroupHeartbeatRequest().groupId(group).memberId("m").memberEpoch(-1);
+    assertThat(
+            coordinator(destination, group)
+                .<ConsumerGroupHeartbeatResponse>ask(1, leave)
+                .errorCode())
+        .isZero();
+  }
+
   void deleteGroup(WireClient side, String group) {
     DeleteGroupsResponse response =
         coordinator(side, group).ask(2, new DeleteGroupsRequest().groupsNames(List.of(group)));

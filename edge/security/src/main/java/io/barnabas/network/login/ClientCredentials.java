@@ -39,7 +39,7 @@ public final class ClientCredentials {
       case "OAUTHBEARER" -> new TokenEndpoint(entry.options(), settings);
       default ->
           throw new InvalidLoginException(
-              "The SASL mechanism %s is not there; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI"
+              "The SASL mechanism %s is not there; use SCRAM-SHA-256, SCRAM-SHA-512, PLAIN, OAUTHBEARER or GSSAPI. A plugin's mechanism needs sasl.client.callback.handler.class"
                   .formatted(mechanism));
     };
   }

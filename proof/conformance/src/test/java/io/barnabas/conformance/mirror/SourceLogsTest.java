@@ -2,6 +2,7 @@ package io.barnabas.conformance.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
 import java.io.IOException;
@@ -225,6 +226,57 @@ class SourceLogsTest {
 
       link.run("--cutover --timeout 120");
       assertThat(target.topic("orders").values()).hasSize(250);
+    }
+  }
+
+  @Test
+  void ourToolsWorkWithAnOldKafka() throws Exception {
+    try (Site source = kafka("2.1")) {
+      source.create("orders", 1).write("first");
+
+      assertThat(
+              tool(
+                  source,
+                  "console-consumer.sh --topic orders --group g --from-beginning --max-messages 1"))
+          .contains("first");
+      assertThat(tool(source, "consumer-groups.sh --describe --group g")).contains("orders");
+      assertThat(tool(source, "topics.sh --describe --topic orders")).contains("PartitionCount: 1");
+      tool(source, "topics.sh --delete --topic orders");
+      source.await(
+          () -> assertThat(source.admin().listTopics().names().get()).doesNotContain("orders"));
+    }
+  }
+
+  private static String tool(Site site, String call) throws IOException {
+    String line = "../../bin/kafka-" + call + " --bootstrap-server " + site.servers();
+    Command run = Command.run("", List.of(line.split(" ")));
+    assertThat(run.exitCode()).as("%s", run).isZero();
+    return run.output();
+  }
+
+  @Test
+  void strandedRecordsStayNamedWhenCompactionHasRemovedOursAtTheirOffsets() throws Exception {
+    try (Site source = kafka("4.4");
+        var there = source.producer(Map.of());
+        var here = target.producer(Map.of())) {
+      var settings =
+          Map.of(
+              "cleanup.policy", "compact", "segment.ms", "1", "min.cleanable.dirty.ratio", "0.01");
+      source.create("table", 1, settings);
+      var update = new ProducerRecord<>("table", "key", "value");
+      there.send(update).get();
+      Link link = Link.create(source, target, "table");
+      link.run("--cutover");
+      for (int i = 0; i < 5; i++) {
+        there.send(update).get();
+      }
+      target.await(
+          () -> {
+            here.send(update).get();
+            assertThat(target.topic("table").read().getFirst().offset()).isGreaterThan(10);
+          });
+
+      assertThat(link.fail("--verify")).contains("offsets 1 to 5 are stranded");
     }
   }
 

@@ -32,10 +32,21 @@ record BadDay(Scene scene, Storms storms, Link link) {
       case UNCLEAN_ELECTION -> electUncleanly(startFollower);
       case RECREATED_TOPIC -> recreateTopic();
     }
+    // A leader that doubts its disk compares logs with the other replica, and may hand back.
+    boolean isRepaired = link.source().endOffset(PARTITION) >= copied.size();
     link.source().write(PARTITION, scene.chance().nextInt(8));
     storms.begin();
     scene.pass(500);
     reconnect.run();
+    if (!isRepaired) {
+      recover(copied);
+    }
+    link.source().write(PARTITION, scene.chance().nextInt(3));
+    link.awaitCopied(PARTITION);
+    sites.forEach(Site::endCut);
+  }
+
+  private void recover(List<StoredLog.Stored> copied) {
     requireFailed(copied);
     storms.begin();
     storms.awaitCalm();
@@ -43,9 +54,6 @@ record BadDay(Scene scene, Storms storms, Link link) {
     storms.begin();
     storms.ambush(link.target().site(), () -> link.noted(PARTITION).cut().offset() == 0);
     link.recover(PARTITION);
-    link.source().write(PARTITION, scene.chance().nextInt(3));
-    link.awaitCopied(PARTITION);
-    sites.forEach(Site::endCut);
   }
 
   private void createTopic() {

@@ -3,6 +3,7 @@ package io.barnabas.coordinator.group.offset;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.protocol.coordinator.LegacyOffsetCommitValue;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
+import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
 
 /**
@@ -11,8 +12,8 @@ import io.barnabas.protocol.primitive.Uuid;
  * @param offset of the record to go on with; a negative one is kept as Kafka keeps it, and reads as
  *     none
  * @param leaderEpoch of the last record that was read, -1 if the client did not tell
- * @param expireTimestampMs when a client of old set the end itself, else {@link #NO_EXPIRY} or
- *     {@link #COPY}
+ * @param expireTimestampMs when a client of old set the end itself, else {@link #NO_EXPIRY}, {@link
+ *     #COPY} or {@link #JUMP}
  * @param topicId zero where an earlier release, or Kafka, was told the topic's name only
  */
 record CommittedOffset(
@@ -28,19 +29,25 @@ record CommittedOffset(
   /** A mirror link has copied it. A component of its own would add a sixth to each offset. */
   static final long COPY = -2;
 
+  /** In a mirror topic, it has got further than a consumer has read. */
+  static final long JUMP = -3;
+
+  static final int JUMP_TAG = 10_001;
+
   /** Marks a copy's record. It is far above what Kafka will number. */
   static final int COPY_TAG = 10_000;
 
   static CommittedOffset of(OffsetCommitValue value) {
-    boolean isCopy =
-        !value.unknownTaggedFields().isEmpty()
-            && value.unknownTaggedFields().stream().anyMatch(it -> it.tag() == COPY_TAG);
+    long expiry = value.expireTimestamp();
+    for (RawTaggedField it : value.unknownTaggedFields()) {
+      expiry = it.tag() == COPY_TAG ? COPY : it.tag() == JUMP_TAG ? JUMP : expiry;
+    }
     return new CommittedOffset(
         value.offset(),
         value.leaderEpoch(),
         value.metadata(),
         value.commitTimestamp(),
-        isCopy ? COPY : value.expireTimestamp(),
+        expiry,
         value.topicId());
   }
 
@@ -51,7 +58,7 @@ record CommittedOffset(
   }
 
   boolean hasExpiry() {
-    return expireTimestampMs != NO_EXPIRY && expireTimestampMs != COPY;
+    return expireTimestampMs != NO_EXPIRY && expireTimestampMs != COPY && expireTimestampMs != JUMP;
   }
 
   /**

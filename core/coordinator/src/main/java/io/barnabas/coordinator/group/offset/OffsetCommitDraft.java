@@ -29,6 +29,8 @@ final class OffsetCommitDraft {
 
   private final OffsetCommitRequest request;
   private final boolean byTopicId;
+  private final boolean isTransactional;
+  private final CommittedOffsets offsets;
   private final TopicCatalog catalog;
   private final int metadataMaxChars;
   private final long nowMs;
@@ -37,14 +39,15 @@ final class OffsetCommitDraft {
   OffsetCommitDraft(
       OffsetCommitRequest request,
       short apiVersion,
-      TopicCatalog catalog,
-      int metadataMaxChars,
-      long nowMs) {
+      boolean isTransactional,
+      OffsetCommits commits) {
     this.request = request;
     this.byTopicId = apiVersion >= FIRST_VERSION_WITH_TOPIC_IDS;
-    this.catalog = catalog;
-    this.metadataMaxChars = metadataMaxChars;
-    this.nowMs = nowMs;
+    this.isTransactional = isTransactional;
+    this.offsets = commits.offsets();
+    this.catalog = commits.topics().get();
+    this.metadataMaxChars = commits.config().metadataMaxChars();
+    this.nowMs = commits.context().clock().wallMs();
   }
 
   /**
@@ -119,10 +122,28 @@ final class OffsetCommitDraft {
             partition.committedLeaderEpoch(),
             metadata == null ? "" : metadata,
             commitTimestampMs(partition),
-            expireTimestampMs(),
+            isJump(topic, partition) ? CommittedOffset.JUMP : expireTimestampMs(),
             topic.id());
     return OffsetRecords.commit(
         request.groupId(), topic.name(), partition.partitionIndex(), offset);
+  }
+
+  /** A consumer that found no offset may have begun at the end, and a tool has read nothing. */
+  private boolean isJump(Topic topic, OffsetCommitRequestPartition partition) {
+    TopicCatalog.Mirror mirror = topic.mirror();
+    if (mirror == null || !mirror.isFollowing()) {
+      return false;
+    }
+    GroupOffsets held = offsets.find(request.groupId());
+    CommittedOffset before =
+        held == null ? null : held.find(topic.name(), partition.partitionIndex());
+    if (before == null || before.offset() < 0 || !before.mayBeOf(topic.id())) {
+      return partition.committedOffset() > 0;
+    }
+    boolean isByConsumer =
+        isTransactional || !request.memberId().isEmpty() || partition.committedLeaderEpoch() >= 0;
+    return before.expireTimestampMs() == CommittedOffset.JUMP
+        || (!isByConsumer && partition.committedOffset() > before.offset());
   }
 
   private long commitTimestampMs(OffsetCommitRequestPartition partition) {

@@ -34,9 +34,7 @@ record OffsetCommits(
    */
   Decision<OffsetCommitResponse> decide(
       OffsetCommitRequest request, short apiVersion, boolean transactional) {
-    OffsetCommitDraft draft =
-        new OffsetCommitDraft(
-            request, apiVersion, topics.get(), config.metadataMaxChars(), context.clock().wallMs());
+    OffsetCommitDraft draft = new OffsetCommitDraft(request, apiVersion, transactional, this);
     try {
       Decision<OffsetCommitResponse> decision =
           draft.decide(check(request, apiVersion, transactional));

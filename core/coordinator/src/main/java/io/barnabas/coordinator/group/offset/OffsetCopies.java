@@ -207,18 +207,17 @@ public final class OffsetCopies {
                   its.topic(),
                   its.partitions().partitionAt(place),
                   one.offset(),
-                  originOf(groupId, one, mirror)));
+                  originOf(one, mirror)));
         }
       }
     }
     return held;
   }
 
-  private Origin originOf(String groupId, CommittedOffset offset, Mirror mirror) {
+  private static Origin originOf(CommittedOffset offset, Mirror mirror) {
     if (!offset.isLocalIn(mirror)) {
       return offset.isCopyIn(mirror) ? Origin.LINK : Origin.EARLIER;
     }
-    boolean hadMembers = groups.groups().find(groupId) != null;
-    return hadMembers || offset.leaderEpoch() >= 0 ? Origin.CONSUMER : Origin.TOOL;
+    return offset.expireTimestampMs() == CommittedOffset.JUMP ? Origin.TOOL : Origin.CONSUMER;
   }
 }

@@ -23,9 +23,10 @@ final class OffsetRecords {
             .metadata(offset.metadata())
             .commitTimestamp(offset.commitTimestampMs())
             .topicId(offset.topicId());
-    if (offset.expireTimestampMs() == CommittedOffset.COPY) {
-      value.unknownTaggedFields(
-          List.of(new RawTaggedField(CommittedOffset.COPY_TAG, MessageReader.NO_BYTES)));
+    boolean isCopy = offset.expireTimestampMs() == CommittedOffset.COPY;
+    if (isCopy || offset.expireTimestampMs() == CommittedOffset.JUMP) {
+      int tag = isCopy ? CommittedOffset.COPY_TAG : CommittedOffset.JUMP_TAG;
+      value.unknownTaggedFields(List.of(new RawTaggedField(tag, MessageReader.NO_BYTES)));
     } else {
       value.expireTimestamp(offset.expireTimestampMs());
     }

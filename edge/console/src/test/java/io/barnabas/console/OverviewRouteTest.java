@@ -1,4 +1,4 @@
-package io.barnabas.console.overview;
+package io.barnabas.console;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 
 class OverviewRouteTest {
   private static OverviewRoute.Misplaced misplaced(List<List<Integer>> replicas) {

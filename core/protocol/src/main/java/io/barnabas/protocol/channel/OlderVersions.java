@@ -1,0 +1,26 @@
+package io.barnabas.protocol.channel;
+
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.DeleteTopicsRequest;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.OffsetFetchRequest;
+
+/** Leaves out what a request asks for only where the broker has it, as Kafka's clients do. */
+final class OlderVersions {
+  private OlderVersions() {}
+
+  /** The request itself stays as it is: its next try may reach a newer broker. */
+  static Message fit(Message request, short version) {
+    return switch (request) {
+      case OffsetFetchRequest it when it.requireStable() && version < 7 ->
+          new OffsetFetchRequest().groupId(it.groupId()).topics(it.topics());
+      case DeleteTopicsRequest it when version < 6 && !it.topicNames().isEmpty() ->
+          new DeleteTopicsRequest().topicNames(it.topicNames()).timeoutMs(it.timeoutMs());
+      case DescribeConfigsRequest it when version < 3 ->
+          new DescribeConfigsRequest()
+              .resources(it.resources())
+              .includeSynonyms(it.includeSynonyms() && version >= 1);
+      default -> request;
+    };
+  }
+}
