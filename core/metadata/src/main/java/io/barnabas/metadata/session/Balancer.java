@@ -128,6 +128,7 @@ public final class Balancer {
   }
 
   /** Completes with whether the next step is due soon. */
+  @SuppressWarnings("ReferenceEquality") // images share what has not changed
   private CompletionStage<Boolean> step() {
     ClusterImage image = controller.image();
     boolean isAsAtRest =

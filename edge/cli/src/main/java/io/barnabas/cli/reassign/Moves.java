@@ -165,7 +165,7 @@ final class Moves {
   }
 
   void verify(Plan plan, boolean preservesThrottles) {
-    SortedMap<TopicPartition, PartitionMove> ongoing = admin.ongoing();
+    Map<TopicPartition, PartitionMove> ongoing = admin.ongoing();
     Map<TopicPartition, List<Integer>> current = described(plan.replicas().keySet());
     out.println("Status of partition reassignment:");
     plan.replicas()
