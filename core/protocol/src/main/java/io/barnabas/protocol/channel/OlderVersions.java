@@ -3,13 +3,14 @@ package io.barnabas.protocol.channel;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 
 /** Leaves out what a request asks for only where the broker has it, as Kafka's clients do. */
 final class OlderVersions {
   private OlderVersions() {}
 
-  /** The request itself stays as it is: its next try may reach a newer broker. */
+  /** Returns a copy where the request's next try may reach a newer broker. */
   static Message fit(Message request, short version) {
     return switch (request) {
       case OffsetFetchRequest it when it.requireStable() && version < 7 ->
@@ -20,7 +21,14 @@ final class OlderVersions {
           new DescribeConfigsRequest()
               .resources(it.resources())
               .includeSynonyms(it.includeSynonyms() && version >= 1);
+      case FetchRequest it when version < 12 -> withoutLastEpochs(it);
       default -> request;
     };
+  }
+
+  /** A Fetch is made for one broker, and anew for each try. */
+  private static FetchRequest withoutLastEpochs(FetchRequest request) {
+    request.topics().forEach(topic -> topic.partitions().forEach(it -> it.lastFetchedEpoch(-1)));
+    return request;
   }
 }

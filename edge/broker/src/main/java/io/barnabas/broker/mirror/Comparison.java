@@ -2,6 +2,7 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
@@ -68,16 +69,37 @@ final class Comparison {
   }
 
   /**
-   * @param patienceMs for the logs to reach what the source had at first, and again for the groups
+   * @param patienceMs for new mirrors, for the logs to reach what the source had at first, and for
+   *     the groups
    */
   CompletionStage<MirrorAnswer.Compared> run(long patienceMs) {
+    return awaitMirrors(local.nowMs() + patienceMs).thenCompose(_ -> compare(patienceMs));
+  }
+
+  private CompletionStage<Void> awaitMirrors(long deadlineMs) {
+    ClusterImage image = local.image();
+    return new Selection(link)
+        .missing(source, local)
+        .thenCompose(
+            all -> {
+              List<Difference> missing =
+                  all.stream().filter(it -> isChosen.test(it.topic())).toList();
+              if (local.nowMs() >= deadlineMs
+                  || missing.stream().noneMatch(it -> it.severity() == Severity.PASSING)) {
+                found.addAll(missing);
+                return Stages.done();
+              }
+              return Stages.after(local.home(), POLL_MS)
+                  .thenRun(() -> local.onImage(image, local.image()))
+                  .thenCompose(_ -> awaitMirrors(deadlineMs));
+            });
+  }
+
+  private CompletionStage<MirrorAnswer.Compared> compare(long patienceMs) {
     List<MirrorTopic> topics = chosen(MirrorState.values());
     long waitMs = topics.stream().anyMatch(Comparison::isFollowing) ? patienceMs : 0;
     var groups = new GroupComparison(link, local, source, logs);
-    return new Selection(link)
-        .missing(source, local)
-        .thenAccept(it -> it.stream().filter(one -> isChosen.test(one.topic())).forEach(found::add))
-        .thenCompose(_ -> compareEnds(topics, local.nowMs() + waitMs))
+    return compareEnds(topics, local.nowMs() + waitMs)
         .thenCompose(_ -> compareLastBatches())
         .thenCompose(_ -> groups.run(local.nowMs() + waitMs))
         .thenApply(

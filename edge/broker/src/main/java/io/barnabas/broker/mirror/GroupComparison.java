@@ -232,7 +232,9 @@ final class GroupComparison {
       severity = Severity.REMARK;
     } else if (isFurther && origin == Origin.TOOL) {
       severity = Severity.LASTING;
-      why = ", so it would skip records. Reset it here" + EXCLUDE;
+      why =
+          ", so it may skip records. Stop its members and reset it here until --verify passes"
+              + EXCLUDE;
     } else if (isFurther && origin == Origin.CONSUMER) {
       severity = Severity.REMARK;
       why = ", as far as its consumers have read";
@@ -293,14 +295,7 @@ final class GroupComparison {
                   local.home(),
                   starts.entrySet(),
                   COORDINATORS_AT_ONCE,
-                  it ->
-                      startsInTime(group, it.getKey(), it.getValue())
-                          .thenAccept(
-                              isInTime -> {
-                                if (!isInTime) {
-                                  add(group, lacking.as(Severity.LASTING, it.getKey().topic()));
-                                }
-                              }));
+                  it -> compareShareStart(group, it.getKey(), it.getValue()));
             })
         .exceptionally(
             recovery(
@@ -313,23 +308,29 @@ final class GroupComparison {
                 }));
   }
 
-  /** After a promotion it has worked on here. */
-  private CompletionStage<Boolean> startsInTime(String group, TopicPartition name, long theirs) {
+  /** After a promotion it has worked on here. Without a start at the source it has read nothing. */
+  private CompletionStage<Void> compareShareStart(String group, TopicPartition name, long theirs) {
     TopicImage topic = local.image().topics().find(name.topic());
     Comparison.Logs log = Objects.requireNonNull(logs.get(name));
-    if (topic == null || !shareGroupsHere.contains(group)) {
-      return CompletableFuture.completedStage(false);
-    }
-    // One that has no start at the source has fetched nothing there.
-    return local
-        .shareStates()
-        .summarize(new SharePartitionKey(group, topic.id(), name.partition()))
-        .thenApply(ShareStateSummary::startOffset)
-        .thenApply(
-            ours ->
-                theirs < 0
-                    || (ours >= 0
-                        && (log.isFinal() || ours <= Math.max(theirs, log.sourceStart()))));
+    boolean isHere = topic != null && shareGroupsHere.contains(group);
+    CompletionStage<Long> start =
+        topic != null && isHere
+            ? local
+                .shareStates()
+                .summarize(new SharePartitionKey(group, topic.id(), name.partition()))
+                .thenApply(ShareStateSummary::startOffset)
+            : CompletableFuture.completedStage(-1L);
+    return start.thenAccept(
+        ours -> {
+          boolean isInTime =
+              ours >= 0 && (log.isFinal() || ours <= Math.max(theirs, log.sourceStart()));
+          if (!isInTime && (theirs >= 0 || !isHere)) {
+            String reason =
+                "in %s it begins at %s at the source and at %s here. Reset it here before its members start%s"
+                    .formatted(name, shown(theirs), shown(ours), EXCLUDE);
+            add(group, new Note("share group", group, reason).as(Severity.LASTING, name.topic()));
+          }
+        });
   }
 
   private void add(String group, Difference difference) {

@@ -114,7 +114,7 @@ final class SourceGroups {
                         new Note(
                             "groups",
                             "*",
-                            "the link's user may describe none. Grant Describe on them, name them in "
+                            "the source lists none, and hides some or all from the link's user. Grant Describe on them, name them in "
                                 + LinkSettings.GROUPS_INCLUDE
                                 + ", or set that to the empty value"));
                   }

@@ -32,8 +32,8 @@ public final class Verifications implements MirrorRequests.Answers {
   /** Two rounds of a link on its defaults. */
   private static final long MIN_PATIENCE_MS = 12_000;
 
-  /** A comparison may wait twice, and the tool waits nine minutes for it. */
-  private static final long MAX_PATIENCE_MS = 180_000;
+  /** A comparison may wait three times, and the tool waits nine minutes for it. */
+  private static final long MAX_PATIENCE_MS = 150_000;
 
   private final ClusterMember member;
   private final HostedCoordinators<GroupCoordinator> groups;

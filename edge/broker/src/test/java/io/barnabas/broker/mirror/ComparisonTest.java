@@ -129,7 +129,7 @@ class ComparisonTest {
     assertThat(LinkedClusters.error(both.coordinator(both.destination, "g").ask(8, reset)))
         .isEqualTo(ErrorCode.NONE);
 
-    assertHeld("so it would skip records");
+    assertHeld("so it may skip records");
 
     assertThat(both.report().alerts()).hasSize(1);
   }
@@ -145,11 +145,33 @@ class ComparisonTest {
     both.commit(both.destination, "early", "orders", 100);
     both.restartCoordinator();
 
-    assertHeld("offset 10 at the source and offset 100 here, so it would skip records");
+    assertHeld("offset 10 at the source and offset 100 here, so it may skip records");
 
     both.commit(both.destination, "early", "orders", 0);
     both.awaitPromoted("orders");
     assertThat(both.offset("early", "orders")).isEqualTo(10);
+  }
+
+  @Test
+  void aCopyThatArrivesBehindAConsumersStartDoesNotVouchForIt() {
+    start(Map.of());
+    assertThat(both.offset("early", "orders")).isEqualTo(-1);
+    both.commit(both.source, "early", "orders", 30);
+    both.settle();
+    both.commit(both.destination, "early", "orders", 100);
+
+    assertHeld("offset 30 at the source and offset 100 here, so it may skip records");
+  }
+
+  @Test
+  void aComparisonWaitsForTheMirrorOfANewTopic() {
+    start(Map.of(), "mirror.sync.interval.ms=20000");
+    both.create("fresh", 3);
+
+    var waiting = new MirrorQuestion.Compare(List.of(".*"), List.of(), true);
+    MirrorAnswer.Compared found = both.ask(waiting, MirrorAnswer.Compared.class);
+    assertThat(found.differences()).isEmpty();
+    assertThat(found.topics()).isEqualTo(2);
   }
 
   @Test
@@ -189,7 +211,7 @@ class ComparisonTest {
         both.source, "DENY User:* DESCRIBE GROUP *", "DENY User:* DESCRIBE CLUSTER kafka-cluster");
     both.link(".*");
 
-    assertHeld("may describe none");
+    assertHeld("hides some or all");
 
     both.command(new MirrorCommand.Alter(Map.of("mirror.groups.include", ""), List.of()));
     both.awaitPromoted("orders");

@@ -104,8 +104,8 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
   }
 
   void recover(TopicChoice choice) {
-    LinkStatus before = choice.of(admin.status(link));
-    List<String> failed = before.names(TopicStatus::hasFailed);
+    LinkStatus before = admin.status(link);
+    List<String> failed = choice.of(before).names(TopicStatus::hasFailed);
     if (failed.isEmpty()) {
       out.println("No partition reports a failure.");
     } else {

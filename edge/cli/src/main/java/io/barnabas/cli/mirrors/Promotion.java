@@ -48,6 +48,13 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
               + ". --failover prints its report.");
     }
     new Verification(admin, link, out).afterCutover(choice);
+    if (before.topics().stream().allMatch(TopicStatus::isPromoted)
+        && before.topics().size() == after.topics().size()) {
+      out.println(
+          "This command changed nothing: link "
+              + link
+              + " had promoted these topics in this cluster before.");
+    }
     out.println("Cutover complete. Point the clients of these topics at this cluster.");
   }
 

@@ -56,10 +56,14 @@ final class PointWitness {
     }
   }
 
-  /** A write that arrives a whole window after its successor has expired on its way. */
+  /**
+   * A write has expired on its way if it arrives a whole window after its successor, or behind its
+   * successor and a window after the point that it builds on.
+   */
   private void onArrival(RestorePoint.Name name) {
     arrivalsMs.putIfAbsent(name.number(), name.storedMs());
-    boolean isOverdue = arrivalsMs.tailMap(name.number()).values().stream().anyMatch(this::isOld);
+    long since = name.number() - (arrivalsMs.lastKey() > name.number() ? 1 : 0);
+    boolean isOverdue = arrivalsMs.tailMap(since).values().stream().anyMatch(this::isOld);
     if (listed.putIfAbsent(name.key(), name) == null && !isOverdue) {
       PointContent point = PointContent.read(bucket, name);
       LOG.info("The bucket has {}: {}", point, point.point());

@@ -8,10 +8,12 @@ import io.barnabas.environment.simulated.SimulatedObjectStore;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.placement.ReplicaSpread;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.OffsetFetchRequest;
@@ -31,6 +33,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -93,6 +96,10 @@ final class RestoreRun {
     SavedState state = point.state();
     state.offsets().keySet().stream()
         .filter(it -> state.logs().containsKey(it.topic() + "-" + it.partition()))
+        .filter(
+            it ->
+                state.isComplete()
+                    || isOfThisTopic(state.offsets().get(it), image.topics().find(it.topic())))
         .forEach(it -> requireOffset(it, state));
     copy.partitions().stream()
         .filter(it -> it.topic().equals(PlainWorkload.TOPIC))
@@ -104,6 +111,15 @@ final class RestoreRun {
   private void onRequest(SimulatedObjectStore.Request kind, String key) {
     points.onRequest(kind, key);
     witnesses.forEach(it -> it.onRequest(kind, key));
+  }
+
+  /** A partial point may have the offsets of an earlier topic of that name. */
+  private static boolean isOfThisTopic(
+      @Nullable OffsetCommitValue offset, @Nullable TopicImage topic) {
+    return offset == null
+        || topic == null
+        || offset.topicId().equals(Uuid.ZERO)
+        || offset.topicId().equals(topic.id());
   }
 
   /** A group resumes where the point has it, but never beyond the end of its input. */

@@ -28,7 +28,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.regex.Matcher;
@@ -40,6 +42,8 @@ import org.slf4j.LoggerFactory;
 /** A mirror link, as its operator works it. Commands are repeated until they succeed. */
 record Link(Scene scene, SiteClient source, SiteClient target) {
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
+  private static final Pattern OF_OLD_PRIMARY =
+      Pattern.compile("^group (.*?): .* here, (from before the mirroring|where the log starts)");
   private static final Pattern ONLY_REMOTE =
       Pattern.compile("Can't truncate (\\S+): .* only in remote storage");
 
@@ -284,7 +288,12 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
           if (!arePromoted(target.site().image(), topics)) {
             change(isFailover ? Action.FAILOVER : Action.CUTOVER, topics);
           }
-          poll(() -> arePromoted(target.site().image(), topics), "The promotion does not end");
+          poll(
+              () -> {
+                excludeGroupsThatFailedBack();
+                return arePromoted(target.site().image(), topics);
+              },
+              "The promotion does not end");
           return Optional.of(
               keepsLink
                   || send(new MirrorCommand.Delete())
@@ -293,6 +302,29 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
         },
         isDone -> isDone);
     target.site().awaitKnown(image -> arePromoted(image, topics()), "A node misses the promotion");
+  }
+
+  /**
+   * As the refusal says, once nothing else is awaited. The old primary may have an offset that the
+   * failover left behind, or have deleted records that a group has yet to read.
+   */
+  private void excludeGroupsThatFailedBack() {
+    List<Matcher> waits =
+        target.site().brokerPorts().stream()
+            .flatMap(port -> describe(port).stream())
+            .flatMap(it -> it.reports().stream())
+            .flatMap(it -> it.waitsFor().stream())
+            .map(OF_OLD_PRIMARY::matcher)
+            .toList();
+    if (!waits.isEmpty() && waits.stream().allMatch(Matcher::find)) {
+      Set<String> groups = new TreeSet<>(waits.stream().map(it -> it.group(1)).toList());
+      MirrorLink.of(target.site().image(), name())
+          .map(it -> it.stored().get(LinkSettings.GROUPS_EXCLUDE))
+          .ifPresent(it -> groups.addAll(List.of(it.split(",", -1))));
+      command(
+          new MirrorCommand.Alter(
+              Map.of(LinkSettings.GROUPS_EXCLUDE, String.join(",", groups)), List.of()));
+    }
   }
 
   private boolean arePromoted(ClusterImage image, List<String> topics) {

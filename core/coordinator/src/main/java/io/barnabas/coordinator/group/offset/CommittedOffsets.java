@@ -6,7 +6,9 @@ import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.Map;
+import java.util.SequencedSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,11 +17,15 @@ final class CommittedOffsets {
   private static final long GROUP_BYTES = 140;
   private static final long TOPIC_BYTES = 150;
   private static final long OFFSET_BYTES = 64;
+  private static final int MAX_TOLD_OF_NONE = 2_000;
 
   private final HeapAccount heap;
   private final UndoLog undoLog;
   private final Map<String, GroupOffsets> byGroup = new HashMap<>();
   private final InternedTopicNames topicNames = new InternedTopicNames();
+
+  /** Mirror partitions in which a consumer was told of no offset. Not in the log; the newest. */
+  private final SequencedSet<OffsetPlace> toldOfNone = new LinkedHashSet<>();
 
   CommittedOffsets(UndoLog undoLog, HeapAccount heap) {
     this.undoLog = undoLog;
@@ -50,6 +56,19 @@ final class CommittedOffsets {
   }
 
   /** Groups that have an offset. A view; not to be iterated over while offsets come and go. */
+  /** A copy that arrives after such a fetch does not move that consumer. */
+  void onFetchInMirror(OffsetPlace place, boolean isFound) {
+    if (isFound) {
+      toldOfNone.remove(place);
+    } else if (toldOfNone.add(place) && toldOfNone.size() > MAX_TOLD_OF_NONE) {
+      toldOfNone.removeFirst();
+    }
+  }
+
+  boolean wasToldOfNone(OffsetPlace place) {
+    return toldOfNone.contains(place);
+  }
+
   Set<String> groupIds() {
     return Collections.unmodifiableSet(byGroup.keySet());
   }

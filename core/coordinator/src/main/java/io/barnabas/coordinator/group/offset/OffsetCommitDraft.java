@@ -137,7 +137,11 @@ final class OffsetCommitDraft {
     GroupOffsets held = offsets.find(request.groupId());
     CommittedOffset before =
         held == null ? null : held.find(topic.name(), partition.partitionIndex());
-    if (before == null || before.offset() < 0 || !before.mayBeOf(topic.id())) {
+    var place = new OffsetPlace(request.groupId(), topic.name(), partition.partitionIndex());
+    if (before == null
+        || before.offset() < 0
+        || !before.mayBeOf(topic.id())
+        || offsets.wasToldOfNone(place)) {
       return partition.committedOffset() > 0;
     }
     boolean isByConsumer =

@@ -47,6 +47,9 @@ record OffsetFetches(
     List<OffsetFetchRequestTopics> wanted = asked.topics();
     List<OffsetFetchResponseTopics> answers =
         wanted == null ? all(found, byTopicId) : these(found, wanted, byTopicId);
+    if (wanted != null) {
+      answers.forEach(it -> noteMirrors(asked.groupId(), it));
+    }
     if (requireStable && !pending.isEmpty()) {
       if (wanted == null) {
         addFirstCommits(asked.groupId(), answers, byTopicId);
@@ -54,6 +57,17 @@ record OffsetFetches(
       answers.forEach(topic -> hideUnstable(asked.groupId(), topic));
     }
     return new OffsetFetchResponseGroup().groupId(asked.groupId()).topics(answers);
+  }
+
+  private void noteMirrors(String groupId, OffsetFetchResponseTopics answer) {
+    Topic topic = topics.get().find(answer.name());
+    TopicCatalog.Mirror mirror = topic == null ? null : topic.mirror();
+    if (mirror != null && mirror.isFollowing()) {
+      for (OffsetFetchResponsePartitions it : answer.partitions()) {
+        var place = new OffsetPlace(groupId, answer.name(), it.partitionIndex());
+        offsets.onFetchInMirror(place, it.committedOffset() >= 0);
+      }
+    }
   }
 
   private List<OffsetFetchResponseTopics> these(
