@@ -178,7 +178,7 @@ final class Moves {
     boolean areInPlace = directories.report(plan.directories());
     // The balancer's moves have no throttle, and may go on for hours.
     boolean isNeeded =
-        ongoing.keySet().stream().anyMatch(plan.replicas()::containsKey)
+        plan.replicas().keySet().stream().anyMatch(ongoing::containsKey)
             || !throttles.limited(ongoing.keySet()).isEmpty();
     if (!isNeeded && areInPlace && !preservesThrottles) {
       clearThrottles(plan);

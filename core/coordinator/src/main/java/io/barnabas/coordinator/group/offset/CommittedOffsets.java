@@ -55,7 +55,6 @@ final class CommittedOffsets {
         : GROUP_BYTES + HeapAccount.bytesOfId(groupId) + TOPIC_BYTES * group.topics().size();
   }
 
-  /** Groups that have an offset. A view; not to be iterated over while offsets come and go. */
   /** A copy that arrives after such a fetch does not move that consumer. */
   void onFetchInMirror(OffsetPlace place, boolean isFound) {
     if (isFound) {
@@ -69,6 +68,7 @@ final class CommittedOffsets {
     return toldOfNone.contains(place);
   }
 
+  /** Groups that have an offset. A view; not to be iterated over while offsets come and go. */
   Set<String> groupIds() {
     return Collections.unmodifiableSet(byGroup.keySet());
   }
