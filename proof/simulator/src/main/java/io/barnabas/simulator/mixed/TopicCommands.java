@@ -1,5 +1,6 @@
 package io.barnabas.simulator.mixed;
 
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsResponse;
@@ -9,11 +10,13 @@ import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
+import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.simulator.WireClient;
 import io.barnabas.simulator.cluster.Mix;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 
@@ -35,6 +38,7 @@ final class TopicCommands {
   static void delete(Command.Desk desk) {
     SiteClient cluster = desk.cluster();
     cluster.write(create(desk, "deleted", 1, 3), 1);
+    Uuid id = idOf(cluster, "deleted").orElseThrow();
     var request = new DeleteTopicsRequest().topicNames(List.of("deleted"));
     // A request without a response may have taken effect, and a broker may not know the topic yet.
     cluster.insist(
@@ -42,14 +46,21 @@ final class TopicCommands {
         it ->
             it.responses().getFirst().errorCode() == 0
                 || cluster.site().image().topics().find("deleted") == null);
+    // A creation that had timed out may take effect later, and makes another topic.
     desk.promise(
         "topic deleted",
         broker ->
-            Command.Rule.expect(replicasOf(desk, broker, "deleted"), List.of())
-                .or(
-                    () ->
-                        Command.Rule.expect(
-                            directoriesOf(desk, broker, "deleted"::equals), List.of())));
+            idOf(cluster, "deleted").filter(it -> !it.equals(id)).isPresent()
+                ? Optional.empty()
+                : Command.Rule.expect(replicasOf(desk, broker, "deleted"), List.of())
+                    .or(
+                        () ->
+                            Command.Rule.expect(
+                                directoriesOf(desk, broker, "deleted"::equals), List.of())));
+  }
+
+  private static Optional<Uuid> idOf(SiteClient cluster, String topic) {
+    return Optional.ofNullable(cluster.site().image().topics().find(topic)).map(TopicImage::id);
   }
 
   /** Returns its first partition, once any node knows it. */
