@@ -20,11 +20,22 @@ public enum RecordDialect {
     }
     return switch (record.value()) {
       case OffsetCommitValue offset when record.valueVersion() > OFFSET_VERSION ->
-          new CoordinatorRecord(record.key(), offset, OFFSET_VERSION);
+          new CoordinatorRecord(record.key(), untagged(offset), OFFSET_VERSION);
       case TransactionLogValue transaction ->
           new CoordinatorRecord(record.key(), untagged(transaction), TRANSACTION_VERSION);
       case null, default -> record;
     };
+  }
+
+  /** A mirror link's copy is still known by its time. */
+  private static OffsetCommitValue untagged(OffsetCommitValue value) {
+    return new OffsetCommitValue()
+        .offset(value.offset())
+        .leaderEpoch(value.leaderEpoch())
+        .metadata(value.metadata())
+        .commitTimestamp(value.commitTimestamp())
+        .expireTimestamp(value.expireTimestamp())
+        .topicId(value.topicId());
   }
 
   private static TransactionLogValue untagged(TransactionLogValue value) {
