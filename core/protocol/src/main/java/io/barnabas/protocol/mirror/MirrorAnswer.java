@@ -40,6 +40,6 @@ public sealed interface MirrorAnswer {
     EARLIER,
     CONSUMER,
     /** Nothing shows that the group has read up to it. */
-    TOOL
+    JUMP
   }
 }

@@ -178,7 +178,7 @@ final class GroupComparison {
   }
 
   private static boolean isLocal(MirrorAnswer.Offset offset) {
-    return offset.origin() == Origin.CONSUMER || offset.origin() == Origin.TOOL;
+    return offset.origin() == Origin.CONSUMER || offset.origin() == Origin.JUMP;
   }
 
   private void compare(MirrorAnswer.Group here, List<SourceGroups.Offset> atSource) {
@@ -230,7 +230,7 @@ final class GroupComparison {
               .formatted(log.here().start(), EXCLUDE);
     } else if (theirs < 0 && log.isFinal()) {
       severity = Severity.REMARK;
-    } else if (isFurther && origin == Origin.TOOL) {
+    } else if (isFurther && origin == Origin.JUMP) {
       severity = Severity.LASTING;
       why =
           ", so it may skip records. Stop its members and reset it here until --verify passes"

@@ -134,31 +134,42 @@ class ComparisonTest {
     assertThat(both.report().alerts()).hasSize(1);
   }
 
+  /** One whose coordinator is the broker that {@code restartCoordinator} restarts. */
+  private String groupOnFirstBroker() {
+    return both.coordinator(both.destination, "a").equals(both.destination) ? "b" : "a";
+  }
+
   @Test
   void aConsumerThatFoundNoCopyAndBeganAtTheEndHoldsTheCutover() {
     start(Map.of());
-    both.join("early", "orders");
-    both.commit(both.source, "early", "orders", 10);
+    String early = groupOnFirstBroker();
+    both.join(early, "orders");
+    both.commit(both.source, early, "orders", 10);
     both.settle();
-    both.leave("early");
-    both.commit(both.destination, "early", "orders", 99);
-    both.commit(both.destination, "early", "orders", 100);
+    both.leave(early);
+    both.commit(both.destination, early, "orders", 99);
+    both.commit(both.destination, early, "orders", 100);
     both.restartCoordinator();
 
     assertHeld("offset 10 at the source and offset 100 here, so it may skip records");
 
-    both.commit(both.destination, "early", "orders", 0);
+    both.commit(both.destination, early, "orders", 0);
     both.awaitPromoted("orders");
-    assertThat(both.offset("early", "orders")).isEqualTo(10);
+    assertThat(both.offset(early, "orders")).isEqualTo(10);
   }
 
-  @Test
-  void aCopyThatArrivesBehindAConsumersStartDoesNotVouchForIt() {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aCopyThatArrivesBehindAConsumersStartDoesNotVouchForIt(boolean restarts) {
     start(Map.of());
-    assertThat(both.offset("early", "orders")).isEqualTo(-1);
-    both.commit(both.source, "early", "orders", 30);
+    String early = groupOnFirstBroker();
+    assertThat(both.offset(early, "orders")).isEqualTo(-1);
+    both.commit(both.source, early, "orders", 30);
     both.settle();
-    both.commit(both.destination, "early", "orders", 100);
+    if (restarts) {
+      both.restartCoordinator();
+    }
+    both.commit(both.destination, early, "orders", 100);
 
     assertHeld("offset 30 at the source and offset 100 here, so it may skip records");
   }

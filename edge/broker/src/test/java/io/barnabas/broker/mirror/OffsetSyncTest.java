@@ -54,6 +54,7 @@ class OffsetSyncTest {
   @Test
   void aGroupThatHasReadFurtherHereIsLeftAloneThroughACutover() {
     start(Map.of());
+    assertThat(both.offset("a", "t")).isEqualTo(5);
     both.commit(both.destination, "a", "t", 9);
     commitAtSource(6);
     assertThat(both.differences()).singleElement().asString().startsWith("REMARK group a");

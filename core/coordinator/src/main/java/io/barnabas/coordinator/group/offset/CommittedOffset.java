@@ -29,10 +29,11 @@ record CommittedOffset(
   /** A mirror link has copied it. A component of its own would add a sixth to each offset. */
   static final long COPY = -2;
 
-  /** In a mirror topic, it has got further than a consumer has read. */
-  static final long JUMP = -3;
-
-  static final int JUMP_TAG = 10_001;
+  /**
+   * In a mirror topic, it has got further than a consumer has read. It is stored as an expiry that
+   * never comes, because records have no tagged fields in a cluster with ZooKeeper.
+   */
+  static final long JUMP = Long.MAX_VALUE;
 
   /** Marks a copy's record. It is far above what Kafka will number. */
   static final int COPY_TAG = 10_000;
@@ -40,7 +41,7 @@ record CommittedOffset(
   static CommittedOffset of(OffsetCommitValue value) {
     long expiry = value.expireTimestamp();
     for (RawTaggedField it : value.unknownTaggedFields()) {
-      expiry = it.tag() == COPY_TAG ? COPY : it.tag() == JUMP_TAG ? JUMP : expiry;
+      expiry = it.tag() == COPY_TAG ? COPY : expiry;
     }
     return new CommittedOffset(
         value.offset(),

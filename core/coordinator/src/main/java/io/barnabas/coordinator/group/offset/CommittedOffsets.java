@@ -17,15 +17,15 @@ final class CommittedOffsets {
   private static final long GROUP_BYTES = 140;
   private static final long TOPIC_BYTES = 150;
   private static final long OFFSET_BYTES = 64;
-  private static final int MAX_TOLD_OF_NONE = 2_000;
+  private static final int MAX_FETCHED = 2_000;
 
   private final HeapAccount heap;
   private final UndoLog undoLog;
   private final Map<String, GroupOffsets> byGroup = new HashMap<>();
   private final InternedTopicNames topicNames = new InternedTopicNames();
 
-  /** Mirror partitions in which a consumer was told of no offset. Not in the log; the newest. */
-  private final SequencedSet<OffsetPlace> toldOfNone = new LinkedHashSet<>();
+  /** Mirror partitions whose offset a client was given. Not in the log; the newest. */
+  private final SequencedSet<OffsetPlace> fetched = new LinkedHashSet<>();
 
   CommittedOffsets(UndoLog undoLog, HeapAccount heap) {
     this.undoLog = undoLog;
@@ -55,17 +55,16 @@ final class CommittedOffsets {
         : GROUP_BYTES + HeapAccount.bytesOfId(groupId) + TOPIC_BYTES * group.topics().size();
   }
 
-  /** A copy that arrives after such a fetch does not move that consumer. */
   void onFetchInMirror(OffsetPlace place, boolean isFound) {
-    if (isFound) {
-      toldOfNone.remove(place);
-    } else if (toldOfNone.add(place) && toldOfNone.size() > MAX_TOLD_OF_NONE) {
-      toldOfNone.removeFirst();
+    fetched.remove(place);
+    if (isFound && fetched.add(place) && fetched.size() > MAX_FETCHED) {
+      fetched.removeFirst();
     }
   }
 
-  boolean wasToldOfNone(OffsetPlace place) {
-    return toldOfNone.contains(place);
+  /** False after a load, so that what is forgotten counts as a jump. */
+  boolean wasFetched(OffsetPlace place) {
+    return fetched.contains(place);
   }
 
   /** Groups that have an offset. A view; not to be iterated over while offsets come and go. */

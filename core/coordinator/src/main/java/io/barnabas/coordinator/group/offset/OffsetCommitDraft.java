@@ -137,17 +137,17 @@ final class OffsetCommitDraft {
     GroupOffsets held = offsets.find(request.groupId());
     CommittedOffset before =
         held == null ? null : held.find(topic.name(), partition.partitionIndex());
-    var place = new OffsetPlace(request.groupId(), topic.name(), partition.partitionIndex());
-    if (before == null
-        || before.offset() < 0
-        || !before.mayBeOf(topic.id())
-        || offsets.wasToldOfNone(place)) {
+    if (before == null || before.offset() < 0 || !before.mayBeOf(topic.id())) {
       return partition.committedOffset() > 0;
     }
-    boolean isByConsumer =
-        isTransactional || !request.memberId().isEmpty() || partition.committedLeaderEpoch() >= 0;
+    // No copy is stored under a member. A consumer that assigns itself may have begun before it.
+    var place = new OffsetPlace(request.groupId(), topic.name(), partition.partitionIndex());
+    boolean hasReadOn =
+        !request.memberId().isEmpty()
+            || ((isTransactional || partition.committedLeaderEpoch() >= 0)
+                && (before.isLocalIn(mirror) || offsets.wasFetched(place)));
     return before.expireTimestampMs() == CommittedOffset.JUMP
-        || (!isByConsumer && partition.committedOffset() > before.offset());
+        || (!hasReadOn && partition.committedOffset() > before.offset());
   }
 
   private long commitTimestampMs(OffsetCommitRequestPartition partition) {

@@ -218,6 +218,6 @@ public final class OffsetCopies {
     if (!offset.isLocalIn(mirror)) {
       return offset.isCopyIn(mirror) ? Origin.LINK : Origin.EARLIER;
     }
-    return offset.expireTimestampMs() == CommittedOffset.JUMP ? Origin.TOOL : Origin.CONSUMER;
+    return offset.expireTimestampMs() == CommittedOffset.JUMP ? Origin.JUMP : Origin.CONSUMER;
   }
 }

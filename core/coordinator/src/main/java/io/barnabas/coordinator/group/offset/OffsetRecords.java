@@ -23,14 +23,16 @@ final class OffsetRecords {
             .metadata(offset.metadata())
             .commitTimestamp(offset.commitTimestampMs())
             .topicId(offset.topicId());
-    boolean isCopy = offset.expireTimestampMs() == CommittedOffset.COPY;
-    if (isCopy || offset.expireTimestampMs() == CommittedOffset.JUMP) {
-      int tag = isCopy ? CommittedOffset.COPY_TAG : CommittedOffset.JUMP_TAG;
-      value.unknownTaggedFields(List.of(new RawTaggedField(tag, MessageReader.NO_BYTES)));
+    if (offset.expireTimestampMs() == CommittedOffset.COPY) {
+      value.unknownTaggedFields(
+          List.of(new RawTaggedField(CommittedOffset.COPY_TAG, MessageReader.NO_BYTES)));
     } else {
       value.expireTimestamp(offset.expireTimestampMs());
     }
-    short version = offset.hasExpiry() ? VERSION_WITH_EXPIRY : OffsetCommitValue.HIGHEST_VERSION;
+    short version =
+        value.expireTimestamp() == CommittedOffset.NO_EXPIRY
+            ? OffsetCommitValue.HIGHEST_VERSION
+            : VERSION_WITH_EXPIRY;
     return new CoordinatorRecord(key(groupId, topic, partition), value, version);
   }
 
