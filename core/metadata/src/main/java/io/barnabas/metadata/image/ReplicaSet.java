@@ -51,6 +51,11 @@ public record ReplicaSet(
     }
   }
 
+  /** As in Kafka, replicas that a reassignment is adding do not count. */
+  public int replicationFactor() {
+    return replicas.size() - adding.size();
+  }
+
   /** The log folder of one of the replicas. */
   public Uuid directoryOf(int replica) {
     return directories.get(replicas.indexOf(replica));

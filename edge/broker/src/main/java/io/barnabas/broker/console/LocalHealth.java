@@ -74,7 +74,7 @@ record LocalHealth(
     for (TopicImage topic : image.topics().all()) {
       int index = 0;
       for (PartitionImage it : topic.partitions()) {
-        int replicas = it.replicas().size() - it.replicaSet().adding().size();
+        int replicas = it.replicaSet().replicationFactor();
         tally.add(topic.name(), index++, it.leader(), replicas, it.isr());
       }
     }

@@ -75,15 +75,10 @@ final class ClusterCount {
     }
     if (partition.leader() == nodeId) {
       led++;
-      if (inSync(partition, unreachable) < replicationFactor(partition)) {
+      if (inSync(partition, unreachable) < partition.replicaSet().replicationFactor()) {
         underReplicated++;
       }
     }
-  }
-
-  /** As in Kafka, replicas that a reassignment is adding are not missed. */
-  static int replicationFactor(PartitionImage partition) {
-    return partition.replicas().size() - partition.replicaSet().adding().size();
   }
 
   static int inSync(PartitionImage partition, Set<Integer> unreachable) {

@@ -58,7 +58,7 @@ record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBefor
 
   private PartitionFigures figuresOf(ReplicaStatus replica, PartitionImage partition) {
     PartitionLog log = replica.log();
-    int replicas = ClusterCount.replicationFactor(partition);
+    int replicas = partition.replicaSet().replicationFactor();
     return new PartitionFigures(
         log.topicPartition().topic(),
         log.topicPartition().partition(),

@@ -8,6 +8,8 @@ import io.barnabas.client.admin.LogDir;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
+import io.barnabas.client.admin.PartitionMove;
+import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.PartitionView;
@@ -41,6 +43,7 @@ public final class ClusterReading {
     view.nodes().keySet().forEach(this::readLogDirs);
     Map<TopicPartition, Outcome<ListedOffset>> starts = offsets(cluster, view, OffsetSpec.EARLIEST);
     Map<TopicPartition, Outcome<ListedOffset>> ends = offsets(cluster, view, OffsetSpec.LATEST);
+    Map<TopicPartition, PartitionMove> moving = moves();
     SortedMap<String, TopicState> topics = new TreeMap<>();
     for (TopicView topic : view.allTopics()) {
       List<PartitionState> partitions =
@@ -50,6 +53,7 @@ public final class ClusterReading {
                     TopicPartition name = new TopicPartition(topic.name(), partition.index());
                     return stateOf(
                         partition,
+                        moving.get(name),
                         offset(starts.get(name)),
                         offset(ends.get(name)),
                         leaderBytes.getOrDefault(name, UNKNOWN));
@@ -59,6 +63,15 @@ public final class ClusterReading {
     }
     return new ClusterState(
         view.clusterId(), view.controllerId(), view.nodes().values(), topics, logDirs);
+  }
+
+  /** Asked only when it matters, since it takes a controller. */
+  private Map<TopicPartition, PartitionMove> moves() {
+    return view.allTopics().stream()
+            .flatMap(it -> it.partitions().stream())
+            .anyMatch(it -> it.inSyncReplicas().size() < it.replicas().size())
+        ? new ReassignmentAdmin(cluster).ongoingIfTold()
+        : Map.of();
   }
 
   /** A broker that is away tells nothing; its partitions are led by others, or by nobody. */
@@ -108,7 +121,8 @@ public final class ClusterReading {
         : UNKNOWN;
   }
 
-  private static PartitionState stateOf(PartitionView partition, long start, long end, long bytes) {
+  private static PartitionState stateOf(
+      PartitionView partition, @Nullable PartitionMove move, long start, long end, long bytes) {
     return new PartitionState(
         partition.index(),
         partition.leaderId(),
@@ -116,6 +130,7 @@ public final class ClusterReading {
         partition.inSyncReplicas(),
         start,
         end,
-        bytes);
+        bytes,
+        (move == null ? partition.replicas() : move.origin()).size());
   }
 }

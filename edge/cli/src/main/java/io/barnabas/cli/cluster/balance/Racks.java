@@ -28,7 +28,7 @@ public record Racks(Cluster cluster) {
       new ConfigResource(ConfigResource.Type.BROKER, "");
 
   /** With those that are down, which brokers before Kafka 4.0 do not list. */
-  List<Place> brokers() {
+  public List<Place> brokers() {
     if (!cluster.anyConnection().serves(ApiKey.DESCRIBE_CLUSTER)) {
       return inService();
     }
@@ -54,11 +54,14 @@ public record Racks(Cluster cluster) {
         .toList();
   }
 
-  Set<Integer> draining() {
+  public Set<Integer> draining() {
     Map<String, String> shown = new HashMap<>();
     for (ConfigEntry it : new ConfigAdmin(cluster).describe(ALL_BROKERS)) {
       if (it.value() != null) {
         shown.put(it.name(), it.value());
+      } else if (it.name().startsWith("balancer.")) {
+        throw new ClientException(
+            "Apache Kafka hides the drains: name a Barnabas broker in --bootstrap-server");
       }
     }
     return ClusterState.DRAINING.read(shown);
@@ -66,10 +69,11 @@ public record Racks(Cluster cluster) {
 
   /** The partitions that lie in fewer racks than they could; null where racks are not used. */
   public @Nullable List<TopicPartition> misplaced() {
-    if (!new RackGoal(inService(), Set.of()).applies()) {
+    List<Place> brokers = brokers();
+    if (!new RackGoal(brokers, Set.of()).applies()) {
       return null;
     }
-    RackGoal goal = new RackGoal(brokers(), draining());
+    RackGoal goal = new RackGoal(brokers, draining());
     return cluster.describeAllTopics().partitions().entrySet().stream()
         .filter(it -> goal.lacking(it.getValue().replicas()) > 0)
         .map(Map.Entry::getKey)

@@ -3,15 +3,15 @@ package io.barnabas.cli.cluster.hosts;
 import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.cluster.balance.Balancing;
+import io.barnabas.cli.cluster.balance.Racks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.DescribeClusterRequest;
-import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.RemoveRaftVoterRequest;
 import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerRequest;
@@ -29,14 +29,7 @@ record Departure(Cluster cluster, int broker, PrintStream out) {
 
   /** Also those that are fenced. */
   static List<Integer> registered(Cluster cluster) {
-    return cluster
-        .askAny(
-            new DescribeClusterRequest().includeFencedBrokers(true), DescribeClusterResponse.class)
-        .brokers()
-        .stream()
-        .map(it -> it.brokerId())
-        .sorted()
-        .toList();
+    return new Racks(cluster).brokers().stream().map(Place::broker).sorted().toList();
   }
 
   void requireKnown() {

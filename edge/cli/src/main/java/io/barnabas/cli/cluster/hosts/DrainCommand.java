@@ -5,6 +5,7 @@ import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.cluster.balance.Racks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
@@ -14,9 +15,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.image.ClusterState;
 import java.time.Duration;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
@@ -80,7 +79,7 @@ public final class DrainCommand implements Callable<Integer> {
     refuse(timeoutSeconds < 0, "--timeout must be 0 or more");
     try (Cluster cluster = connection.cluster()) {
       cluster.refresh();
-      Set<Integer> before = patiently(cluster, () -> draining(cluster));
+      Set<Integer> before = patiently(cluster, new Racks(cluster)::draining);
       Set<Integer> wanted = patiently(cluster, () -> wanted(cluster, before));
       if (brokers != null || !wanted.equals(before)) {
         store(cluster, wanted);
@@ -102,23 +101,12 @@ public final class DrainCommand implements Callable<Integer> {
     return 0;
   }
 
-  private static Set<Integer> draining(Cluster cluster) {
-    Map<String, String> shown = new HashMap<>();
-    for (var it : new ConfigAdmin(cluster).describe(ALL_BROKERS)) {
-      if (it.value() != null) {
-        shown.put(it.name(), it.value());
-      } else if (it.name().startsWith("balancer.")) {
-        throw new ClientException(
-            "Apache Kafka hides the drains: name a Barnabas broker in --bootstrap-server");
-      }
-    }
-    return ClusterState.DRAINING.read(shown);
-  }
-
   /** Only a broker that is still draining stays empty. The one that is asked may lag. */
   private static void requireDraining(Cluster cluster, Set<Integer> ids)
       throws InterruptedException {
-    for (int looks = 10; !patiently(cluster, () -> draining(cluster)).containsAll(ids); looks--) {
+    for (int looks = 10;
+        !patiently(cluster, new Racks(cluster)::draining).containsAll(ids);
+        looks--) {
       if (looks == 0) {
         throw new ClientException("the drain of " + ids + " was cancelled meanwhile");
       }
