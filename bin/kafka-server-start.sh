@@ -91,6 +91,7 @@ fi
 case $settings in
   *zookeeper.connect*) add_zookeeper_client ;;
 esac
+add_plugins
 choose_cache "$broker_cache"
 options="$KAFKA_HEAP_OPTS ${KAFKA_GC_LOG_OPTS:-} $jmx ${KAFKA_OPTS:-} $extra"
 given="${JAVA_TOOL_OPTIONS:-} ${JDK_JAVA_OPTIONS:-} ${KAFKA_JVM_PERFORMANCE_OPTS:-} $options"

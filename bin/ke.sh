@@ -29,6 +29,7 @@ start() {
   fi
   prepare
   add_zookeeper_client
+  add_plugins
   [ ! -f "$log" ] || mv -f "$log" "$log.1"
   launch_server "${KAFKA_HEAP_OPTS:--Xmx320m}" -XX:+ExitOnOutOfMemoryError "$class_path" "$main_class" -daemon "$config"
   until grep -qs '^The console is at ' "$log"; do

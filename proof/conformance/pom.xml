@@ -160,6 +160,27 @@
             </configuration>
           </execution>
           <execution>
+            <!-- The recipe of docs/plugins.md. -->
+            <id>opa-plugin</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.openpolicyagent.kafka</groupId><artifactId>opa-authorizer</artifactId><version>1.5.1</version></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>guava</artifactId><version>33.5.0-jre</version></artifactItem>
+                <artifactItem><groupId>com.google.guava</groupId><artifactId>failureaccess</artifactId><version>1.0.3</version></artifactItem>
+                <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version></artifactItem>
+                <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.6</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-scala_2.13</artifactId><version>2.19.2</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.19.2</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.19.2</version></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.19.2</version></artifactItem>
+                <artifactItem><groupId>com.thoughtworks.paranamer</groupId><artifactId>paranamer</artifactId><version>2.8.3</version></artifactItem>
+              </artifactItems>
+              <outputDirectory>${project.build.directory}/opa-plugin</outputDirectory>
+            </configuration>
+          </execution>
+          <execution>
             <!-- A vendor's login for Kafka's clients. -->
             <id>login-plugins</id>
             <phase>generate-test-resources</phase>

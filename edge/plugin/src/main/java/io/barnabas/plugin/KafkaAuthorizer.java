@@ -1,11 +1,17 @@
 package io.barnabas.plugin;
 
 import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.plugin.ExternalAuthorizer.Question;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.RefusedException;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -47,6 +53,8 @@ import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 
 /** The class of {@code authorizer.class.name}. */
 final class KafkaAuthorizer implements ExternalAuthorizer {
+  private static final String TRIAL = "__start_check";
+
   private final Plugin plugin;
   private final PluginSettings settings;
   private final Peers peers;
@@ -100,9 +108,29 @@ final class KafkaAuthorizer implements ExternalAuthorizer {
 
   CompletionStage<?> ready() {
     return plugin.starting(
-        () ->
-            CompletableFuture.allOf(listeners.get().values().toArray(CompletableFuture[]::new))
-                .get());
+        () -> {
+          CompletableFuture.allOf(listeners.get().values().toArray(CompletableFuture[]::new)).get();
+          tryOut();
+          return true;
+        });
+  }
+
+  /** A library that is missing, or of another version, shows only at the first decision. */
+  private void tryOut() {
+    var who = Requester.of(Principal.parse("User:" + TRIAL), InetAddress.getLoopbackAddress());
+    var topic = new ResourcePattern(typeOf(ResourceType.TOPIC), TRIAL, PatternType.LITERAL);
+    try {
+      authorizer
+          .authorize(
+              peers.contextOf(Asker.of(who, ApiKey.METADATA, TRIAL)),
+              List.of(new Action(AclOperation.DESCRIBE, topic, 1, false, false)))
+          .forEach(_ -> {});
+    } catch (Throwable e) {
+      // Anything else may pass, or be due to the made-up principal.
+      if (Plugin.causesOf(e).stream().anyMatch(it -> it instanceof LinkageError)) {
+        throw e;
+      }
+    }
   }
 
   @Override
@@ -168,18 +196,38 @@ final class KafkaAuthorizer implements ExternalAuthorizer {
   public CompletionStage<Message> administer(Asker asker, Message request, Executor back) {
     return plugin.call(
         back,
-        () ->
-            KafkaMessages.ours(
-                asker.api(),
-                switch (KafkaMessages.theirs(asker.api(), request)) {
-                  case CreateAclsRequest it -> create(contextOf(asker), it);
-                  case DeleteAclsRequest it -> delete(contextOf(asker), it);
-                  case AbstractRequest it ->
-                      new DescribeAclsResponseData()
-                          .setResources(
-                              DescribeAclsResponse.aclsResources(
-                                  authorizer.acls(((DescribeAclsRequest) it).filter())));
-                }));
+        () -> {
+          try {
+            return KafkaMessages.ours(asker.api(), administer(asker, request));
+          } catch (Throwable e) {
+            if (Plugin.causesOf(e).stream().anyMatch(KafkaAuthorizer::meansNotImplemented)) {
+              throw new RefusedException(
+                  ErrorCode.SECURITY_DISABLED,
+                  "The authorizer %s does not support %s: it has rules of its own"
+                      .formatted(authorizer.getClass().getName(), asker.api()));
+            }
+            throw e;
+          }
+        });
+  }
+
+  /** Scala and Kotlin each have an error of that name. */
+  private static boolean meansNotImplemented(Throwable failure) {
+    return failure instanceof UnsupportedOperationException
+        || failure.getClass().getSimpleName().matches("NotImplemented(Error|Exception)");
+  }
+
+  private ApiMessage administer(Asker asker, Message request)
+      throws ExecutionException, InterruptedException {
+    return switch (KafkaMessages.theirs(asker.api(), request)) {
+      case CreateAclsRequest it -> create(contextOf(asker), it);
+      case DeleteAclsRequest it -> delete(contextOf(asker), it);
+      case AbstractRequest it ->
+          new DescribeAclsResponseData()
+              .setResources(
+                  DescribeAclsResponse.aclsResources(
+                      authorizer.acls(((DescribeAclsRequest) it).filter())));
+    };
   }
 
   private ApiMessage create(RequestContext context, CreateAclsRequest request)

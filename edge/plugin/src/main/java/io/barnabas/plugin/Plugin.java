@@ -236,9 +236,13 @@ final class Plugin implements AutoCloseable {
     return Plugins.await(starting(work));
   }
 
+  /** Begins with the failure itself. */
+  static List<Throwable> causesOf(Throwable failure) {
+    return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(10).toList();
+  }
+
   private String obstacle(Throwable failure) {
-    List<Throwable> causes =
-        Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(10).toList();
+    List<Throwable> causes = causesOf(failure);
     if (causes.getLast() instanceof ClassNotFoundException missing) {
       return name.equals(missing.getMessage())
           ? "was not found: put its jar into the plugins folder, plugin.path or CLASSPATH"

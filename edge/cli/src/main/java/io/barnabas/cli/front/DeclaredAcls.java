@@ -3,11 +3,13 @@ package io.barnabas.cli.front;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateAclsRequest.AclCreation;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,7 +24,16 @@ record DeclaredAcls(Cluster cluster, String principal) {
     List<AclCreation> wanted = new ArrayList<>();
     declared.forEach(acl -> acl.path("operations").forEach(it -> wanted.add(rule(acl, it))));
     AclAdmin admin = new AclAdmin(cluster);
-    List<AclCreation> present = present(admin);
+    List<AclCreation> present;
+    try {
+      present = present(admin);
+    } catch (ServerErrorException e) {
+      // An authorizer with rules of its own has no ACL to delete.
+      if (e.code() == ErrorCode.SECURITY_DISABLED && wanted.isEmpty()) {
+        return;
+      }
+      throw e;
+    }
     for (byte permission : List.of(Acl.DENY_ID, Acl.ALLOW_ID)) {
       List<AclCreation> missing =
           wanted.stream()

@@ -111,6 +111,30 @@ public final class Acme {
     }
   }
 
+  /** Reads a file of the system class path, and gives its text or length. */
+  public static final class Shelf implements ConfigProvider {
+    @Override
+    public ConfigData get(String path) {
+      try (var in = ClassLoader.getSystemResource(path).openStream()) {
+        String text = new String(in.readAllBytes(), StandardCharsets.UTF_8);
+        return new ConfigData(Map.of("text", text, "length", "" + text.length()));
+      } catch (IOException e) {
+        throw new UncheckedIOException(e);
+      }
+    }
+
+    @Override
+    public ConfigData get(String path, Set<String> keys) {
+      return get(path);
+    }
+
+    @Override
+    public void configure(Map<String, ?> configs) {}
+
+    @Override
+    public void close() {}
+  }
+
   /** A password is its user's name and a JAAS option; a token is "badge-" and the name. */
   public static final class Directory extends Noting implements AuthenticateCallbackHandler {
     private String mechanism;

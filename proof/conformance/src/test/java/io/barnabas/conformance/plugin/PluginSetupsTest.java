@@ -335,4 +335,47 @@ class PluginSetupsTest {
       assertThat(node.get("http.port", "/topics", "Bearer " + expired)).startsWith("401");
     }
   }
+
+  @Test
+  void aPluginFindsItsFileOnTheSystemClassPath() throws Exception {
+    Path files = Files.createDirectory(folder.resolve("own files"));
+    Files.writeString(files.resolve("acme.protocol"), "SASL_PLAINTEXT");
+    Path client =
+        Files.write(
+            folder.resolve("client.properties"),
+            List.of(
+                "config.providers=v",
+                "config.providers.v.class=" + Acme.Shelf.class.getName(),
+                "security.protocol=${v:acme.protocol:text}"));
+    Path server =
+        Files.write(
+            folder.resolve("server.properties"),
+            List.of(
+                "log.dirs=" + folder.resolve("data"),
+                "config.providers=v",
+                "config.providers.v.class=" + Acme.Shelf.class.getName(),
+                "num.partitions=${v:acme.protocol:length}",
+                "log.retention.hours=many"));
+    String classPath = "CLASSPATH=" + files + ":" + AcmeNode.jar(folder);
+    String bootstrap = "--bootstrap-server=127.0.0.1:" + Ports.free();
+
+    // Each gets as far as the mistake behind the provider's value.
+    assertThat(
+            Command.run(
+                    "",
+                    List.of(
+                        "env",
+                        classPath,
+                        "../../bin/kafka-topics.sh",
+                        "--list",
+                        bootstrap,
+                        "--command-config=" + client))
+                .errors())
+        .contains("sasl.");
+    assertThat(
+            Command.run(
+                    "", List.of("env", classPath, "../../bin/kafka-server-start.sh", "" + server))
+                .errors())
+        .contains("log.retention.hours");
+  }
 }

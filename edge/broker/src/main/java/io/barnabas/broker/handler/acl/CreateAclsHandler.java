@@ -36,7 +36,7 @@ public final class CreateAclsHandler implements ApiHandler<CreateAclsRequest> {
             .exceptionally(Failure.told(why -> refusal(call.request(), why))));
   }
 
-  private static CreateAclsResponse refusal(CreateAclsRequest request, Failure failure) {
+  static CreateAclsResponse refusal(CreateAclsRequest request, Failure failure) {
     var each =
         new AclCreationResult().errorCode(failure.error().code()).errorMessage(failure.message());
     return new CreateAclsResponse().results(Collections.nCopies(request.creations().size(), each));

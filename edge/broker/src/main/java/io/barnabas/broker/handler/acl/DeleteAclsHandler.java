@@ -36,7 +36,7 @@ public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest> {
             .exceptionally(Failure.told(why -> refusal(call.request(), why))));
   }
 
-  private static DeleteAclsResponse refusal(DeleteAclsRequest request, Failure failure) {
+  static DeleteAclsResponse refusal(DeleteAclsRequest request, Failure failure) {
     var each =
         new DeleteAclsFilterResult()
             .errorCode(failure.error().code())

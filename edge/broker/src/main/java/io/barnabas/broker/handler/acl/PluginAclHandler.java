@@ -1,11 +1,15 @@
 package io.barnabas.broker.handler.acl;
 
 import io.barnabas.broker.access.AccessControl;
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.CreateAclsRequest;
+import io.barnabas.protocol.message.DeleteAclsRequest;
+import io.barnabas.protocol.message.DescribeAclsResponse;
 
 /**
  * Passes the administration of ACLs to an authorizer plugin, which keeps them itself.
@@ -27,9 +31,19 @@ public record PluginAclHandler<Q extends Message>(
                       access
                           .external()
                           .get()
-                          .administer(call.asker(), call.request(), call.shard())));
+                          .administer(call.asker(), call.request(), call.shard()))
+              .exceptionally(Failure.told(why -> refusal(call.request(), why))));
     } else {
       builtIn.handle(call);
     }
+  }
+
+  private static Message refusal(Message request, Failure why) {
+    return switch (request) {
+      case CreateAclsRequest it -> CreateAclsHandler.refusal(it, why);
+      case DeleteAclsRequest it -> DeleteAclsHandler.refusal(it, why);
+      default ->
+          new DescribeAclsResponse().errorCode(why.error().code()).errorMessage(why.message());
+    };
   }
 }

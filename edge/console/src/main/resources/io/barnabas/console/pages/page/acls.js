@@ -61,7 +61,7 @@ const DeleteDialog = ({ acl: { operation, ...acl }, onDone, onClose }) => html`
 /** @param {{ hasAuthorizer: boolean, total: number, rows: Acl[], onDelete: (acl: Acl) => void }} props */
 const List = ({ hasAuthorizer, total, rows, onDelete }) =>
   total === 0
-    ? html`<div class="card empty">${hasAuthorizer ? t('No ACLs found.') : t('No authorizer is configured, so every client may do everything.')}</div>`
+    ? html`<div class="card empty">${hasAuthorizer ? t('No ACLs found.') : t('This cluster keeps no ACLs. Unless an authorizer has rules of its own, every client may do everything.')}</div>`
     : html`
       ${total > rows.length && html`<${Note}>${t('{n} of {total} ACLs are shown. Search, or download all of them.', { n: number(rows.length), total: number(total) })}<//>`}
       <div class="card scroll"><table>

@@ -118,6 +118,6 @@ export const Users = () => {
           </table></div>
           <div class="three">${Object.keys(page.roles).map((role) => html`<${RoleCard} role=${role} page=${page} open=${open} />`)}</div>
         </div>`
-      : html`<div class="card empty">${t('No authorizer is configured, so every client may do everything. To enable one:')}<br /><code>bin/barnabas secure</code></div>`}<//>
+      : html`<div class="card empty">${t('This cluster keeps no ACLs. Unless an authorizer has rules of its own, every client may do everything. To enable ACLs:')}<br /><code>bin/barnabas secure</code></div>`}<//>
     ${dialog}`;
 };
