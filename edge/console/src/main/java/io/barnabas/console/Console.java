@@ -7,12 +7,14 @@ import io.barnabas.console.login.Logins;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
+import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Serves the web console, in a broker or by itself. It takes samples from the start, whether
@@ -58,15 +60,21 @@ public final class Console implements AutoCloseable {
   public static Console start(ConsoleConfig config, Site site, Probes probes) throws IOException {
     ObservedBroker broker = probes.broker();
     Console console = new Console(config, site, broker, List.of());
+    // Not every proxy shows. Where scrapes have a port of their own, none needs to.
+    boolean isPublic = site.isBehindProxy() && probes.hasOwnPort();
     return console.serve(
         console
-            .routesOf(probes)
+            .routesOf(probes, it -> isPublic || it.isRelayed())
             .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
   }
 
   /** The probes with this console's users and its measurements of lag. */
   public Routes routesOf(Probes probes) {
-    return probes.routes(logins, own.orElseThrow().watch()::groups);
+    return routesOf(probes, _ -> false);
+  }
+
+  private Routes routesOf(Probes probes, Predicate<Visitor> isOutside) {
+    return probes.routes(logins, own.orElseThrow().watch()::groups, isOutside);
   }
 
   /**

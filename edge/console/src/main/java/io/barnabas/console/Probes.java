@@ -8,20 +8,28 @@ import io.barnabas.console.login.Logins;
 import io.barnabas.console.metrics.PrometheusText;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Routes;
+import io.barnabas.console.web.Visitor;
 import io.barnabas.environment.Internal;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
  * A node's {@code /health}, {@code /ready} and {@code /metrics}.
  *
  * @param whyServicesNotReady the same as the broker tells of itself, for what runs beside it
+ * @param hasOwnPort whether {@code metrics.port} is set
  */
 @Internal
-public record Probes(ObservedBroker broker, Supplier<Optional<String>> whyServicesNotReady) {
+public record Probes(
+    ObservedBroker broker, Supplier<Optional<String>> whyServicesNotReady, boolean hasOwnPort) {
+  public Probes(ObservedBroker broker, Supplier<Optional<String>> whyServicesNotReady) {
+    this(broker, whyServicesNotReady, false);
+  }
+
   /** A node that waits for its quorum or recovers its logs gains nothing by a restart. */
   public static Routes whileStarting() {
     Routes.Handler starting = _ -> probe(Optional.of("the node is starting"));
@@ -37,12 +45,15 @@ public record Probes(ObservedBroker broker, Supplier<Optional<String>> whyServic
     Administrator administrator = new Administrator(logDir.resolve(Administrator.FILE));
     return routes(
         new Logins(administrator, broker.accounts(), InstantSource.system(), broker::note),
-        List::of);
+        List::of,
+        _ -> false);
   }
 
-  Routes routes(Logins logins, Supplier<List<GroupLag>> groups) {
+  Routes routes(Logins logins, Supplier<List<GroupLag>> groups, Predicate<Visitor> isOutside) {
     return new Routes()
-        .get("/metrics", logins.forPrograms(request -> metrics(groups.get(), Sight.of(request))))
+        .get(
+            "/metrics",
+            logins.forPrograms(request -> metrics(groups.get(), Sight.of(request)), isOutside))
         .get("/health", _ -> probe(broker.whyUnhealthy()))
         .get("/ready", _ -> probe(broker.whyNotReady().or(whyServicesNotReady)))
         .get(

@@ -3,6 +3,7 @@ package io.barnabas.http;
 import io.barnabas.observability.http.BrowserGuard;
 import java.net.InetAddress;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
@@ -67,6 +68,12 @@ public record Sender(
         && BrowserGuard.isOwnName(head.header("Host"), local)
         && !site.isBehindProxy()
         && !showsProxy();
+  }
+
+  /** Whether it shows a proxy, or is addressed to the public URL. */
+  public boolean isRelayed() {
+    return showsProxy()
+        || site.origin().endsWith("://" + head.header("Host").toLowerCase(Locale.ROOT));
   }
 
   /** A bare {@code proxy_pass} of nginx adds no header; its HTTP/1.0 gives it away. */

@@ -98,7 +98,7 @@ public final class Site {
   }
 
   /** Whether the operator has said that there is a proxy. */
-  boolean isBehindProxy() {
+  public boolean isBehindProxy() {
     return !origin.isEmpty() || !proxies.isEmpty();
   }
 

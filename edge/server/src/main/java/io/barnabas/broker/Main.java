@@ -80,7 +80,11 @@ public final class Main {
       if (http.isPresent()) {
         http.get().start(process, config);
       }
-      Probes probes = new Probes(process.observed(), () -> http.flatMap(it -> it.whyNotReady()));
+      Probes probes =
+          new Probes(
+              process.observed(),
+              () -> http.flatMap(it -> it.whyNotReady()),
+              config.metrics().isPresent());
       console.complete(
           ConsoleStart.beside(
               probes, config, http.isEmpty() ? Optional.empty() : http.get().registry()));

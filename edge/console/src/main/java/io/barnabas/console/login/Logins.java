@@ -20,6 +20,7 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -112,8 +113,15 @@ public final class Logins implements Entrance {
    * said who it is.
    */
   public Routes.Handler forPrograms(Routes.Handler page) {
+    return forPrograms(page, _ -> false);
+  }
+
+  /**
+   * @param isOutside those who have to log in also where only the console has a password
+   */
+  public Routes.Handler forPrograms(Routes.Handler page, Predicate<Visitor> isOutside) {
     return request -> {
-      Permit permit = permitOfProgram(request.visitor());
+      Permit permit = permitOfProgram(request.visitor(), isOutside);
       return permit == null
           ? Answer.refusal(401, "send a user's name and password; Prometheus calls it basic_auth")
           : page.answer(
@@ -127,7 +135,7 @@ public final class Logins implements Entrance {
     };
   }
 
-  private @Nullable Permit permitOfProgram(Visitor visitor) {
+  private @Nullable Permit permitOfProgram(Visitor visitor, Predicate<Visitor> isOutside) {
     User user =
         Credentials.parse(visitor.authorization()) instanceof Credentials.Basic login && !isOpen()
             ? admit(visitor, login.user(), login.password())
@@ -139,7 +147,9 @@ public final class Logins implements Entrance {
     if (isTrusted(visitor)) {
       return Permit.EVERYTHING;
     }
-    return users.isEmpty() ? users.permitOf("ANONYMOUS", visitor.address()) : null;
+    return isOpen() || (users.isEmpty() && !isOutside.test(visitor))
+        ? users.permitOf("ANONYMOUS", visitor.address())
+        : null;
   }
 
   /** A tunnel or a proxy may look local, so that counts only where clients prove nothing either. */

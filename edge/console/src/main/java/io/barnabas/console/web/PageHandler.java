@@ -108,7 +108,8 @@ final class PageHandler implements HttpServer.Handler {
         exchange.sender().address().getHostAddress(),
         exchange.sender().isLocal(),
         SessionCookie.in(exchange),
-        exchange.head().header("Authorization"));
+        exchange.head().header("Authorization"),
+        exchange.sender().isRelayed());
   }
 
   /** Turns what a route throws into a response. */

@@ -198,6 +198,8 @@ class ReverseProxyTest {
       assertThat(RawClient.ask(console, "GET /api/topics", "")).startsWith("HTTP/1.1 401");
 
       new Administrator(settings.dataFolder().resolve(Administrator.FILE)).set("wonderland");
+      assertThat(send(haproxy.port(), "GET /metrics", DIRECT, "")).startsWith("HTTP/1.1 401");
+      assertThat(send(console, "GET /metrics", DIRECT, "")).startsWith("HTTP/1.1 200");
       String url = "http://127.0.0.1:" + haproxy.port();
       List<String> curl =
           List.of(
