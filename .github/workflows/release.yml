@@ -75,6 +75,12 @@ jobs:
           image=ghcr.io/${GITHUB_REPOSITORY,,}:${GITHUB_REF_NAME#v}
           docker login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
           docker buildx imagetools create --tag "$image" "$image-amd64" "$image-arm64"
+      - name: Package and push the chart, which names that image
+        run: |
+          build/archive/chart "ghcr.io/${GITHUB_REPOSITORY,,}" target/chart
+          helm registry login ghcr.io --username "$GITHUB_ACTOR" --password-stdin <<< "$GH_TOKEN"
+          helm push "target/chart/barnabas-${GITHUB_REF_NAME#v}.tgz" "oci://ghcr.io/${GITHUB_REPOSITORY_OWNER,,}/charts"
+          cp target/chart/*.tgz "release/barnabas-chart-${GITHUB_REF_NAME#v}.tgz"
       - name: Draft the release
         run: |
           (cd release && sha256sum barnabas* > SHA256SUMS)

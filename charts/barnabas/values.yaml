@@ -3,6 +3,11 @@
 # Brokers: 1, or 3 and more. The first three are controllers too, unless there are dedicated ones.
 replicas: 1
 
+# The name of the Service, which the others begin with. It is fixed at the install.
+fullnameOverride: ''  # the release's name if empty; in a subchart, with the chart's name or nameOverride behind it
+nameOverride: ''
+
+# global.imageRegistry replaces the registry, and global.imagePullSecrets are added.
 image:
   repository: barnabas
   tag: ''  # the chart's appVersion if empty
@@ -12,7 +17,7 @@ image:
 # Settings of all nodes, such as "num.partitions: 6". A change rolls the pods.
 config: {}
 
-# One volume for each broker. Kubernetes refuses a later change of these two.
+# One volume for each broker. The class is fixed at the install.
 storage:
   size: 20Gi
   className: ''  # the default class if empty
@@ -36,11 +41,14 @@ controllers:
 rackLabel: topology.kubernetes.io/zone
 
 tls:
-  secret: ''  # a Secret with tls.crt, tls.key and ca.crt; turns on TLS for all listeners
+  secret: ''  # a Secret with tls.crt, tls.key and usually ca.crt; turns on TLS for all listeners
 
 auth:
   adminSecret: ''  # a Secret with the key "password", for the user admin; turns on SCRAM-SHA-512 and ACLs
   superUsers: []  # names besides admin
+
+# What an upgrade may turn off: tls, logins, authorizer, or the name of an ssl.client.auth setting.
+allowRemoving: []
 
 # NAME: {partitions, replicationFactor, config}
 topics: {}
@@ -76,12 +84,27 @@ tieredStorage:
   region: ''
   secret: ''  # a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; the pod's own identity if empty
 
+backup:
+  keySecret: ''  # a Secret with the key "key"; turns on the online backup to tieredStorage.url
+
+# For an install on empty volumes. The others are the options of barnabas restore.
+restore:
+  id: ''  # any word that no earlier restore had; turns it on
+  at: ''  # such as 2026-05-04T09:30:00Z; the newest complete point if empty
+  allowGaps: false
+  takeOver: false
+  without: []
+
+# Pods that run no node, so that the offline tools can work on their volumes: names, or "all".
+maintenance: []
+
 # For the Prometheus Operator.
 monitoring:
   serviceMonitor: false
   alertRules: false
   labels: {}  # by which your Prometheus selects the two
   loginSecret: ''  # a Secret with "username" and "password"; needed with auth.adminSecret
+  caKey: ca.crt  # the key of tls.secret that Prometheus trusts
 
 # How long a drain, or the wait for the brokers after a change, may take. Helm's --timeout must allow it too.
 hookTimeoutSeconds: 3600
@@ -89,11 +112,17 @@ hookTimeoutSeconds: 3600
 clusterDomain: cluster.local
 serviceAccountAnnotations: {}
 
-# Fields of the nodes' pods. The hooks share securityContext, nodeSelector and tolerations.
+# Of the jobs' pods, besides what pod has for Istio and Linkerd.
+jobs:
+  labels: {}
+  annotations: {}
+
+# Fields of the nodes' pods. The jobs share securityContext, nodeSelector and tolerations.
 pod:
   labels: {}
   annotations: {}
   securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
+  assignedUser: auto  # true leaves these three ids to the platform; auto does on OpenShift, unless you change them
   nodeSelector: {}
   tolerations: []
   affinity: {}  # if empty, pods prefer different zones and machines

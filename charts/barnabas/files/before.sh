@@ -7,10 +7,18 @@ if ((CONTROLLERS < OLD_CONTROLLERS || (CONTROLLERS > 0 && OLD_CONTROLLERS == 0))
   fail "controllers.replicas cannot change from $OLD_CONTROLLERS to $CONTROLLERS: the metadata would lose its quorum."
 fi
 if [ "$PROTOCOL" != "$OLD_PROTOCOL" ] && ((OLD_BROKERS + OLD_CONTROLLERS > 1 || BROKERS > 1)); then
-  fail "Nodes with $PROTOCOL cannot talk to nodes with $OLD_PROTOCOL. Uninstall, then install: the volumes are kept."
+  fail "Nodes with $PROTOCOL cannot talk to nodes with $OLD_PROTOCOL. Pass the values again, or uninstall and install: the volumes are kept."
+fi
+# The chart of 0.3.0 noted only the protocol.
+had=${OLD_PROTECTION:-}
+[[ -v OLD_PROTECTION || $OLD_PROTOCOL != *SSL ]] || had+=' tls'
+[[ -v OLD_PROTECTION || $OLD_PROTOCOL != SASL* ]] || had+=' logins'
+require_protection "$had" "$ALLOW_REMOVING"
+if [[ $RESTORED && $RESTORED != "${OLD_RESTORED:-}" ]] &&
+  [[ $(kafka-cluster.sh cluster-id "${cluster[@]}") != *"$RESTORED"* ]]; then
+  fail 'A restore needs a new install: uninstall, delete the claims, and install with restore.id.'
 fi
 # The name tells of a broker that kubectl scale has added.
 if ((BROKERS < OLD_BROKERS)) || getent hosts "$NAME-$BROKERS.$DOMAIN" > /dev/null; then
-  exec barnabas cluster drain --bootstrap-server "$BOOTSTRAP" --command-config "$client" \
-    --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
+  barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
 fi

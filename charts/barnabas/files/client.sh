@@ -1,22 +1,48 @@
-# shellcheck shell=bash
+# shellcheck shell=bash disable=SC2034
 # The beginning of each pod's script: writes the settings with which tools reach this cluster.
 set -euo pipefail
+trap 'exit 143' TERM
 run=/run/barnabas
 tls=/etc/barnabas/tls
+release=/etc/barnabas/release
 client=$run/client.properties
+cluster=(--bootstrap-server "$BOOTSTRAP" --command-config "$client")
 
 fail() {
   echo "$*" >&2
   exit 1
 }
 
-listens() {
-  timeout 3 bash -c ": < /dev/tcp/$1/$2" 2> /dev/null
+# Takes the protection that there was, and what of it may go.
+require_protection() {
+  local word lost=''
+  for word in $1; do
+    [[ " $PROTECTION $2 " == *" $word "* ]] || lost+=,$word
+  done
+  [ -z "$lost" ] ||
+    fail "These values would turn off: ${lost#,}. Pass the values again, or confirm with allowRemoving={${lost#,}}."
+}
+
+# A key store is one file; a Secret has two.
+join_key_and_certificate() {
+  { cat "$tls/tls.key" && echo && cat "$tls/tls.crt"; } > "$run/next.pem" &&
+    { cmp -s "$run/next.pem" "$run/node.pem" || mv "$run/next.pem" "$run/node.pem"; }
 }
 
 echo "security.protocol=$PROTOCOL" > "$client"
 if [[ $PROTOCOL == *SSL ]]; then
-  printf '%s\n' ssl.truststore.type=PEM "ssl.truststore.location=$tls/ca.crt" >> "$client"
+  [ -s "$tls/tls.crt" ] || fail 'The Secret that tls.secret names is missing, or has no tls.crt.'
+  trusted=$tls/ca.crt
+  if [ ! -s "$trusted" ]; then
+    # The chain may end at an issuer that signs for strangers too.
+    [[ $PROTECTION != *ssl.client.auth* ]] || fail 'With ssl.client.auth, tls.secret needs a ca.crt.'
+    trusted=$tls/tls.crt
+  fi
+  printf '%s\n' ssl.truststore.type=PEM "ssl.truststore.location=$trusted" >> "$client"
+  if [[ $PROTECTION == *ssl.client.auth* ]]; then
+    join_key_and_certificate
+    printf '%s\n' ssl.keystore.type=PEM "ssl.keystore.location=$run/node.pem" >> "$client"
+  fi
 fi
 if [[ $PROTOCOL == SASL* ]]; then
   password=$(sed 's/\r$//; s/[\\"]/\\&/g' <<< "$ADMIN_PASSWORD")

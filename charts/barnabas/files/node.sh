@@ -2,43 +2,49 @@
 # Adds what differs from pod to pod to the settings, and becomes the node.
 id=$((FIRST_ID + ${POD_NAME##*-}))
 host=$POD_NAME.$DOMAIN
-data=/var/lib/barnabas/data
-read -ra voters <<< "$VOTERS"
-
-quorum_exists() {
-  for voter in "${voters[@]}"; do
-    if [ "$voter" != "$host" ] && listens "$voter" 9093; then return; fi
-  done
-  return 1
-}
-
-# The first voter founds the quorum only when all others say, by port 9095, that their volumes are empty too.
-# Otherwise the loss of its volume would make a second cluster.
-found_or_join() {
-  echo "The volume is empty. Waiting for a quorum, or for all of these to be empty: $VOTERS"
-  until quorum_exists; do
-    if [ "$host" != "${voters[0]}" ]; then
-      timeout 1 nc -l -p 9095 < /dev/null > /dev/null || :
-      continue
-    fi
-    for voter in "${voters[@]:1}"; do
-      listens "$voter" 9095 || { sleep 0.5; continue 2; }
-    done
-    KAFKA_INITIAL_CONTROLLERS=$id@$host:9093:$(tool kafka-storage.sh random-uuid)
-    export KAFKA_INITIAL_CONTROLLERS
-    return
-  done
-}
+volume=/var/lib/barnabas
+data=$volume/data
+settings=$run/server.properties
+# The ids of a release and of its restores begin alike. While restore.id is set, only its own will do.
+prefix=${CLUSTER_ID:0:11}
+[ ! -v RESTORE ] || prefix=$CLUSTER_ID
 
 # The node's JVM options may start an agent that takes a port.
 tool() {
   KAFKA_OPTS='' KAFKA_HEAP_OPTS='' "$@"
 }
 
-# The node reloads a key store that is one file; a Secret has two.
-join_key_and_certificate() {
-  { cat "$tls/tls.key" && echo && cat "$tls/tls.crt"; } > "$run/next.pem" &&
-    { cmp -s "$run/next.pem" "$run/node.pem" || mv "$run/next.pem" "$run/node.pem"; }
+# Bash takes no signal while a command runs in the foreground.
+wait_as() {
+  tool barnabas pod "${cluster[@]}" "$@" --config "$settings" --host "$host" &
+  wait $!
+}
+
+is_paused() {
+  grep -qsxF "$host" "$release/maintenance"
+}
+
+found_or_join() {
+  local step answer options
+  wait_as join --voter "${VOTERS// /:9093,}:9093" --cluster-id-prefix "$prefix" > "$run/step"
+  read -r step answer < "$run/step"
+  if [ "$step" = join ]; then CLUSTER_ID=$answer; fi
+  # Formatted for a cluster that never formed.
+  if [ -e "$data/meta.properties" ] && [[ $step == found || $stored != "$CLUSTER_ID" ]]; then
+    mv -T "$data" "$(mktemp -d "$data.unused.XXXXXX")"
+  fi
+  if [ "$step" = join ]; then
+    return
+  elif [ -v RESTORE ]; then
+    read -ra options <<< "$RESTORE"
+    tool barnabas restore --config "$settings" --standalone --cluster-id "$CLUSTER_ID" \
+      --brokers "$(seq -s , 0 $(($(< "$release/BROKERS") - 1)))" "${options[@]}" ||
+      fail 'The restore has failed. Where it asks for a new cluster id, uninstall, and install with another restore.id.'
+  elif grep -qix 'remote.backup.enable=true' "$settings" && tool barnabas restore --config "$settings" --list; then
+    fail 'The volumes are empty, and the bucket has a backup. Uninstall, and install with restore.id or another tieredStorage.url.'
+  else
+    export KAFKA_INITIAL_CONTROLLERS=$id@$host:9093:$answer
+  fi
 }
 
 roles='' listeners='' advertised=''
@@ -46,7 +52,6 @@ listen() {
   listeners+=,$1://$2 advertised+=,$1://$3
 }
 
-trap 'exit 143' TERM
 if [ "$COMPONENT" = broker ]; then
   roles=,broker
   listen CLIENT :9092 "$host:9092"
@@ -63,17 +68,41 @@ if [[ " $VOTERS " == *" $host "* ]]; then
   roles+=,controller
   listen CONTROLLER :9093 "$host:9093"
   SETTINGS+=$'\ncontroller.quorum.auto.join.enable=true'
-  [ -e "$data/meta.properties" ] || found_or_join
 fi
 if [[ $PROTOCOL == *SSL ]]; then
+  SETTINGS=${SETTINGS/"$tls/ca.crt"/$trusted}
   join_key_and_certificate
   while sleep 10; do join_key_and_certificate || :; done &
 fi
+if [ -v BACKUP_KEY ]; then
+  printf %s "$BACKUP_KEY" > "$run/backup-key"
+fi
+printf '%s\n' "$SETTINGS" "node.id=$id" "process.roles=${roles#,}" "log.dirs=$data" ${RACK:+"broker.rack=$RACK"} \
+  "listeners=${listeners#,}" "advertised.listeners=${advertised#,}" > "$settings"
+
+if is_paused; then
+  wait_as pause --list "$release/maintenance"
+fi
+node=$BASHPID
+while sleep 2; do if is_paused; then kill "$node"; fi; done &
+
+# The volume outlives the release, and --no-hooks skips the hook's check.
+touch "$volume/protection"
+require_protection "$(< "$volume/protection")" "$(cat "$release/ALLOW_REMOVING" 2> /dev/null)"
+
+mkdir -p "$data"
+stored=$(sed -n 's/^cluster.id=//p' "$data/meta.properties" 2> /dev/null || :)
+written=$(find "$data" -mindepth 2 -size +0 '(' -name '*.log' -o -name '*.checkpoint' ')' -print -quit)
+if [[ $stored == "$prefix"* && $written ]]; then
+  CLUSTER_ID=$stored
+elif [[ $written && -v RESTORE ]]; then
+  fail 'A restore needs empty volumes, and this one has data. Delete its claim, or leave out restore.id.'
+elif [ -z "$written" ]; then
+  found_or_join
+fi
+echo "$PROTECTION" > "$volume/protection"
 if [ -v CONSOLE_PASSWORD ]; then
   mkdir -p "$data"
   tool barnabas password --log-dir "$data" <<< "$CONSOLE_PASSWORD"
 fi
-
-printf '%s\n' "$SETTINGS" "node.id=$id" "process.roles=${roles#,}" "log.dirs=$data" ${RACK:+"broker.rack=$RACK"} \
-  "listeners=${listeners#,}" "advertised.listeners=${advertised#,}" > "$run/server.properties"
-exec container-entrypoint "$run/server.properties"
+exec container-entrypoint "$settings"

@@ -4,8 +4,13 @@
 {{- end }}
 
 {{/* The release's name, unless a parent chart needs that for itself. */}}
-{{- define "barnabas.name" -}}
+{{- define "barnabas.defaultName" -}}
 {{ .Release.Name }}{{ if not .Chart.IsRoot }}-{{ .Chart.Name }}{{ end }}
+{{- end }}
+
+{{- define "barnabas.name" -}}
+{{- $renamed := and .Values.nameOverride (printf "%s-%s" .Release.Name .Values.nameOverride) }}
+{{- or .Values.fullnameOverride $renamed (include "barnabas.defaultName" .) }}
 {{- end }}
 
 {{- define "barnabas.service" -}}
@@ -36,5 +41,32 @@ http{{ if .Values.tls.secret }}s{{ end }}
 {{/* Depends on the layout too, so that kept volumes refuse controllers which do not have their metadata. */}}
 {{- define "barnabas.clusterId" -}}
 {{- $layout := ternary "combined" "dedicated" (eq (int .Values.controllers.replicas) 0) }}
-{{- printf "%s/%s/%s" .Release.Namespace (include "barnabas.name" .) $layout | sha256sum | trunc 21 }}A
+{{- $id := printf "%s/%s/%s" .Release.Namespace (include "barnabas.name" .) $layout | sha256sum }}
+{{- with (.Values.restore).id }}{{ $id = print (trunc 11 $id) (printf "%s/%s" $id (toJson . | trimAll `"`) | sha256sum) }}{{ end }}
+{{- trunc 21 $id }}A
+{{- end }}
+
+{{/* One word for each safeguard that is on. None may go unless allowRemoving names it. */}}
+{{- define "barnabas.protection" -}}
+{{- $config := default dict .Values.config }}
+{{- $words := list (and .Values.tls.secret "tls") (and .Values.auth.adminSecret "logins") }}
+{{- $words = append $words (and (dig "authorizer.class.name" .Values.auth.adminSecret $config) "authorizer") }}
+{{- range $name, $value := $config }}
+{{- if and (hasSuffix "ssl.client.auth" $name) (eq (toString $value | trim | lower) "required") }}
+{{- $words = append $words $name }}
+{{- end }}
+{{- end }}
+{{- compact $words | join " " }}
+{{- end }}
+
+{{/* The names of all nodes' pods. */}}
+{{- define "barnabas.pods" -}}
+{{- range until (int .Values.replicas) }} {{ include "barnabas.name" $ }}-{{ . }}{{ end }}
+{{- range until (int .Values.controllers.replicas) }} {{ include "barnabas.name" $ }}-controller-{{ . }}{{ end }}
+{{- end }}
+
+{{/* Of a quantity such as 20Gi, which Kubernetes may spell in another unit. */}}
+{{- define "barnabas.bytes" -}}
+{{- $units := dict "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 0x400 "Mi" 0x100000 "Gi" 0x40000000 "Ti" 0x10000000000 "Pi" 0x4000000000000 "m" 1e-3 }}
+{{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]*$" .)) | ceil | int64 }}
 {{- end }}

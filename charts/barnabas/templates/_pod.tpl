@@ -1,55 +1,90 @@
-{{/* What nodes and hooks share. The last two end in a list, which the caller continues. */}}
+{{/* What nodes and jobs share. "barnabas.pod" and "barnabas.container" end in a list, which the caller continues. */}}
 
 {{- define "barnabas.env" -}}
 - {name: DOMAIN, value: {{ include "barnabas.domain" . }}}
+- {name: BOOTSTRAP, value: "{{ include "barnabas.service" . }}:9092"}
 - {name: PROTOCOL, value: {{ include "barnabas.protocol" . }}}
+- {name: PROTECTION, value: {{ include "barnabas.protection" . | quote }}}
 {{- with .Values.auth.adminSecret }}
 - {name: ADMIN_PASSWORD, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: password}}}
 {{- end }}
 {{- end }}
 
-{{/* Takes the root and the keys of the TLS Secret that the pod may read. */}}
+{{- define "barnabas.image" -}}
+{{- $repository := .Values.image.repository }}
+{{- with (.Values.global).imageRegistry }}
+{{- $repository = printf "%s/%s" (trimSuffix "/" .) (regexReplaceAll "^(localhost|[^/]*[.:][^/]*)/" $repository "") }}
+{{- end }}
+{{- printf "%s:%s" $repository (default .Chart.AppVersion .Values.image.tag) }}
+{{- end }}
+
+{{- define "barnabas.securityContext" -}}
+{{- $given := default dict .Values.pod.securityContext }}
+{{- $ids := dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000 }}
+{{- $isAssigned := .Values.pod.assignedUser }}
+{{- if not (kindIs "bool" $isAssigned) }}
+{{- /* Helm 4 drops a null in a parent chart's values. Pods that already run as user 1000 keep it. */}}
+{{- $isDefault := eq (pick $given "runAsUser" "runAsGroup" "fsGroup" | toJson) (toJson $ids) }}
+{{- $isAssigned = and $isDefault (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
+{{- with and $isAssigned (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "barnabas.name" .)) }}
+{{- $isAssigned = not (and .status.replicas .spec.template.spec.securityContext.runAsUser) }}
+{{- end }}
+{{- end }}
+{{- if $isAssigned }}{{ $given = omit $given "runAsUser" "runAsGroup" "fsGroup" }}{{ end }}
+{{- $restricted := dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault") "fsGroupChangePolicy" "OnRootMismatch" }}
+{{- mergeOverwrite $restricted $given | toJson }}
+{{- end }}
+
+{{/* Takes the root, and whether the pod may read the private key. */}}
 {{- define "barnabas.pod" -}}
 {{- $values := (first .).Values -}}
 automountServiceAccountToken: false
 enableServiceLinks: false
-{{- $restricted := dict "runAsNonRoot" true "seccompProfile" (dict "type" "RuntimeDefault") "fsGroupChangePolicy" "OnRootMismatch" }}
-securityContext: {{ mergeOverwrite $restricted (default dict $values.pod.securityContext) | toJson }}
+securityContext: {{ include "barnabas.securityContext" (first .) }}
 {{- range $field, $value := pick $values.pod "nodeSelector" "tolerations" }}
 {{- with $value }}
 {{ $field }}: {{ toJson . }}
 {{- end }}
 {{- end }}
-{{- with $values.image.pullSecrets }}
+{{- $secrets := list }}
+{{- range concat (default list ($values.global).imagePullSecrets) (default list $values.image.pullSecrets) }}
+{{- $secrets = append $secrets (ternary (dict "name" .) . (kindIs "string" .)).name }}
+{{- end }}
+{{- with $secrets }}
 imagePullSecrets:
-  {{- range . }}
+  {{- range uniq . }}
   - name: {{ quote . }}
   {{- end }}
 {{- end }}
 volumes:
   - {name: tmp, emptyDir: {}}
   - {name: run, emptyDir: {medium: Memory, sizeLimit: 4Mi}}
+  - {name: release, configMap: {name: {{ include "barnabas.name" (first .) }}, optional: true}}
   {{- if $values.tls.secret }}
   - name: tls
     secret:
       secretName: {{ quote $values.tls.secret }}
+      {{- /* ca.crt may be missing. The script asks for the others. */}}
+      optional: true
       items:
-        {{- range rest . }}
+        {{- range list "ca.crt" "tls.crt" (and (last .) "tls.key") | compact }}
         - {key: {{ . }}, path: {{ . }}}
         {{- end }}
   {{- end }}
 {{- end }}
 
-{{/* Takes the root and the name of the script. */}}
+{{/* Takes the root and the names of the scripts. */}}
 {{- define "barnabas.container" -}}
 {{- $root := first . -}}
-image: {{ printf "%s:%s" $root.Values.image.repository (default $root.Chart.AppVersion $root.Values.image.tag) | quote }}
+image: {{ include "barnabas.image" $root | quote }}
 imagePullPolicy: {{ $root.Values.image.pullPolicy }}
 command:
   - bash
   - -c
   - |
-    {{- print ($root.Files.Get "files/client.sh") ($root.Files.Get (printf "files/%s.sh" (last .))) | trim | nindent 4 }}
+    {{- range rest . }}
+    {{- $root.Files.Get (printf "files/%s.sh" .) | trim | nindent 4 }}
+    {{- end }}
 terminationMessagePolicy: FallbackToLogsOnError
 securityContext:
   allowPrivilegeEscalation: false
@@ -58,6 +93,7 @@ securityContext:
 volumeMounts:
   - {name: tmp, mountPath: /tmp}
   - {name: run, mountPath: /run/barnabas}
+  - {name: release, mountPath: /etc/barnabas/release, readOnly: true}
   {{- if $root.Values.tls.secret }}
   - {name: tls, mountPath: /etc/barnabas/tls, readOnly: true}
   {{- end }}

@@ -57,6 +57,10 @@
 {{- with get $values.tieredStorage $key }}{{ $_ := set $fixed $name . }}{{ end }}
 {{- end }}
 
+{{- if ($values.backup).keySecret }}
+{{- $_ := merge $fixed (dict "remote.backup.enable" true "remote.backup.key" "${dir:/run/barnabas:backup-key}") }}
+{{- end }}
+
 {{- $ofPod := list "node.id" "broker.id" "process.roles" "listeners" "advertised.listeners" "broker.rack" "log.dir" "log.dirs"
   "metadata.log.dir" "controller.quorum.voters" "controller.quorum.auto.join.enable" "zookeeper.connect" }}
 {{- range $name, $_ := $values.config }}

@@ -3,8 +3,11 @@
 {{- with .Values }}
 {{- $auth := .auth.adminSecret }}
 {{- $external := .external }}
+{{- $config := default dict .config }}
+{{- $restore := default dict .restore }}
+{{- $key := (.backup).keySecret }}
 {{- $mistakes := dict
-  "the release's name must begin with a letter, and have at most 41 letters, digits and hyphens"
+  "the release's name, or fullnameOverride, must begin with a letter, and have at most 41 letters, digits and hyphens"
     (not (regexMatch "^[a-z][a-z0-9-]{0,40}$" $name))
   "replicas must be 1, or 3 and more: two cannot lose one"
     (eq (int .replicas) 2)
@@ -30,8 +33,14 @@
     (and .monitoring.serviceMonitor $auth (not .monitoring.loginSecret))
   "monitoring.alertRules needs monitoring.serviceMonitor"
     (and .monitoring.alertRules (not .monitoring.serviceMonitor))
-  "config.providers must include dir, which reads the login of auth.adminSecret"
-    (and $auth (not (default dict .config | dig "config.providers" "dir" | toString | nospace | splitList "," | has "dir")))
+  "backup.keySecret needs tieredStorage.url"
+    (and $key (not .tieredStorage.url) (not (hasKey $config "remote.storage.url")))
+  "restore.id is missing"
+    (and (values $restore | compact) (not $restore.id))
+  "restore.id needs the backup's settings: tieredStorage and backup.keySecret"
+    (and $restore.id (not $key) (not (hasKey $config "remote.backup.key")))
+  "config.providers must include dir, which reads auth.adminSecret and backup.keySecret"
+    (and (or $auth $key) (not (dig "config.providers" "dir" $config | toString | nospace | splitList "," | has "dir")))
   "users.admin is set by auth.adminSecret"
     (hasKey (default dict .users) "admin") }}
 {{- range $user, $it := .users }}
@@ -40,7 +49,39 @@
 {{- range $topic, $it := .topics }}
 {{- $_ := set $mistakes (printf "topics.%s.replicationFactor is more than replicas" $topic) (gt (int $it.replicationFactor) (int $.Values.replicas)) }}
 {{- end }}
-{{- range $message, $isMade := $mistakes }}
-{{- if $isMade }}{{ fail $message }}{{ end }}
+{{- $pods := print "all" (include "barnabas.pods" $) | splitList " " }}
+{{- range .maintenance }}
+{{- $_ := set $mistakes (printf "maintenance names %s, which is none of %s" . (join ", " $pods)) (not (has . $pods)) }}
 {{- end }}
+{{- /* Only Helm itself can look at the cluster. */}}
+{{- $small := list }}
+{{- $isSizeKept := false }}
+{{- range and $.Release.IsUpgrade (lookup "apps/v1" "StatefulSet" $.Release.Namespace "").items | default list }}
+{{- $its := dig "labels" "app.kubernetes.io/instance" "" .metadata }}
+{{- if and (eq (dig "labels" "app.kubernetes.io/name" "" .metadata) "barnabas") (eq (dig "annotations" "barnabas/default-name" $its .metadata) (include "barnabas.defaultName" $)) }}
+{{- $_ := set $mistakes (printf "the cluster is named %s, and %s would be a new, empty one: keep fullnameOverride and nameOverride as they were" $its $name) (ne $its $name) }}
+{{- $size := (ternary $.Values $.Values.controllers (eq .metadata.name $its)).storage.size }}
+{{- $was := (first .spec.volumeClaimTemplates).spec.resources.requests.storage }}
+{{- $steps := printf "Run: kubectl -n %s delete statefulset %s --cascade=orphan, and upgrade again. The pods go on running" $.Release.Namespace .metadata.name }}
+{{- $isSame := eq (include "barnabas.bytes" $was) (include "barnabas.bytes" $size) }}
+{{- if eq .metadata.name $its }}{{ $isSizeKept = $isSame }}{{ end }}
+{{- $_ := set $mistakes (printf "Kubernetes cannot change storage.size from %s to %s in place. %s" $was $size $steps) (not $isSame) }}
+{{- end }}
+{{- end }}
+{{- range and $.Release.IsUpgrade (lookup "v1" "PersistentVolumeClaim" $.Release.Namespace "").items | default list }}
+{{- $pod := trimPrefix "data-" .metadata.name }}
+{{- if and (has $pod $pods) (ne $pod .metadata.name) }}
+{{- $size := (ternary $.Values.controllers $.Values (hasPrefix (print $name "-controller-") $pod)).storage.size }}
+{{- $steps := printf `kubectl -n %s patch pvc %s -p '{"spec":{"resources":{"requests":{"storage":"%s"}}}}'` $.Release.Namespace .metadata.name $size }}
+{{- if lt (include "barnabas.bytes" .spec.resources.requests.storage | int64) (include "barnabas.bytes" $size | int64) }}
+{{- $small = append $small $steps }}
+{{- end }}
+{{- end }}
+{{- end }}
+{{- $_ := set $mistakes (printf "Claims are smaller than storage.size. Grow them first:\n%s" (join "\n" $small)) (and $small (not $isSizeKept)) }}
+{{- $made := list }}
+{{- range $message, $isMade := $mistakes }}
+{{- if $isMade }}{{ $made = append $made $message }}{{ end }}
+{{- end }}
+{{- with $made }}{{ fail (join "\n" .) }}{{ end }}
 {{- end }}

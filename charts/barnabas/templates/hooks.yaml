@@ -1,27 +1,25 @@
 {{- $name := include "barnabas.name" . }}
-{{- $shape := dict "BROKERS" (int .Values.replicas) "CONTROLLERS" (int .Values.controllers.replicas) }}
-{{- $topics := list }}
-{{- range $topic, $it := .Values.topics }}
-{{- $topics = append $topics (set (deepCopy $it) "name" $topic) }}
+{{- $declared := include "barnabas.declared" . }}
+{{- $paused := "" }}
+{{- range include "barnabas.pods" . | trim | splitList " " }}
+{{- if or (has . (default list $.Values.maintenance)) (has "all" (default list $.Values.maintenance)) }}
+{{- $paused = printf "%s%s.%s\n" $paused . (include "barnabas.domain" $) }}
 {{- end }}
-{{- $users := list }}
-{{- range $user, $it := .Values.users }}
-{{- $users = append $users (merge (dict "name" $user "passwordVariable" (printf "PASSWORD_%d" (len $users))) $it) }}
 {{- end }}
-{{- /* The hook before a change still sees the old content. Unlike lookup, that works for a rollback too. */}}
+{{- /* The hook before a change still sees the old content. Unlike lookup, that works for a rollback too.
+Nodes read it as files, so a change restarts none of them. */}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
   name: {{ $name }}
   labels: {{- include "barnabas.labels" . | nindent 4 }}
 data:
-  {{- range $key, $value := $shape }}
-  {{ $key }}: {{ quote $value }}
-  {{- end }}
+  {{- include "barnabas.shape" . | nindent 2 }}
   PROTOCOL: {{ include "barnabas.protocol" . }}
-  declared.json: {{ dict "topics" $topics "users" $users | toJson | quote }}
+  PROTECTION: {{ include "barnabas.protection" . | quote }}
+  maintenance: {{ quote $paused }}
+  declared.json: {{ quote $declared }}
 {{- range $hook, $events := dict "before" "pre-upgrade,pre-rollback" "after" "post-install,post-upgrade,post-rollback" }}
-{{- $isAfter := eq $hook "after" }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -33,46 +31,21 @@ metadata:
     helm.sh/hook-delete-policy: before-hook-creation
 spec:
   {{- /* A refusal is final; after a change, pods may still be rolling. */}}
-  backoffLimit: {{ ternary 3 0 $isAfter }}
+  backoffLimit: {{ ternary 3 0 (eq $hook "after") }}
   activeDeadlineSeconds: {{ add $.Values.hookTimeoutSeconds 60 }}
   ttlSecondsAfterFinished: 86400
-  template:
-    metadata:
-      labels:
-        app.kubernetes.io/name: barnabas-hook
-        app.kubernetes.io/instance: {{ quote $name }}
-    spec:
-      restartPolicy: Never
-      {{- include "barnabas.pod" (list $ "ca.crt") | nindent 6 }}
-        {{- if $isAfter }}
-        - {name: release, configMap: {name: {{ $name }}}}
-        {{- end }}
-      containers:
-        - name: {{ $hook }}
-          {{- include "barnabas.container" (list $ $hook) | nindent 10 }}
-            {{- if $isAfter }}
-            - {name: release, mountPath: /etc/barnabas/release, readOnly: true}
-            {{- end }}
-          resources:
-            requests: {cpu: 100m, memory: 128Mi}
-            limits: {memory: 512Mi}
-          env:
-            {{- include "barnabas.env" $ | nindent 12 }}
-            - {name: NAME, value: {{ quote $name }}}
-            - {name: BOOTSTRAP, value: "{{ include "barnabas.service" $ }}:9092"}
-            - {name: TIMEOUT, value: {{ int $.Values.hookTimeoutSeconds | quote }}}
-            {{- range $key, $value := $shape }}
-            - {name: {{ $key }}, value: {{ quote $value }}}
-            {{- end }}
-            {{- if $isAfter }}
-            {{- range $users }}
-            {{- if not .deleted }}
-            - {name: {{ .passwordVariable }}, valueFrom: {secretKeyRef: {name: {{ quote .secret }}, key: password}}}
-            {{- end }}
-            {{- end }}
-            {{- else }}
-            {{- range list "BROKERS" "CONTROLLERS" "PROTOCOL" }}
-            - {name: OLD_{{ . }}, valueFrom: {configMapKeyRef: {name: {{ $name }}, key: {{ . }}, optional: true}}}
-            {{- end }}
-            {{- end }}
+  template: {{- include "barnabas.job" (list $ $hook) | nindent 4 }}
+{{- end }}
+{{- if and (or .Values.topics .Values.users) (not $paused) }}
+{{- $pod := include "barnabas.job" (list . "provision") }}
+---
+apiVersion: batch/v1
+kind: Job
+metadata:
+  {{- /* A job cannot be changed. It has no time to live, or Argo CD would make it again. */}}
+  name: {{ $name }}-provision-{{ print $pod $declared | sha256sum | trunc 8 }}
+  labels: {{- include "barnabas.labels" . | nindent 4 }}
+spec:
+  backoffLimit: 6
+  template: {{- nindent 4 $pod }}
 {{- end }}

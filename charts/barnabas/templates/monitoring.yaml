@@ -20,7 +20,7 @@ spec:
       {{- with .Values.tls.secret }}
       tlsConfig:
         serverName: {{ include "barnabas.service" $ }}
-        ca: {secret: {name: {{ quote . }}, key: ca.crt}}
+        ca: {secret: {name: {{ quote . }}, key: {{ default "ca.crt" $.Values.monitoring.caKey }}}}
       {{- end }}
       {{- with .Values.monitoring.loginSecret }}
       basicAuth:
@@ -31,7 +31,7 @@ spec:
 {{- if .Values.monitoring.alertRules }}
 {{- $rules := .Files.Get "files/prometheus-alerts.yml" | fromYaml }}
 {{- /* Each metric is limited to this release, or two releases would raise each other's alerts. */}}
-{{- range required "files/prometheus-alerts.yml is a link, which this checkout has lost" $rules.groups }}
+{{- range $rules.groups }}
 {{- range .rules }}
 {{- $limited := regexReplaceAll `\b(kafka|barnabas)_\w+` .expr `${0}{job="barnabas"}` | replace "}{" "," }}
 {{- $_ := set . "expr" (replace `"barnabas"` (quote $job) $limited) }}

@@ -27,6 +27,7 @@ kind: StatefulSet
 metadata:
   name: {{ $set }}
   labels: {{ toJson $labels }}
+  annotations: {barnabas/default-name: {{ include "barnabas.defaultName" $ | quote }}}
 spec:
   replicas: {{ int $group.replicas }}
   serviceName: {{ $name }}-nodes
@@ -49,7 +50,7 @@ spec:
       labels: {{ merge dict $labels (default dict $pod.labels) | toJson }}
       annotations: {{ toJson $pod.annotations }}
     spec:
-      {{- include "barnabas.pod" (list $ "ca.crt" "tls.crt" "tls.key") | nindent 6 }}
+      {{- include "barnabas.pod" (list $ true) | nindent 6 }}
         {{- range $pod.volumes }}
         - {{ toJson . }}
         {{- end }}
@@ -69,7 +70,7 @@ spec:
       {{- end }}
       containers:
         - name: barnabas
-          {{- include "barnabas.container" (list $ "node") | nindent 10 }}
+          {{- include "barnabas.container" (list $ "client" "node") | nindent 10 }}
             - {name: data, mountPath: /var/lib/barnabas}
             {{- range $pod.volumeMounts }}
             - {{ toJson . }}
@@ -120,6 +121,13 @@ spec:
             {{- with $.Values.console.passwordSecret }}
             - {name: CONSOLE_PASSWORD, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: password}}}
             {{- end }}
+            {{- end }}
+            {{- with ($.Values.backup).keySecret }}
+            - {name: BACKUP_KEY, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: key}}}
+            {{- end }}
+            {{- with and ($.Values.restore).id $.Values.restore }}
+            {{- $options := list (and .at (print "--at=" (replace " " "T" .at))) (and .allowGaps "--allow-gaps") (and .takeOver "--take-over") (and .without (print "--without=" (join "," .without))) }}
+            - {name: RESTORE, value: {{ compact $options | join " " | quote }}}
             {{- end }}
             {{- with $secret := $.Values.tieredStorage.secret }}
             {{- range list "AWS_ACCESS_KEY_ID" "AWS_SECRET_ACCESS_KEY" }}

@@ -29,6 +29,7 @@ spec:
     - {name: tcp-internal, port: 9091}
     - {name: tcp-kafka, port: 9092}
     - {name: tcp-controller, port: 9093}
+    - {name: tcp-state, port: 9095}
     - {name: metrics, port: 9404}
 {{- if $external.type }}
 {{- range $id := until (int .Values.replicas) }}

@@ -2,6 +2,8 @@
 
 Each pod gets a new address in its own network namespace, and runs as its user on a read-only root with its volumes.
 A Service's name resolves to its pods. pods/NAME.log has a pod's output, and pods/NAME.pid its process.
+A pod with Istio's label is reached through sidecar.py, and as a job it ends only when it has asked that to quit.
+Port 9000 of each pod's loopback leads to the port in the file s3.port, if there is one.
 """
 import base64
 import contextlib
@@ -17,6 +19,8 @@ import time
 import urllib.error
 import urllib.request
 from pathlib import Path
+
+import sidecar
 
 HERE = 'namespaces/default/'
 DOMAIN = '.default.svc.cluster.local'
@@ -57,6 +61,8 @@ class Pod(threading.Thread):
         self.path = f'{HERE}pods/{self.name}'
         number = next(numbers)
         self.net, self.ip = f'pod{number}', f'10.244.0.{number}'
+        self.is_meshed = self.meta['labels'].get('sidecar.istio.io/inject') == 'true'
+        self.address = f'10.244.1.{number}' if self.is_meshed else self.ip
         self.deleted = threading.Event()
         self.restarts = 0
 
@@ -69,14 +75,29 @@ class Pod(threading.Thread):
             ip netns add $0; ip link add $0 type veth peer name eth0 netns $0; ip link set $0 master pods up
             ip -n $0 address add $1/16 dev eth0; ip -n $0 link set eth0 up; ip -n $0 link set lo up
             ''', self.net, self.ip], check=True)
+        if self.is_meshed:
+            subprocess.run(['ip', 'address', 'add', self.address + '/16', 'dev', 'pods'], check=True)
+            services = api(HERE + 'services')['items']
+            sidecar.start(self.address, self.ip, {port['port'] for it in services for port in it['spec']['ports']})
+        asked_to_quit = self.beside("echo 'HTTP/1.1 200 OK' | busybox nc -l -p 15020 | grep -q 'POST /quitquitquit'")
+        store = self.beside('exec busybox nc -ll -p 9000 -e sh -c \'nsenter -n -t 1 busybox nc 0 "$(cat s3.port)"\'')
         code = self.run_container()
-        while self.spec['restartPolicy'] == 'Always' and not self.deleted.wait(2 ** self.restarts):
+        while self.is_meshed and self.spec['restartPolicy'] == 'Never' and asked_to_quit.poll() != 0:
+            if self.deleted.wait(0.1):
+                break
+        while self.spec['restartPolicy'] == 'Always' and not self.deleted.wait(min(2 ** self.restarts, 10)):
             self.restarts += 1
             code = self.run_container()
+        for it in asked_to_quit, store:
+            with contextlib.suppress(ProcessLookupError):
+                os.killpg(it.pid, signal.SIGKILL)
         subprocess.run(['ip', 'netns', 'delete', self.net], check=True)
         self.report(False, 'Failed' if code else 'Succeeded')
         self.deleted.wait()
         api(self.path, 'DELETE', {'gracePeriodSeconds': 0, 'preconditions': {'uid': self.meta['uid']}})
+
+    def beside(self, line):
+        return subprocess.Popen(['ip', 'netns', 'exec', self.net, 'sh', '-c', line], start_new_session=True)
 
     def environment(self):
         env = {'PATH': '/opt/barnabas/bin:/usr/bin:/usr/sbin', 'LANG': 'C.UTF-8',
@@ -103,7 +124,8 @@ class Pod(threading.Thread):
             folder = Path('volumes', api(f"{HERE}persistentvolumeclaims/{claim['claimName']}")['metadata']['uid'])
         elif secret := volume.get('secret'):
             data = content('secrets', secret['secretName'])
-            files = {it['path']: data[it['key']] for it in secret['items']}
+            files = {it['path']: data[it['key']] for it in secret['items']
+                     if it['key'] in data or not secret.get('optional')}
         elif config := volume.get('configMap'):
             files = content('configmaps', config['name'])
         folder.mkdir(parents=True, exist_ok=True)
@@ -159,8 +181,8 @@ class Pod(threading.Thread):
                     if failed if ready else passed:
                         ready = passed
                         self.report(ready)
-                    for secret in [it for it in self.spec['volumes'] if 'secret' in it]:
-                        self.volume(secret['name'])
+                    for changing in [it for it in self.spec['volumes'] if 'secret' in it or 'configMap' in it]:
+                        self.volume(changing['name'])
                 elif failed:
                     return
                 elif passed and kind == 'startupProbe':
@@ -176,7 +198,7 @@ class Pod(threading.Thread):
         print(time.strftime('%X'), self.name, self.ip, phase, 'ready' * ready)
         container = {'name': self.container['name'], 'ready': ready, 'restartCount': self.restarts}
         api(self.path + '/status', 'PATCH', {'status': {
-            'phase': phase, 'podIP': self.ip, 'containerStatuses': [container],
+            'phase': phase, 'podIP': self.address, 'containerStatuses': [container],
             'conditions': [{'type': 'Ready', 'status': str(ready)}]}})
 
 

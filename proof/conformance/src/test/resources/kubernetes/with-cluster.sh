@@ -21,7 +21,8 @@ cp -RLp "$checkout"/{bin,config} "$checkout"/edge/cli/target/assembly/{libs,runt
 touch image/libs/complete
 chmod -R a+rX image
 ln -s "$(command -v busybox)" image/bin/nc
-ln -s "$checkout"/{charts,proof/conformance/target} "$(dirname "$0")"/*.yaml .
+ln -s "$checkout"/{build,charts,proof/conformance/target} "$(dirname "$0")"/{*.yaml,released} .
+cp -R "$(dirname "$0")/shop" .
 
 openssl genrsa -out accounts.key 2048
 echo 'test,admin,1,system:masters' > tokens.csv
@@ -43,5 +44,5 @@ until kubectl label --overwrite namespace default pod-security.kubernetes.io/enf
 done
 kube-controller-manager --kubeconfig=kubeconfig --secure-port=0 --leader-elect=false \
   --controllers=statefulset,job,serviceaccount,disruption,garbagecollector,pvc-protection &> controllers.log &
-python3 -u "$(dirname "$0")/kubelet.py" &
+python3 -B -u "$(dirname "$0")/kubelet.py" &
 "$@"

@@ -21,6 +21,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
@@ -37,6 +38,13 @@ final class ProvisionCommand implements Callable<Integer> {
   private final Console console;
 
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
+
+  /** The brokers may still have the defaults from before an upgrade. */
+  @Option(names = "--partitions", description = "For new topics that do not say.")
+  private int defaultPartitions = DEFAULT;
+
+  @Option(names = "--replication-factor", description = "For new topics that do not say.")
+  private int defaultReplicas = DEFAULT;
 
   @Parameters(paramLabel = "FILE", description = "What the chart has rendered.")
   private Path file = Path.of("");
@@ -74,7 +82,7 @@ final class ProvisionCommand implements Callable<Integer> {
     }
   }
 
-  private static void applyTopic(Cluster cluster, String name, JsonNode topic) {
+  private void applyTopic(Cluster cluster, String name, JsonNode topic) {
     int partitions = topic.path("partitions").asInt(DEFAULT);
     int replicas = topic.path("replicationFactor").asInt(DEFAULT);
     Map<String, String> configs = new TreeMap<>();
@@ -85,7 +93,13 @@ final class ProvisionCommand implements Callable<Integer> {
     TopicView found = cluster.describeTopics(List.of(name), false).topic(name);
     if (found == null || found.partitions().isEmpty()) {
       new TopicAdmin(cluster)
-          .create(new NewTopic(name, partitions, (short) replicas, List.of(), configs));
+          .create(
+              new NewTopic(
+                  name,
+                  partitions == DEFAULT ? defaultPartitions : partitions,
+                  (short) (replicas == DEFAULT ? defaultReplicas : replicas),
+                  List.of(),
+                  configs));
       return;
     }
     // More than declared is no error: a move adds replicas, and a rollback cannot remove

@@ -59,6 +59,71 @@ class ChartTest {
   }
 
   @Test
+  void maintenanceChangesNoPod() throws IOException {
+    assertThat(output("template", NODES, "--set=maintenance={all},allowRemoving={tls}"))
+        .isEqualTo(output("template", NODES));
+    assertThat(output("template", "--set=maintenance={release-name-0}"))
+        .contains("maintenance: \"release-name-0.release-name-nodes.");
+  }
+
+  @Test
+  void aRestoreHasAnIdOfItsOwnWithTheReleasesPrefix() throws IOException {
+    String restore = "--set=tieredStorage.url=s3://b,backup.keySecret=k,restore.id=";
+    List<String> ids = new ArrayList<>();
+    for (String id : List.of("a", "20261229")) {
+      String nodes =
+          output("template", "--name-template=kafka", "--namespace=default", NODES, restore + id);
+      ids.add(nodes.replaceFirst("(?s).*CLUSTER_ID, value: \"(\\w+)\".*", "$1"));
+    }
+    assertThat(ids)
+        .doesNotHaveDuplicates()
+        .doesNotContain("e118a144be7804f6a7316A")
+        .allMatch(it -> it.matches("e118a144be7\\w{10}A"));
+  }
+
+  @Test
+  void globalValuesAndOverridesCount() throws IOException {
+    assertThat(
+            output(
+                "template",
+                "--set=fullnameOverride=bus,image.repository=ghcr.io/a/b,image.pullSecrets={own}",
+                "--set=global.imageRegistry=r.example.com:5000,global.imagePullSecrets[0].name=all"))
+        .contains("image: \"r.example.com:5000/a/b:", "name: \"own\"", "name: \"all\"", "bus-nodes")
+        .doesNotContain("ghcr.io", "release-name-");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "--set=replicas=1, true",
+    "--set=pod.securityContext=null, false",
+    "--set=pod.assignedUser=true, false",
+    "--api-versions=security.openshift.io/v1, false"
+  })
+  void aPlatformMayAssignTheUser(String option, boolean isFixed) throws IOException {
+    assertThat(output("template", option).contains("runAsUser")).isEqualTo(isFixed);
+  }
+
+  @Test
+  void jobsFollowTheNodesIntoAMeshOnly() throws IOException {
+    assertThat(
+            output(
+                "template",
+                "--show-only=templates/hooks.yaml",
+                "--set-string=pod.annotations.linkerd\\.io/inject=enabled,pod.annotations.vault=yes",
+                "--set-string=jobs.labels.team=shop"))
+        .contains("\"linkerd.io/inject\":\"enabled\"", "\"team\":\"shop\"")
+        .doesNotContain("vault");
+  }
+
+  /** A link would not outlive {@code cp -r}. */
+  @Test
+  void theChartHasACopyOfTheAlertRules() {
+    assertThat(Path.of(CHART, "files/prometheus-alerts.yml"))
+        .matches(it -> !Files.isSymbolicLink(it))
+        .hasSameTextualContentAs(Programs.CHECKOUT.resolve("config/prometheus-alerts.yml"));
+  }
+
+  @Test
   void superUsersMayBeLeftBlank() throws IOException {
     assertThat(output("template", NODES, "--set=auth.adminSecret=s,auth.superUsers=null"))
         .contains("super.users=User:admin\n");
@@ -128,6 +193,11 @@ class ChartTest {
       portForward.firstPort=null | firstPort
       external.firstNodePort=null | firstNodePort
       auth.adminSecret=s,config.config\\.providers=env | config.providers must include dir
+      backup.keySecret=k | tieredStorage.url
+      restore.id=x | backup.keySecret
+      restore.allowGaps=true | restore.id
+      restore.id=x,restore.at=2026-05-04T09:30 | /restore/at
+      maintenance={release-name-1} | release-name-1, which is none of
       tieredStorage.region=r | tieredStorage.url
       """)
   void aMistakeIsRefusedByName(String values, String name) throws IOException {

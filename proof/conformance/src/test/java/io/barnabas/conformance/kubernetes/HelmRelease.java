@@ -3,6 +3,8 @@ package io.barnabas.conformance.kubernetes;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.archive.Terminal;
+import io.barnabas.conformance.store.S3Server;
+import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -80,5 +82,24 @@ final class HelmRelease {
       }
       Thread.sleep(500);
     }
+  }
+
+  static void issueCertificate(String name) {
+    type(
+        """
+        openssl req -x509 -CA ca.crt -CAkey ca.key -newkey rsa:2048 -nodes -subj /CN=%s -keyout tls.key -out tls.crt \
+          -addext 'subjectAltName=DNS:localhost,DNS:*%2$s,DNS:*.kafka-nodes%2$s' -addext basicConstraints=CA:FALSE
+        kubectl create secret generic kafka-tls --from-file=tls.key,tls.crt,ca.crt --dry-run=client -o yaml | kubectl apply -f -
+        """
+            .formatted(name, DOMAIN));
+  }
+
+  /** At port 9000 of each pod's loopback. */
+  static void offer(S3Server store) {
+    type("echo %d > s3.port".formatted(URI.create(store.endpoint()).getPort()));
+  }
+
+  static void awaitLog(String pod, String text) throws Exception {
+    await(pod + " says: " + text, () -> type("cat pods/%s.log || :".formatted(pod)).contains(text));
   }
 }

@@ -40,7 +40,26 @@ class KubernetesTest {
     play(OptionsScenario.class);
   }
 
+  @Test
+  void securityStaysOnUntilItIsTurnedOff() throws Exception {
+    play(SafeguardScenario.class);
+  }
+
+  @Test
+  void aSubchartIsUpgradedAndRestoredByHelm3() throws Exception {
+    play(SubchartScenario.class, Programs.helm3());
+  }
+
+  @Test
+  void aSubchartIsUpgradedAndRestoredByHelm4() throws Exception {
+    play(SubchartScenario.class);
+  }
+
   private void play(Class<?> scenario) throws Exception {
+    play(scenario, Programs.helm());
+  }
+
+  private void play(Class<?> scenario, Path helm) throws Exception {
     Programs.assumeWorks("unshare --net --mount which ip bwrap busybox python3 openssl kcat curl");
     // Builds what stands in for the image, where that is due.
     new Terminal(folder, Map.of())
@@ -55,7 +74,7 @@ class KubernetesTest {
     ProcessBuilder builder = new ProcessBuilder(command).directory(folder.toFile());
     builder
         .environment()
-        .put("PATH", Programs.helm() + ":" + Programs.controlPlane() + ":" + System.getenv("PATH"));
+        .put("PATH", helm + ":" + Programs.controlPlane() + ":" + System.getenv("PATH"));
     Process process = builder.redirectErrorStream(true).redirectOutput(log.toFile()).start();
     try {
       int code = process.waitFor();

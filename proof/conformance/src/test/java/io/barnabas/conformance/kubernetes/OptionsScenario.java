@@ -7,12 +7,13 @@ import static io.barnabas.conformance.kubernetes.HelmRelease.UPGRADE;
 import static io.barnabas.conformance.kubernetes.HelmRelease.assertRefused;
 import static io.barnabas.conformance.kubernetes.HelmRelease.await;
 import static io.barnabas.conformance.kubernetes.HelmRelease.forwarded;
+import static io.barnabas.conformance.kubernetes.HelmRelease.issueCertificate;
+import static io.barnabas.conformance.kubernetes.HelmRelease.offer;
 import static io.barnabas.conformance.kubernetes.HelmRelease.process;
 import static io.barnabas.conformance.kubernetes.HelmRelease.type;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.store.S3Server;
-import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -140,11 +141,7 @@ final class OptionsScenario {
 
   private static void tier() throws Exception {
     try (S3Server store = S3Server.start(S3Server.Kind.S3PROXY, Path.of("s3"))) {
-      // Joins the pod's loopback to the server's.
-      forwarded(
-          0,
-          "busybox nc -ll -p 9000 -e nsenter --net -t 1 busybox nc 127.0.0.1 %d &"
-              .formatted(URI.create(store.endpoint()).getPort()));
+      offer(store);
       type(
           UPGRADE
               + """
@@ -162,15 +159,5 @@ final class OptionsScenario {
         0,
         "--mount --pid /opt/barnabas/bin/%s --bootstrap-server localhost:19092 --command-config /run/barnabas/client.properties %s"
             .formatted(name, arguments));
-  }
-
-  private static void issueCertificate(String name) {
-    type(
-        """
-        openssl req -x509 -CA ca.crt -CAkey ca.key -newkey rsa:2048 -nodes -subj /CN=%s -keyout tls.key -out tls.crt \
-          -addext 'subjectAltName=DNS:localhost,DNS:*%2$s,DNS:*.kafka-nodes%2$s' -addext basicConstraints=CA:FALSE
-        kubectl create secret generic kafka-tls --from-file=tls.key,tls.crt,ca.crt --dry-run=client -o yaml | kubectl apply -f -
-        """
-            .formatted(name, DOMAIN));
   }
 }

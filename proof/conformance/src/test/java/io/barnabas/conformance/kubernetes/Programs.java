@@ -21,6 +21,10 @@ final class Programs {
     return install("helm", "kubernetes-helm=4.2.0");
   }
 
+  static Path helm3() throws IOException {
+    return install("helm3", "kubernetes-helm=3.19.0");
+  }
+
   static Path controlPlane() throws IOException {
     return install("kubernetes", "kubernetes-server=1.34.3 kubernetes-client=1.34.3 etcd=3.4.16");
   }

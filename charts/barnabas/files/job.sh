@@ -1,0 +1,12 @@
+# shellcheck shell=bash
+# A job ends only when its sidecar does. These are the requests of Istio and Linkerd.
+end_sidecar() {
+  local it
+  for it in 15020/quitquitquit 4191/shutdown; do
+    # shellcheck disable=SC2016
+    timeout 5 bash -c 'exec 3<> "/dev/tcp/127.0.0.1/$0" &&
+      printf "POST /%s HTTP/1.1\r\nHost: localhost\r\nContent-Length: 0\r\nConnection: close\r\n\r\n" "$1" >&3 &&
+      read -r <&3' "${it%/*}" "${it#*/}" 2> /dev/null || :
+  done
+}
+trap end_sidecar EXIT

@@ -1,0 +1,72 @@
+{{/* What the hook before a change compares with the installed release. */}}
+{{- define "barnabas.shape" -}}
+BROKERS: {{ int .Values.replicas | quote }}
+CONTROLLERS: {{ int .Values.controllers.replicas | quote }}
+RESTORED: {{ and (.Values.restore).id (include "barnabas.clusterId" .) | default "" | quote }}
+ALLOW_REMOVING: {{ join " " .Values.allowRemoving | quote }}
+{{- end }}
+
+{{- define "barnabas.declared" -}}
+{{- $topics := list }}
+{{- range $topic, $it := .Values.topics }}
+{{- $topics = append $topics (set (deepCopy $it) "name" $topic) }}
+{{- end }}
+{{- $users := list }}
+{{- range $user, $it := .Values.users }}
+{{- $users = append $users (merge (dict "name" $user "passwordVariable" (printf "PASSWORD_%d" (len $users))) $it) }}
+{{- end }}
+{{- dict "topics" $topics "users" $users | toJson }}
+{{- end }}
+
+{{/* A job's pod. Takes the root and the name of its script. */}}
+{{- define "barnabas.job" -}}
+{{- $root := first . }}
+{{- $script := last . }}
+{{- $values := $root.Values }}
+{{- $name := include "barnabas.name" $root }}
+{{- /* Jobs follow the nodes into a mesh. Other sidecars would never end. */}}
+{{- $meta := dict "labels" dict "annotations" dict }}
+{{- range $kind, $inherited := $meta }}
+{{- range $key, $value := default dict (get $values.pod $kind) }}
+{{- if regexMatch `(^|\.)(istio|linkerd)\.io/` $key }}{{ $_ := set $inherited $key $value }}{{ end }}
+{{- end }}
+{{- end }}
+{{- /* A sidecar can only be ended once it has started. */}}
+{{- $proxy := dig "proxy.istio.io/config" "" $meta.annotations | fromYaml }}
+{{- $_ := set $meta.annotations "proxy.istio.io/config" (set $proxy "holdApplicationUntilProxyStarts" true | toJson) }}
+{{- $_ := set $meta.annotations "config.linkerd.io/proxy-admin-shutdown" "enabled" }}
+{{- $own := dict "labels" (dict "app.kubernetes.io/name" "barnabas-hook" "app.kubernetes.io/instance" $name) -}}
+metadata: {{ mergeOverwrite $meta (default dict $values.jobs | deepCopy) $own | toJson }}
+spec:
+  restartPolicy: Never
+  {{- include "barnabas.pod" (list $root (include "barnabas.protection" $root | contains "ssl.client.auth")) | nindent 2 }}
+  containers:
+    - name: {{ $script }}
+      {{- include "barnabas.container" (list $root "job" "client" $script) | nindent 6 }}
+      resources:
+        requests: {cpu: 100m, memory: 128Mi}
+        limits: {memory: 512Mi}
+      env:
+        {{- include "barnabas.env" $root | nindent 8 }}
+        - {name: NAME, value: {{ quote $name }}}
+        - {name: TIMEOUT, value: {{ int $values.hookTimeoutSeconds | quote }}}
+        {{- range $key, $value := include "barnabas.shape" $root | fromYaml }}
+        - {name: {{ $key }}, value: {{ quote $value }}}
+        {{- end }}
+        {{- if eq $script "before" }}
+        {{- range list "BROKERS" "CONTROLLERS" "PROTOCOL" "PROTECTION" "RESTORED" }}
+        - {name: OLD_{{ . }}, valueFrom: {configMapKeyRef: {name: {{ $name }}, key: {{ . }}, optional: true}}}
+        {{- end }}
+        {{- else }}
+        {{- range (include "barnabas.declared" $root | fromJson).users }}
+        {{- if not .deleted }}
+        - {name: {{ .passwordVariable }}, valueFrom: {secretKeyRef: {name: {{ quote .secret }}, key: password}}}
+        {{- end }}
+        {{- end }}
+        {{- end }}
+        {{- if eq $script "provision" }}
+        {{- $config := default dict $values.config }}
+        - {name: PARTITIONS, value: {{ dig "num.partitions" -1 $config | toString | quote }}}
+        - {name: REPLICATION_FACTOR, value: {{ dig "default.replication.factor" (min 3 $values.replicas) $config | toString | quote }}}
+        {{- end }}
+{{- end }}

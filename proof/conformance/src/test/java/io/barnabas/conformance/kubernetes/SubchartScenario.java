@@ -1,0 +1,112 @@
+package io.barnabas.conformance.kubernetes;
+
+import static io.barnabas.conformance.kubernetes.HelmRelease.DOMAIN;
+import static io.barnabas.conformance.kubernetes.HelmRelease.await;
+import static io.barnabas.conformance.kubernetes.HelmRelease.awaitLog;
+import static io.barnabas.conformance.kubernetes.HelmRelease.offer;
+import static io.barnabas.conformance.kubernetes.HelmRelease.type;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.store.S3Server;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+
+/**
+ * The packaged chart below a parent whose pod needs a topic. The pods of 0.3.0's chart run this
+ * version's programs too.
+ */
+final class SubchartScenario {
+  private static final String KCAT = "kcat -m 30 -b shop-barnabas" + DOMAIN + ":9092 ";
+  private static final String WAIT = " --wait --timeout 6m";
+  private static final String INSTALL = "helm install shop ./shop -f values.yaml";
+  private static final String UPGRADE = "helm upgrade shop ./shop -f values.yaml";
+  private static final String UNINSTALL = "helm uninstall shop --wait --cascade foreground";
+  private static final String VALUES =
+      """
+      needs: payments
+      global: {imageRegistry: mirror.example.com, imagePullSecrets: [pull]}
+      barnabas:
+        replicas: 3
+        topics: {orders: {partitions: 1}, payments: {partitions: 1}}
+        config: {remote.backup.max.lag.ms: 10000, remote.log.manager.task.interval.ms: 1000, offsets.topic.num.partitions: 3}
+        tieredStorage: {url: 's3://barnabas/shop', endpoint: 'http://127.0.0.1:9000', region: us-east-1, secret: bucket}
+        backup: {keySecret: backup}
+        pod:
+          labels: {sidecar.istio.io/inject: 'true'}
+          env: [{name: AWS_EC2_METADATA_DISABLED, value: 'true'}]
+      """;
+
+  private SubchartScenario() {}
+
+  public static void main(String[] arguments) throws Exception {
+    Files.writeString(Path.of("values.yaml"), VALUES);
+    type(
+        """
+        kubectl create secret generic bucket --from-literal=AWS_ACCESS_KEY_ID=test-key --from-literal=AWS_SECRET_ACCESS_KEY=test-secret
+        openssl rand -base64 32 > key; kubectl create secret generic backup --from-file=key
+        mkdir old; tar -zxf released/cde3cb18.tgz -C old; helm package old/charts/barnabas -d shop/charts
+        """);
+    try (S3Server store = S3Server.start(S3Server.Kind.S3PROXY, Path.of("s3"))) {
+      offer(store);
+      type(
+          "helm install shop ./shop --set barnabas.replicas=3,barnabas.topics.orders.partitions=1"
+              + WAIT);
+      type("seq 3 | " + KCAT + "-P -t orders");
+
+      type("rm shop/charts/*; build/archive/chart ghcr.io/example/barnabas shop/charts");
+      type(UPGRADE + WAIT);
+      assertThat(
+              type(
+                  "kubectl get pod shop-barnabas-0 -o 'jsonpath={.spec..image} {..imagePullSecrets}'"))
+          .startsWith("mirror.example.com/example/barnabas:")
+          .contains("pull");
+      assertThat(type(KCAT + "-q -G till -X auto.offset.reset=earliest -c 2 orders"))
+          .isEqualTo("1\n2");
+      Instant read = Instant.now();
+      maintain();
+      await("a point has the group's offset", () -> newestPoint().isAfter(read));
+      restore();
+    }
+  }
+
+  private static void maintain() throws Exception {
+    type(UPGRADE + " --set 'barnabas.maintenance={shop-barnabas-1}'");
+    assertThat(exec(1, "barnabas verify /var/lib/barnabas/data")).doesNotContain("running");
+    assertThat(exec(1, "kafka-storage.sh info -c /run/barnabas/server.properties"))
+        .contains("node.id=1");
+    type("echo 4 | " + KCAT + "-P -t payments");
+    type(UPGRADE + WAIT);
+  }
+
+  private static Instant newestPoint() {
+    return exec(0, "barnabas restore -c /run/barnabas/server.properties --list || :")
+        .lines()
+        .filter(it -> it.contains(" complete "))
+        .map(it -> Instant.parse(it.split(" ", 2)[0]))
+        .reduce(Instant.MIN, (_, later) -> later);
+  }
+
+  private static void restore() throws Exception {
+    type(UPGRADE + " --set barnabas.restore.id=first" + WAIT, 1);
+    awaitLog("shop-barnabas-before", "A restore needs a new install");
+
+    type(UNINSTALL + "; kubectl delete pvc --all; " + INSTALL + " --no-hooks");
+    awaitLog("shop-barnabas-0", "the bucket has a backup");
+    type(UNINSTALL + "; " + INSTALL + " --set barnabas.restore.id=first" + WAIT);
+    assertThat(type(KCAT + "-C -q -e -t orders")).isEqualTo("1\n2\n3");
+    assertThat(type(KCAT + "-q -G till -c 1 orders")).isEqualTo("3");
+
+    // The restored cluster needs the value no more, not even for a lost volume.
+    type(UNINSTALL + "; kubectl delete pvc data-shop-barnabas-0; " + INSTALL + WAIT);
+    assertThat(type(KCAT + "-C -q -e -t orders")).isEqualTo("1\n2\n3");
+  }
+
+  /** As by kubectl exec. */
+  private static String exec(int broker, String line) {
+    return type(
+        "AWS_ACCESS_KEY_ID=test-key AWS_SECRET_ACCESS_KEY=test-secret AWS_EC2_METADATA_DISABLED=true"
+            + " nsenter --net --mount --pid -t $(cat pods/shop-barnabas-%d.pid) /opt/barnabas/bin/%s"
+                .formatted(broker, line));
+  }
+}
