@@ -150,6 +150,18 @@ public record MirrorLink(String name, Map<String, String> stored) {
         .or(it -> copiesSchemas() && it.equals("_schemas"));
   }
 
+  public boolean excludes(String topic) {
+    return new NameFilter(list(LinkSettings.TOPICS_EXCLUDE), List.of()).test(topic);
+  }
+
+  /** A link that lists no topics leaves the choice to the failback. Schemas go with any topics. */
+  public boolean failsBack(String topic) {
+    return !excludes(topic)
+        && (list(LinkSettings.TOPICS_INCLUDE).isEmpty()
+            || topic.equals("_schemas")
+            || chosenTopics().test(topic));
+  }
+
   public List<String> deletedTopics() {
     return List.copyOf(DELETED.readAll(stored).keySet());
   }

@@ -13,10 +13,13 @@ import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.OffsetSpan;
 import io.barnabas.replication.fetch.LogBound;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -35,6 +38,8 @@ final class Comparison {
   private final Predicate<String> isChosen;
   private final List<Difference> found = new ArrayList<>();
   private final Map<TopicPartition, Logs> logs = new LinkedHashMap<>();
+  private final Set<String> named = new HashSet<>();
+  private final GroupComparison groups;
 
   /**
    * A partition in both clusters.
@@ -66,6 +71,7 @@ final class Comparison {
     this.local = local;
     this.source = source;
     this.isChosen = isChosen;
+    this.groups = new GroupComparison(link, local, source, logs);
   }
 
   /**
@@ -98,7 +104,6 @@ final class Comparison {
   private CompletionStage<MirrorAnswer.Compared> compare(long patienceMs) {
     List<MirrorTopic> topics = chosen(MirrorState.values());
     long waitMs = topics.stream().anyMatch(Comparison::isFollowing) ? patienceMs : 0;
-    var groups = new GroupComparison(link, local, source, logs);
     return compareEnds(topics, local.nowMs() + waitMs)
         .thenCompose(_ -> compareLastBatches())
         .thenCompose(_ -> groups.run(local.nowMs() + waitMs))
@@ -134,9 +139,20 @@ final class Comparison {
         .thenApply(_ -> found.stream().filter(Difference::isFinal).toList());
   }
 
+  /** Has these compared even if they are promoted, and the link does not select them. */
+  Comparison naming(Collection<String> topics) {
+    named.addAll(topics);
+    return this;
+  }
+
+  /** After a run: by share group, the start offsets that a cutover has to set. */
+  Map<String, Map<TopicPartition, Long>> shareStarts() {
+    return groups.shareStarts();
+  }
+
   /** A promoted topic may be of an earlier link with this name. */
   private List<MirrorTopic> chosen(MirrorState... states) {
-    Predicate<String> isSelected = link.chosenTopics();
+    Predicate<String> isSelected = link.chosenTopics().or(named::contains);
     return local.mirrors(link.name(), states).stream()
         .filter(it -> isChosen.test(it.name()) && (!it.isPromoted() || isSelected.test(it.name())))
         .toList();

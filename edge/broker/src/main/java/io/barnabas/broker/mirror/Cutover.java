@@ -1,5 +1,8 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -88,13 +91,29 @@ final class Cutover {
 
   private CompletionStage<Void> verify(Source source) {
     Set<String> names = topics.stream().map(MirrorTopic::name).collect(Collectors.toSet());
-    return new Comparison(link, local, source, names::contains)
+    var comparison = new Comparison(link, local, source, names::contains);
+    return comparison
         .run(0)
-        .thenAccept(
-            found ->
-                found.differences().stream()
-                    .filter(it -> !it.isRemark())
-                    .forEach(differences::add));
+        .thenCompose(
+            found -> {
+              found.differences().stream().filter(it -> !it.isRemark()).forEach(differences::add);
+              return Stages.each(
+                  local.home(),
+                  comparison.shareStarts().entrySet(),
+                  1,
+                  it -> setShareStarts(it.getKey(), it.getValue()));
+            });
+  }
+
+  /** The next attempt sees whether it has worked. */
+  private CompletionStage<?> setShareStarts(String group, Map<TopicPartition, Long> starts) {
+    return local
+        .createOffsetsTopic()
+        .thenCompose(_ -> local.setShareStarts(group, starts))
+        .thenApply(_ -> "its start offsets are being copied")
+        .exceptionally(
+            recovery(it -> "its start offsets can't be set here: " + Failure.of(it).error()))
+        .thenAccept(it -> waiting.add(new Note("share group", group, it)));
   }
 
   private void requireAtRest(Map<String, Long> positions) {

@@ -13,6 +13,7 @@ import io.barnabas.broker.group.EndOffsets;
 import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
+import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -27,6 +28,11 @@ import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsResponse;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsResponse.AlterShareGroupOffsetsResponseTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.OffsetCommitRequest;
@@ -38,6 +44,7 @@ import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorWire;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
@@ -228,6 +235,50 @@ final class Destination {
         : isClosed
             ? resigned()
             : groups.ask(home(), request.groupId(), it -> it.offsets().copy(link, tagged));
+  }
+
+  /** Another broker's coordinator asks for Read on the group and its topics. */
+  CompletionStage<Void> setShareStarts(String group, Map<TopicPartition, Long> starts) {
+    List<AlterShareGroupOffsetsRequestTopic> topics = new ArrayList<>();
+    starts.forEach(
+        (name, start) -> {
+          if (topics.isEmpty() || !topics.getLast().topicName().equals(name.topic())) {
+            topics.add(
+                new AlterShareGroupOffsetsRequestTopic()
+                    .topicName(name.topic())
+                    .partitions(new ArrayList<>()));
+          }
+          topics
+              .getLast()
+              .partitions()
+              .add(
+                  new AlterShareGroupOffsetsRequestPartition()
+                      .partitionIndex(name.partition())
+                      .startOffset(start));
+        });
+    String what = "Setting the offsets of " + group;
+    OptionalInt other =
+        coordinators.leaderOf(new TopicPartition(InternalTopics.OFFSETS, coordinatorOf(group)));
+    CompletionStage<List<AlterShareGroupOffsetsResponseTopic>> results =
+        other.isPresent()
+            ? ask(
+                    coordinators,
+                    other.getAsInt(),
+                    new AlterShareGroupOffsetsRequest().groupId(group).topics(topics),
+                    AlterShareGroupOffsetsResponse.class)
+                .thenApply(
+                    it -> {
+                      Responses.check(it.errorCode(), what);
+                      return it.responses();
+                    })
+            : isClosed
+                ? resigned()
+                : groups.ask(
+                    home(), group, it -> ShareGroups.of(it).offsets().alter(group, topics));
+    return results.thenAccept(
+        all ->
+            all.forEach(
+                its -> its.partitions().forEach(it -> Responses.check(it.errorCode(), what))));
   }
 
   int coordinatorOf(String group) {

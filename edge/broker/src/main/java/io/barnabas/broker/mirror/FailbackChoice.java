@@ -2,6 +2,7 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -20,13 +21,13 @@ import org.slf4j.LoggerFactory;
  *
  * @param theirs the source's topics that are or were mirrors
  */
-record FailbackChoice(ClusterImage image, String link, List<MirrorTopicDescription> theirs) {
+record FailbackChoice(ClusterImage image, MirrorLink link, List<MirrorTopicDescription> theirs) {
   private static final Logger LOG = LoggerFactory.getLogger(FailbackChoice.class);
 
   /**
    * Leaves out those that have failed back already.
    *
-   * @param names empty for all
+   * @param names empty for all that the link selects
    * @throws RefusedException if a named topic can't fail back, or none can
    */
   List<MirrorTopicDescription> of(List<String> names) {
@@ -37,11 +38,13 @@ record FailbackChoice(ClusterImage image, String link, List<MirrorTopicDescripti
             it ->
                 it.sourceClusterId().equals(image.clusterId())
                     || image.topics().find(it.sourceTopicId()) != null)
+        .filter(it -> !names.isEmpty() || link.failsBack(it.name()))
         .forEach(it -> byName.put(it.name(), it));
     if (names.isEmpty() && byName.isEmpty()) {
       throw new RefusedException(
           ErrorCode.POLICY_VIOLATION,
-          "The source of " + link + " has no topic that was a mirror of this cluster.");
+          "The source of %s has no topic that was a mirror of this cluster, and that the link selects."
+              .formatted(link.name()));
     }
     List<MirrorTopicDescription> chosen = new ArrayList<>();
     List<RefusedException> skipped = new ArrayList<>();
@@ -62,7 +65,7 @@ record FailbackChoice(ClusterImage image, String link, List<MirrorTopicDescripti
       throw skipped.getFirst();
     }
     skipped.forEach(
-        it -> LOG.warn("The failback over {} skips a topic. {}", link, it.getMessage()));
+        it -> LOG.warn("The failback over {} skips a topic. {}", link.name(), it.getMessage()));
     return chosen;
   }
 
@@ -70,11 +73,16 @@ record FailbackChoice(ClusterImage image, String link, List<MirrorTopicDescripti
     if (their.state() == MirrorState.STOPPING || their.state() == MirrorState.SEALING) {
       throw CutPlan.tryAgain("The source is still promoting " + their.name());
     }
+    if (link.excludes(their.name())) {
+      return "the link excludes it";
+    }
     TopicImage topic = image.topics().find(their.name());
     MirrorTopic own = MirrorTopic.of(image, their.name()).orElse(null);
     boolean hasFollowed = own != null && own.sourceTopicId().equals(their.id());
     if (own != null && !own.isPromoted()) {
-      return hasFollowed && own.link().equals(link) ? "" : "it is a mirror topic of " + own.link();
+      return hasFollowed && own.link().equals(link.name())
+          ? ""
+          : "it is a mirror topic of " + own.link();
     }
     if (topic == null || !topic.id().equals(their.sourceTopicId())) {
       return "the topic that the source has copied was deleted here";

@@ -127,7 +127,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
                 }
                 ClusterImage image = local.image();
                 List<MirrorTopicDescription> chosen =
-                    new FailbackChoice(image, link.name(), theirs).of(names);
+                    new FailbackChoice(image, link, theirs).of(names);
                 return Source.of(
                         member.home(),
                         source,

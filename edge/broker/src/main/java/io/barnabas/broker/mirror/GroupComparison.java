@@ -12,6 +12,7 @@ import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.LinkSettings;
@@ -19,6 +20,7 @@ import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorAnswer.Origin;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -56,6 +58,8 @@ final class GroupComparison {
   /** Of the groups that differed: a copy of any offset that the source had meanwhile is right. */
   private final Map<Place, LongSummaryStatistics> seen = new HashMap<>();
 
+  private final Map<String, Map<TopicPartition, Long>> shareStarts = new TreeMap<>();
+
   private record Place(String group, TopicPartition partition) {}
 
   /**
@@ -76,6 +80,11 @@ final class GroupComparison {
   /** The groups with offsets in these partitions at the source. */
   int count() {
     return compared.size();
+  }
+
+  /** Of the share groups that begin earlier here than at the source, or nowhere. */
+  Map<String, Map<TopicPartition, Long>> shareStarts() {
+    return shareStarts;
   }
 
   CompletionStage<List<Difference>> run(long deadlineMs) {
@@ -212,7 +221,13 @@ final class GroupComparison {
         theirs >= 0
             && !log.isFinal()
             && log.here().start() > Math.max(range.getMax(), log.sourceStart());
+    // A member that began before the link has replaced the mark would inherit it.
+    boolean awaitsCopy = ours != null && ours.origin() == Origin.JUMP && !group.hasMembers();
     if (ours != null && !lacksRecords && agree(ours, range, log)) {
+      if (awaitsCopy) {
+        String reason = "in %s it was reset here, and awaits the next copy".formatted(name);
+        add(group.id(), new Note("group", group.id(), reason).as(Severity.PASSING, name.topic()));
+      }
       return;
     }
     seen.put(place, range);
@@ -263,8 +278,8 @@ final class GroupComparison {
 
   /** One that nobody has set up here would begin at the end, and skip what it had not worked. */
   private CompletionStage<?> compareShareGroup(String group, int broker) {
-    Note note = OffsetSync.shareGroup(group);
-    Note lacking = new Note(note.kind(), group, note.reason() + EXCLUDE);
+    Note lacking =
+        new Note("share group", group, "the source does not tell its offsets. Mend that" + EXCLUDE);
     var asked =
         new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup()
             .groupId(group)
@@ -277,7 +292,8 @@ final class GroupComparison {
             DescribeShareGroupOffsetsResponse.class)
         .thenCompose(
             response -> {
-              Map<TopicPartition, Long> starts = new LinkedHashMap<>();
+              Map<TopicPartition, DescribeShareGroupOffsetsResponsePartition> starts =
+                  new LinkedHashMap<>();
               for (var its : response.groups()) {
                 Responses.check(its.errorCode(), "Reading the offsets of " + group);
                 for (var topic : its.topics()) {
@@ -286,8 +302,7 @@ final class GroupComparison {
                       .forEach(
                           it ->
                               starts.put(
-                                  new TopicPartition(topic.topicName(), it.partitionIndex()),
-                                  it.startOffset()));
+                                  new TopicPartition(topic.topicName(), it.partitionIndex()), it));
                 }
               }
               starts.keySet().retainAll(logs.keySet());
@@ -308,13 +323,11 @@ final class GroupComparison {
                 }));
   }
 
-  /** After a promotion it has worked on here. Without a start at the source it has read nothing. */
-  private CompletionStage<Void> compareShareStart(String group, TopicPartition name, long theirs) {
+  private CompletionStage<Void> compareShareStart(
+      String group, TopicPartition name, DescribeShareGroupOffsetsResponsePartition theirs) {
     TopicImage topic = local.image().topics().find(name.topic());
-    Comparison.Logs log = Objects.requireNonNull(logs.get(name));
-    boolean isHere = topic != null && shareGroupsHere.contains(group);
     CompletionStage<Long> start =
-        topic != null && isHere
+        topic != null && shareGroupsHere.contains(group)
             ? local
                 .shareStates()
                 .summarize(new SharePartitionKey(group, topic.id(), name.partition()))
@@ -322,12 +335,24 @@ final class GroupComparison {
             : CompletableFuture.completedStage(-1L);
     return start.thenAccept(
         ours -> {
-          boolean isInTime =
-              ours >= 0 && (log.isFinal() || ours <= Math.max(theirs, log.sourceStart()));
-          if (!isInTime && (theirs >= 0 || !isHere)) {
+          var verdict =
+              new ShareStart(
+                  Objects.requireNonNull(logs.get(name)), theirs.startOffset(), theirs.lag(), ours);
+          if (verdict.isToBeSet()) {
+            shareStarts
+                .computeIfAbsent(
+                    group,
+                    _ ->
+                        new TreeMap<>(
+                            Comparator.comparing(TopicPartition::topic)
+                                .thenComparing(TopicPartition::partition)))
+                .put(name, verdict.wanted());
+            add(group, OffsetSync.shareGroup(group).as(Severity.REMARK, ""));
+          } else if (!verdict.fault().isEmpty()) {
             String reason =
-                "in %s it begins at %s at the source and at %s here. Reset it here before its members start%s"
-                    .formatted(name, shown(theirs), shown(ours), EXCLUDE);
+                "in %s it begins at %s at the source and at %s here, so %s%s"
+                    .formatted(
+                        name, shown(theirs.startOffset()), shown(ours), verdict.fault(), EXCLUDE);
             add(group, new Note("share group", group, reason).as(Severity.LASTING, name.topic()));
           }
         });

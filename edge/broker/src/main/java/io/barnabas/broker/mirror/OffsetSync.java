@@ -24,6 +24,7 @@ import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -49,6 +50,9 @@ final class OffsetSync {
 
   private static final long NOT_COPIED = 0;
 
+  /** Unchanged groups that a pass sends in turn, so that a reset here is soon replaced. */
+  private static final int RESENT_PER_PASS = 20;
+
   /** A deleted topic's offsets go before its log does, and by then its copy has stopped. */
   private static final long DELETION_DELAY_MS = 1_000;
 
@@ -57,7 +61,9 @@ final class OffsetSync {
   private final NameFilter filter;
 
   /** The groups with offsets in mirrored topics, and the fingerprint of the last complete copy. */
-  private final Map<String, Long> copied = new HashMap<>();
+  private final NavigableMap<String, Long> copied = new TreeMap<>();
+
+  private String lastResent = "";
 
   /** Groups with copies here, perhaps of an earlier coordinator. */
   private final Set<String> inherited = new TreeSet<>();
@@ -103,6 +109,10 @@ final class OffsetSync {
     }
     if (topics.isEmpty() || local.nowMs() < notBeforeMs) {
       return Stages.done();
+    }
+    for (int i = Math.min(RESENT_PER_PASS, copied.size()); i > 0; i--) {
+      lastResent = Objects.requireNonNullElse(copied.higherKey(lastResent), copied.firstKey());
+      copied.put(lastResent, NOT_COPIED);
     }
     Pass pass = new Pass(source, topics, false);
     return refresh()
@@ -399,7 +409,7 @@ final class OffsetSync {
     return new Note(
         "share group",
         group,
-        "its delivery state can't be copied; reset its offsets here before its members start");
+        "only a cutover copies its start offsets; after a failover, reset them here");
   }
 
   /** The finalizer of SplitMix64. */

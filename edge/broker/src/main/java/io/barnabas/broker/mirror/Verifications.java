@@ -66,6 +66,7 @@ public final class Verifications implements MirrorRequests.Answers {
               null,
               (found, local, source) ->
                   new Comparison(found, local, source, choice(it))
+                      .naming(it.topics())
                       .run(
                           it.waits()
                               ? Math.clamp(

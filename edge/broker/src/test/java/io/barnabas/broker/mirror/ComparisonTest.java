@@ -10,6 +10,8 @@ import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
 import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
 import io.barnabas.protocol.message.AlterShareGroupOffsetsResponse;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
@@ -168,6 +170,9 @@ class ComparisonTest {
     both.settle();
     if (restarts) {
       both.restartCoordinator();
+    } else {
+      // A lag monitor.
+      assertThat(both.offset(early, "orders")).isEqualTo(30);
     }
     both.commit(both.destination, early, "orders", 100);
 
@@ -242,31 +247,66 @@ class ComparisonTest {
     assertThat(both.differences()).isEmpty();
   }
 
-  @Test
-  void aShareGroupThatIsNotSetUpHereHoldsTheCutover() {
+  /** The two names have their coordinators on different brokers. */
+  @ParameterizedTest
+  @CsvSource({"a, -1", "b, -1", "a, 5"})
+  void aCutoverSetsTheStartOfAShareGroup(String group, long here) {
     start(Map.of());
-    both.create("other", 1);
-    setShareStart(both.source, "orders", 20);
+    setShareStart(both.source, group, 20);
+    if (here >= 0) {
+      setShareStart(both.destination, group, here);
+    }
+    assertThat(both.differences()).singleElement().asString().startsWith("REMARK share group");
 
-    assertHeld("share group queue");
+    cutOver();
 
-    // Neither does a group of that name here do, unless it begins early enough in this topic.
-    setShareStart(both.destination, "other", 0);
-    assertThat(both.differences()).anyMatch(it -> it.contains("share group queue"));
-    setShareStart(both.destination, "orders", 21);
-    assertThat(both.differences()).anyMatch(it -> it.contains("share group queue"));
-    setShareStart(both.destination, "orders", 20);
+    var asked = new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup();
+    DescribeShareGroupOffsetsResponse response =
+        both.coordinator(both.destination, group)
+            .ask(
+                0,
+                new DescribeShareGroupOffsetsRequest()
+                    .groups(List.of(asked.groupId(group).topics(null))));
+    assertThat(response.groups().getFirst().topics().getFirst().partitions())
+        .singleElement()
+        .matches(it -> it.startOffset() == 20);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"20, 21, 20", "-1, 100, 0", "-1, -1, 0"})
+  void aShareGroupThatMaySkipRecordsHoldsTheCutover(long atSource, long here, long mended) {
+    start(Map.of());
+    setShareStart(both.source, "queue", atSource);
+    setShareStart(both.destination, "queue", here);
+
+    assertHeld("so it may skip records");
+
+    setShareStart(both.destination, "queue", mended);
     both.awaitPromoted("orders");
   }
 
-  private void setShareStart(WireClient side, String topic, long offset) {
+  @Test
+  void aGroupThatWasResetAsToldMayReadOn() {
+    start(Map.of());
+    both.commit(both.destination, "g", "orders", 100);
+    both.commit(both.destination, "g", "orders", 10);
+    assertThat(both.differences()).singleElement().asString().contains("awaits the next copy");
+
+    both.settle();
+    assertThat(both.offset("g", "orders")).isEqualTo(10);
+    both.commit(both.destination, "g", "orders", 50);
+
+    assertThat(both.differences()).singleElement().asString().startsWith("REMARK group g");
+  }
+
+  private void setShareStart(WireClient side, String group, long offset) {
     var partition = new AlterShareGroupOffsetsRequestPartition().startOffset(offset);
     var its =
-        new AlterShareGroupOffsetsRequestTopic().topicName(topic).partitions(List.of(partition));
-    var request = new AlterShareGroupOffsetsRequest().groupId("queue").topics(List.of(its));
+        new AlterShareGroupOffsetsRequestTopic().topicName("orders").partitions(List.of(partition));
+    var request = new AlterShareGroupOffsetsRequest().groupId(group).topics(List.of(its));
     both.cluster.await(
         () -> {
-          AlterShareGroupOffsetsResponse response = both.coordinator(side, "queue").ask(0, request);
+          AlterShareGroupOffsetsResponse response = both.coordinator(side, group).ask(0, request);
           return response.errorCode() == 0
               && response.responses().getFirst().partitions().getFirst().errorCode() == 0;
         });

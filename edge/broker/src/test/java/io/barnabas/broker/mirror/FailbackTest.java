@@ -85,6 +85,18 @@ class FailbackTest {
   }
 
   @Test
+  void aTopicThatTheLinkDoesNotSelectStaysAsItIs() {
+    var topic = new FailedOverTopic(1, 1);
+    topic.diverge(2, 1);
+    assertRefused(topic, STANDBY, "has no topic that was a mirror of this cluster");
+    topic.command(1, new MirrorCommand.Alter(Map.of("mirror.topics.include", "other"), List.of()));
+    assertRefused(topic, 1, "and that the link selects");
+    topic.command(1, new MirrorCommand.Alter(Map.of("mirror.topics.exclude", "t"), List.of()));
+    assertThatThrownBy(() -> topic.command(1, new MirrorCommand.Failback(List.of("t"))))
+        .hasMessageContaining("the link excludes it");
+  }
+
+  @Test
   void onlyAPromotedCopyOfThisVeryTopicCounts() {
     var topic = new FailedOverTopic(1, 1);
     assertRefused(topic, 1, "the source still mirrors it");

@@ -6,6 +6,7 @@ import io.barnabas.client.mirror.MirrorAdmin;
 import io.barnabas.client.mirror.MirrorPace;
 import io.barnabas.client.mirror.TopicStatus;
 import io.barnabas.metadata.mirror.NameFilter;
+import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorState;
@@ -36,9 +37,13 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     }
     LinkStatus all = admin.status(link);
     LinkStatus before = choice.of(all);
-    requireNoFailure(before, UNCHANGED);
-    refuse(lasting(all, choice), UNCHANGED);
+    boolean isPending = !before.names(it -> it.state() == MirrorState.DRAINING).isEmpty();
+    requireNoFailure(before, isPending ? PENDING : UNCHANGED);
+    List<String> differences = lasting(all, choice);
+    callOffFor(differences, before);
+    refuse(differences, UNCHANGED);
     releaseOthers(all, choice);
+    Set<String> wasPromoted = Set.copyOf(before.names(TopicStatus::isPromoted));
     LinkStatus after = promote(Action.CUTOVER, before, choice);
     List<String> failedOver = after.names(it -> it.stored().isFailover());
     if (!failedOver.isEmpty()) {
@@ -47,7 +52,8 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
               + MirrorText.topics(failedOver)
               + ". --failover prints its report.");
     }
-    new Verification(admin, link, out).afterCutover(choice);
+    new Verification(admin, link, out)
+        .afterCutover(choice, after.names(it -> !wasPromoted.contains(it.name())));
     if (before.topics().stream().allMatch(TopicStatus::isPromoted)
         && before.topics().size() == after.topics().size()) {
       out.println(
@@ -76,10 +82,24 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
   }
 
   /** Those of promoted topics hold no other back: the last comparison tells of them. */
-  private static List<String> lasting(LinkStatus all, TopicChoice choice) {
+  private List<String> lasting(LinkStatus all, TopicChoice choice) {
     Set<String> promoted = Set.copyOf(all.names(TopicStatus::isPromoted));
+    List<Difference> found =
+        all.only(choice.withSchemas().and(it -> !promoted.contains(it))).differences();
+    if (Verification.texts(found, false).isEmpty()) {
+      return List.of();
+    }
+    // The report may be from before the operator has mended them.
     return Verification.texts(
-        all.only(choice.withSchemas().and(it -> !promoted.contains(it))).differences(), false);
+        new Verification(admin, link, out)
+            .glance(choice)
+            .map(
+                it ->
+                    it.stream()
+                        .filter(one -> one.isFinal() && !promoted.contains(one.topic()))
+                        .toList())
+            .orElse(found),
+        false);
   }
 
   private void callOffFor(List<String> differences, LinkStatus status) {

@@ -15,6 +15,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Has the brokers compare both clusters, and prints what they find. */
@@ -53,14 +54,37 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
     printAgreement(found);
   }
 
-  void afterCutover(TopicChoice choice) {
+  /**
+   * @param promoted are named, since the link may not select them
+   */
+  void afterCutover(TopicChoice choice, List<String> promoted) {
+    List<String> topics = new ArrayList<>(choice.comparison(true).topics());
+    topics.addAll(promoted);
     MirrorAnswer.Compared found =
         compare(
-            choice,
+            new TopicChoice(topics, choice.excluded()),
             30,
             "The topics are writable, but the cutover is not proven. --verify tries again.");
     require(found.differences(), "the topics are writable, but the clusters differ");
+    if (found.topics() == 0) {
+      throw new ClientException(
+          "the topics are writable, but link "
+              + link
+              + " selects none of them. --verify --topics compares them");
+    }
     printAgreement(found);
+  }
+
+  /** Compares without waiting for the copy; empty if that fails. */
+  Optional<List<Difference>> glance(TopicChoice choice) {
+    try {
+      return Optional.of(
+          admin
+              .ask(link, choice.comparison(false), MirrorAnswer.Compared.class, ANSWER_TIMEOUT_MS)
+              .differences());
+    } catch (ClientException _) {
+      return Optional.empty();
+    }
   }
 
   /** Afterwards nothing watches the source. */

@@ -155,6 +155,28 @@ class ClusterMirrorsTest {
   }
 
   @Test
+  void aRefusalTellsOfAnEarlierCutoverThatIsPending() {
+    try (Barnabas _ = openTransaction("e.a")) {
+      does("e --create --topics e.a" + from(source));
+      assertThat(fails("e --cutover --timeout 0")).contains("stays pending");
+      source.run(TopicsCommand::new, "--delete --topic e.a");
+      write(source, "e.a", 1);
+      awaitDescribed("e", "FAILED");
+
+      assertThat(fails("e --cutover")).contains("stays pending").doesNotContain("changed nothing");
+    }
+  }
+
+  @Test
+  void aCutoverComparesTopicsThatTheLinkNoLongerSelects() {
+    write(source, "n.a", 3);
+    does("n --create --topics n.a" + from(source));
+    does("n --alter --topics n.none.*");
+
+    assertThat(does("n --cutover")).contains("Writable: n.a", "Topics compared: 1.");
+  }
+
+  @Test
   void aFailbackNamesWhatItSetsAside() {
     write(source, "f.a", 3);
     does("f --create --topics f.a" + from(source));

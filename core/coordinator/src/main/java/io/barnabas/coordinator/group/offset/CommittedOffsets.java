@@ -6,9 +6,9 @@ import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
 import java.util.Collections;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
+import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.SequencedSet;
+import java.util.SequencedMap;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +24,8 @@ final class CommittedOffsets {
   private final Map<String, GroupOffsets> byGroup = new HashMap<>();
   private final InternedTopicNames topicNames = new InternedTopicNames();
 
-  /** Mirror partitions whose offset a client was given. Not in the log; the newest. */
-  private final SequencedSet<OffsetPlace> fetched = new LinkedHashSet<>();
+  /** By mirror partition, whether each fetch has found an offset. Not in the log; the newest. */
+  private final SequencedMap<OffsetPlace, Boolean> fetched = new LinkedHashMap<>();
 
   CommittedOffsets(UndoLog undoLog, HeapAccount heap) {
     this.undoLog = undoLog;
@@ -55,16 +55,17 @@ final class CommittedOffsets {
         : GROUP_BYTES + HeapAccount.bytesOfId(groupId) + TOPIC_BYTES * group.topics().size();
   }
 
+  /** A later fetch may be a monitor's, so it does not make up for one that found nothing. */
   void onFetchInMirror(OffsetPlace place, boolean isFound) {
-    fetched.remove(place);
-    if (isFound && fetched.add(place) && fetched.size() > MAX_FETCHED) {
-      fetched.removeFirst();
+    fetched.putLast(place, isFound && fetched.getOrDefault(place, true));
+    if (fetched.size() > MAX_FETCHED) {
+      fetched.pollFirstEntry();
     }
   }
 
   /** False after a load, so that what is forgotten counts as a jump. */
   boolean wasFetched(OffsetPlace place) {
-    return fetched.contains(place);
+    return fetched.getOrDefault(place, false);
   }
 
   /** Groups that have an offset. A view; not to be iterated over while offsets come and go. */

@@ -1,0 +1,39 @@
+package io.barnabas.broker.mirror;
+
+/**
+ * Where a share group begins in one partition of both clusters. Each number is -1 for none.
+ *
+ * @param lag at the source. Kafka may store a start only long after the records were acknowledged.
+ */
+record ShareStart(Comparison.Logs log, long theirs, long lag, long ours) {
+  /** The first offset that the group may not have worked. */
+  long wanted() {
+    long start = theirs >= 0 && lag == 0 ? log.sourceEnd() : theirs;
+    return Math.max(log.start(), Math.min(start, log.end()));
+  }
+
+  /** Without a start at the source, it may be due all records or none. */
+  private boolean isKnown() {
+    return theirs >= 0 || log.sourceStart() >= log.sourceEnd();
+  }
+
+  boolean isToBeSet() {
+    return !log.isFinal() && isKnown() && ours < wanted();
+  }
+
+  /** Empty if there is none. After a promotion the group has worked on here. */
+  String fault() {
+    if (ours < 0) {
+      return "it may skip records. Reset it here --to-earliest";
+    }
+    if (log.isFinal()) {
+      return Math.max(ours, log.start()) < wanted() ? "it repeats records. Reset it here" : "";
+    }
+    long limit = Math.max(wanted(), Math.max(theirs, log.sourceStart()));
+    return ours <= limit
+        ? ""
+        : isKnown()
+            ? "it may skip records. Delete its offsets here, and the cutover sets them"
+            : "it may skip records. Reset it here --to-earliest";
+  }
+}
