@@ -156,14 +156,16 @@ class ClusterMirrorsTest {
 
   @Test
   void aRefusalTellsOfAnEarlierCutoverThatIsPending() {
-    try (Barnabas _ = openTransaction("e.a")) {
-      does("e --create --topics e.a" + from(source));
-      assertThat(fails("e --cutover --timeout 0")).contains("stays pending");
-      source.run(TopicsCommand::new, "--delete --topic e.a");
-      write(source, "e.a", 1);
-      awaitDescribed("e", "FAILED");
+    try (Barnabas _ = openTransaction("pending.a")) {
+      does("pending --create --topics pending.a" + from(source));
+      assertThat(fails("pending --cutover --timeout 0")).contains("stays pending");
+      source.run(TopicsCommand::new, "--delete --topic pending.a");
+      write(source, "pending.a", 1);
+      awaitDescribed("pending", "FAILED");
 
-      assertThat(fails("e --cutover")).contains("stays pending").doesNotContain("changed nothing");
+      assertThat(fails("pending --cutover"))
+          .contains("stays pending")
+          .doesNotContain("changed nothing");
     }
   }
 

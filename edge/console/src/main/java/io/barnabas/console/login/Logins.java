@@ -117,6 +117,8 @@ public final class Logins implements Entrance {
   }
 
   /**
+   * Guards a page that programs read, at a port that a proxy may lead to.
+   *
    * @param isOutside those who have to log in also where only the console has a password
    */
   public Routes.Handler forPrograms(Routes.Handler page, Predicate<Visitor> isOutside) {
