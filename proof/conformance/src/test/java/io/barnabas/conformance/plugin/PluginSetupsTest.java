@@ -370,8 +370,8 @@ class PluginSetupsTest {
                         "--list",
                         bootstrap,
                         "--command-config=" + client))
-                .errors())
-        .contains("sasl.");
+                .output())
+        .contains("SASL needs credentials");
     assertThat(
             Command.run(
                     "", List.of("env", classPath, "../../bin/kafka-server-start.sh", "" + server))
