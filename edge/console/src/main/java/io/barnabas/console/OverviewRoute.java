@@ -1,12 +1,10 @@
 package io.barnabas.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
-import io.barnabas.client.metadata.Node;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.Timely;
-import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.overview.Overview;
@@ -16,7 +14,6 @@ import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.placement.RackGoal;
-import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,7 +21,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Answers the first page in time, also in an outage, and says what it could not read. */
 final class OverviewRoute implements Routes.Handler {
@@ -36,8 +32,11 @@ final class OverviewRoute implements Routes.Handler {
   private static final ClusterState NOTHING =
       new ClusterState(null, -1, List.of(), new TreeMap<>(), Map.of());
 
+  private static final RackGoal NO_RACKS = new RackGoal(List.of(), Set.of());
+
   private final Timely<ClusterState> cluster;
   private final Timely<List<GroupLag>> groups;
+  private final Timely<RackGoal> racks;
   private final Watch watch;
   private final TrafficHistory traffic;
 
@@ -49,10 +48,12 @@ final class OverviewRoute implements Routes.Handler {
   OverviewRoute(
       Supplier<ClusterState> cluster,
       Supplier<List<GroupLag>> groups,
+      Supplier<RackGoal> racks,
       Watch watch,
       TrafficHistory traffic) {
     this.cluster = new Timely<>(cluster);
     this.groups = new Timely<>(groups);
+    this.racks = new Timely<>(racks);
     this.watch = watch;
     this.traffic = traffic;
   }
@@ -62,6 +63,7 @@ final class OverviewRoute implements Routes.Handler {
     boolean isFirst = cluster.isUnread() && watch.problems().isEmpty();
     long timeoutMs = isFirst ? FIRST_TIMEOUT_MS : TIMEOUT_MS;
     CompletableFuture<Optional<List<GroupLag>>> reading = groups.within(timeoutMs);
+    CompletableFuture<Optional<RackGoal>> goal = racks.within(timeoutMs);
     Sight sight = Sight.of(request);
     Optional<ClusterState> state = cluster.within(timeoutMs).join().map(sight::cluster);
     Optional<List<GroupLag>> lags = reading.join().map(sight::groups);
@@ -73,18 +75,11 @@ final class OverviewRoute implements Routes.Handler {
             sight.alerts(watch.problems()),
             traffic,
             Status.of(health, state, lags));
-    return Answer.json(new Page(overview, misplaced(state.orElse(NOTHING))));
+    return Answer.json(
+        new Page(overview, misplaced(state.orElse(NOTHING), goal.join().orElse(NO_RACKS))));
   }
 
-  /** The rack of brokers that hold nothing does not count: they may be drained. */
-  static Misplaced misplaced(ClusterState cluster) {
-    Set<Integer> empty = cluster.brokers().stream().map(Node::id).collect(Collectors.toSet());
-    for (TopicState topic : cluster.topics().values()) {
-      topic.partitions().forEach(it -> it.replicas().forEach(empty::remove));
-    }
-    var goal =
-        new RackGoal(
-            cluster.brokers().stream().map(it -> new Place(it.id(), it.rack())).toList(), empty);
+  static Misplaced misplaced(ClusterState cluster, RackGoal goal) {
     List<String> topics =
         cluster.topics().values().stream()
             .flatMap(

@@ -15,6 +15,7 @@ import io.barnabas.console.broker.BrokerPage;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.ClusterReading;
 import io.barnabas.console.cluster.ClusterState;
+import io.barnabas.console.cluster.Racks;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.connect.ConnectRoutes;
@@ -90,7 +91,14 @@ final class Pages {
     Routes routes = new Routes();
     AuditedRoutes changes = new AuditedRoutes(routes, audit);
 
-    routes.get("/api/overview", new OverviewRoute(cluster::get, groups::get, watch, traffic));
+    routes.get(
+        "/api/overview",
+        new OverviewRoute(
+            cluster::get,
+            groups::get,
+            () -> clients.ask(it -> new Racks(it).goal()),
+            watch,
+            traffic));
     var features = new FeaturesRoute(clients, observed, registry.isPresent(), connect.isPresent());
     routes.get("/api/features", features);
     routes.get("/api/brokers", _ -> Answer.json(brokers(cluster.get())));

@@ -9,6 +9,7 @@ import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.net.MalformedURLException;
+import java.net.URI;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.FileVisitOption;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import org.apache.kafka.common.Configurable;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -100,10 +102,35 @@ final class PluginLoader extends URLClassLoader {
     }
     boolean isShared = name.startsWith("org.apache.kafka.") || name.startsWith("org.slf4j.");
     try {
-      return isShared ? ours.loadClass(name) : super.findClass(name);
+      return isShared ? shared(name) : super.findClass(name);
     } catch (ClassNotFoundException _) {
       // Plugins count on the libraries that Kafka ships, such as Jackson.
       return isShared ? super.findClass(name) : ours.loadClass(name);
+    }
+  }
+
+  /** The system class path has plugins' jars too, but only for their resources. */
+  private Class<?> shared(String name) throws ClassNotFoundException {
+    Path source = jarOf(ours.getResource(fileOf(name)), name);
+    Path library = jarOf(ours.getResource(fileOf(Configurable.class.getName())), name);
+    if (source != null
+        && library != null
+        && !Objects.equals(source.getParent(), library.getParent())
+        && source.equals(jarOf(findResource(fileOf(name)), name))) {
+      throw new ClassNotFoundException(name);
+    }
+    return ours.loadClass(name);
+  }
+
+  /** The jar that has a class; its own file where it lies in a folder. */
+  private static @Nullable Path jarOf(@Nullable URL url, String name)
+      throws ClassNotFoundException {
+    try {
+      return url == null
+          ? null
+          : Path.of(URI.create(url.toString().replaceFirst("^jar:(.*)!/.*", "$1"))).toRealPath();
+    } catch (IOException e) {
+      throw new ClassNotFoundException(name, e);
     }
   }
 

@@ -154,12 +154,10 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return new NameFilter(list(LinkSettings.TOPICS_EXCLUDE), List.of()).test(topic);
   }
 
-  /** A link that lists no topics leaves the choice to the failback. Schemas go with any topics. */
+  /** A link that lists no topics leaves the choice to the failback. */
   public boolean failsBack(String topic) {
     return !excludes(topic)
-        && (list(LinkSettings.TOPICS_INCLUDE).isEmpty()
-            || topic.equals("_schemas")
-            || chosenTopics().test(topic));
+        && (list(LinkSettings.TOPICS_INCLUDE).isEmpty() || chosenTopics().test(topic));
   }
 
   public List<String> deletedTopics() {

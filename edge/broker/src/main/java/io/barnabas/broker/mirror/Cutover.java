@@ -112,7 +112,10 @@ final class Cutover {
         .thenCompose(_ -> local.setShareStarts(group, starts))
         .thenApply(_ -> "its start offsets are being copied")
         .exceptionally(
-            recovery(it -> "its start offsets can't be set here: " + Failure.of(it).error()))
+            recovery(
+                it ->
+                    "its start offsets can't be set here (%s). Stop or delete the group of that name, or exclude it"
+                        .formatted(Failure.of(it).error())))
         .thenAccept(it -> waiting.add(new Note("share group", group, it)));
   }
 

@@ -6,10 +6,13 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
@@ -46,6 +49,10 @@ final class GroupComparison {
   private static final int COORDINATORS_AT_ONCE = 4;
   private static final String EXCLUDE = ", or exclude it in " + LinkSettings.GROUPS_EXCLUDE;
 
+  /** Those that decide which records a share group gets, with their defaults. */
+  private static final Map<String, String> SHARE_SETTINGS =
+      Map.of("share.isolation.level", "read_uncommitted", "share.auto.offset.reset", "latest");
+
   private final String link;
   private final NameFilter filter;
   private final Destination local;
@@ -53,7 +60,11 @@ final class GroupComparison {
   private final Map<TopicPartition, Comparison.Logs> logs;
   private final Map<String, List<Difference>> found = new TreeMap<>();
   private final Set<String> compared = new HashSet<>();
-  private final Set<String> shareGroupsHere = new HashSet<>();
+
+  /** Whether each has members. */
+  private final Map<String, Boolean> shareGroupsHere = new HashMap<>();
+
+  private final Set<String> consumerGroupsHere = new HashSet<>();
 
   /** Of the groups that differed: a copy of any offset that the source had meanwhile is right. */
   private final Map<Place, LongSummaryStatistics> seen = new HashMap<>();
@@ -167,7 +178,9 @@ final class GroupComparison {
     for (MirrorAnswer.Group group : ours) {
       here.put(group.id(), group);
       if (group.isShareGroup()) {
-        shareGroupsHere.add(group.id());
+        shareGroupsHere.put(group.id(), group.hasMembers());
+      } else {
+        consumerGroupsHere.add(group.id());
       }
       if (filter.test(group.id())
           && group.offsets().stream().anyMatch(it -> topics.contains(it.topic()) && !isLocal(it))) {
@@ -279,7 +292,10 @@ final class GroupComparison {
   /** One that nobody has set up here would begin at the end, and skip what it had not worked. */
   private CompletionStage<?> compareShareGroup(String group, int broker) {
     Note lacking =
-        new Note("share group", group, "the source does not tell its offsets. Mend that" + EXCLUDE);
+        new Note(
+            "share group",
+            group,
+            "the source does not tell its offsets and settings. Mend that" + EXCLUDE);
     var asked =
         new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup()
             .groupId(group)
@@ -307,10 +323,17 @@ final class GroupComparison {
               }
               starts.keySet().retainAll(logs.keySet());
               return Stages.each(
-                  local.home(),
-                  starts.entrySet(),
-                  COORDINATORS_AT_ONCE,
-                  it -> compareShareStart(group, it.getKey(), it.getValue()));
+                      local.home(),
+                      starts.entrySet(),
+                      COORDINATORS_AT_ONCE,
+                      it -> compareShareStart(group, it.getKey(), it.getValue()))
+                  .thenCompose(
+                      _ ->
+                          starts.keySet().stream()
+                                  .map(logs::get)
+                                  .allMatch(it -> it == null || it.isFinal())
+                              ? Stages.done()
+                              : compareShareSettings(group));
             })
         .exceptionally(
             recovery(
@@ -323,11 +346,40 @@ final class GroupComparison {
                 }));
   }
 
+  private CompletionStage<Void> compareShareSettings(String group) {
+    var asked =
+        new DescribeConfigsRequest.DescribeConfigsResource()
+            .resourceType(ConfigResource.Type.GROUP.id())
+            .resourceName(group)
+            .configurationKeys(null);
+    Map<String, String> ours = local.image().configs(ConfigResource.ofGroup(group));
+    return source
+        .ask(
+            ApiKey.DESCRIBE_CONFIGS,
+            new DescribeConfigsRequest().resources(List.of(asked)),
+            DescribeConfigsResponse.class)
+        .thenAccept(
+            response -> {
+              var result = response.results().getFirst();
+              Responses.check(result.errorCode(), "Reading the settings of " + group);
+              for (var theirs : result.configs()) {
+                String usual = SHARE_SETTINGS.get(theirs.name());
+                if (usual != null
+                    && !ours.getOrDefault(theirs.name(), usual).equals(theirs.value())) {
+                  String reason =
+                      "it has %s=%s at the source. Set that here by kafka-configs.sh --group%s"
+                          .formatted(theirs.name(), theirs.value(), EXCLUDE);
+                  add(group, new Note("share group", group, reason).as(Severity.LASTING, ""));
+                }
+              }
+            });
+  }
+
   private CompletionStage<Void> compareShareStart(
       String group, TopicPartition name, DescribeShareGroupOffsetsResponsePartition theirs) {
     TopicImage topic = local.image().topics().find(name.topic());
     CompletionStage<Long> start =
-        topic != null && shareGroupsHere.contains(group)
+        topic != null && shareGroupsHere.containsKey(group)
             ? local
                 .shareStates()
                 .summarize(new SharePartitionKey(group, topic.id(), name.partition()))
@@ -338,7 +390,18 @@ final class GroupComparison {
           var verdict =
               new ShareStart(
                   Objects.requireNonNull(logs.get(name)), theirs.startOffset(), theirs.lag(), ours);
-          if (verdict.isToBeSet()) {
+          String obstacle =
+              consumerGroupsHere.contains(group)
+                  ? "a consumer group has its name here. Delete that"
+                  : shareGroupsHere.getOrDefault(group, false)
+                      ? "its start offsets can't be set while it has members here. Stop them"
+                      : "";
+          if (verdict.isToBeSet() && !obstacle.isEmpty()) {
+            add(
+                group,
+                new Note("share group", group, obstacle + EXCLUDE)
+                    .as(Severity.LASTING, name.topic()));
+          } else if (verdict.isToBeSet()) {
             shareStarts
                 .computeIfAbsent(
                     group,

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;
@@ -283,6 +284,18 @@ class ComparisonTest {
 
     setShareStart(both.destination, "queue", mended);
     both.awaitPromoted("orders");
+  }
+
+  @Test
+  void aShareGroupsOtherSettingsAndAGroupOfItsNameHoldTheCutover() {
+    start(Map.of());
+    setShareStart(both.source, "queue", 20);
+    both.join("queue", "elsewhere");
+    both.configure(ConfigResource.ofGroup("queue"), "share.isolation.level", "read_committed");
+
+    assertHeld("a consumer group has its name here");
+
+    assertThat(both.differences()).anyMatch(it -> it.contains("isolation.level=read_committed"));
   }
 
   @Test

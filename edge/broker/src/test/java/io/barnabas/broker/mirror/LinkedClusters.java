@@ -246,6 +246,10 @@ final class LinkedClusters {
 
   /** At the source; null removes it. */
   void configure(String topic, String name, String value) {
+    configure(ConfigResource.ofTopic(topic), name, value);
+  }
+
+  void configure(ConfigResource of, String name, String value) {
     var change =
         new AlterableConfig()
             .name(name)
@@ -258,8 +262,8 @@ final class LinkedClusters {
                 .resources(
                     List.of(
                         new AlterConfigsResource()
-                            .resourceType(ConfigResource.Type.TOPIC.id())
-                            .resourceName(topic)
+                            .resourceType(of.type().id())
+                            .resourceName(of.name())
                             .configs(List.of(change)))));
     assertThat(response.responses().getFirst().errorCode()).isZero();
   }

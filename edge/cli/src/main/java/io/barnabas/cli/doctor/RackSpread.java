@@ -1,9 +1,9 @@
 package io.barnabas.cli.doctor;
 
-import io.barnabas.cli.cluster.balance.Racks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.console.cluster.Racks;
 import io.barnabas.console.figures.PartitionFaults.Affected;
 import java.util.List;
 

@@ -13,6 +13,7 @@ import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.mirror.LinkStatus;
 import io.barnabas.client.mirror.MirrorAdmin;
 import io.barnabas.client.mirror.TopicStatus;
+import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.mirror.LinkDescription;
 import io.barnabas.protocol.mirror.LinkReport;
@@ -128,14 +129,17 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
     List<String> topics =
         withoutMirrors(
             before,
-            choice.among(
-                view.allTopics().stream()
-                    .filter(it -> !it.internal())
-                    .map(TopicView::name)
-                    .sorted()
-                    .toList(),
-                List.of(),
-                "this cluster"));
+            selected(
+                before,
+                choice,
+                choice.among(
+                    view.allTopics().stream()
+                        .filter(it -> !it.internal())
+                        .map(TopicView::name)
+                        .sorted()
+                        .toList(),
+                    List.of(),
+                    "this cluster")));
     if (!topics.isEmpty()) {
       List<TopicPartition> partitions =
           topics.stream().flatMap(name -> view.existing(name).topicPartitions().stream()).toList();
@@ -149,6 +153,17 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
           withoutMirrors(admin.status(link), topics));
     }
     awaitCopying(choice.filter());
+  }
+
+  /** A pattern or an exclusion only narrows the link's selection. */
+  private List<String> selected(LinkStatus status, TopicChoice choice, List<String> topics) {
+    MirrorLink own = new MirrorLink(link, status.link().settings());
+    List<String> selected =
+        topics.stream().filter(it -> choice.included().contains(it) || own.failsBack(it)).toList();
+    if (selected.isEmpty()) {
+      throw new ClientException("link " + link + " selects none of " + MirrorText.topics(topics));
+    }
+    return selected;
   }
 
   private static List<String> withoutMirrors(LinkStatus status, List<String> topics) {

@@ -185,7 +185,12 @@ class ClusterMirrorsTest {
     awaitDescribed("f", "f.a 0 3 3 0 COPYING");
     does("f --failover");
     write(source, "f.a", 2);
-    run(source, 0, "--mirror back --create" + from(destination));
+    run(source, 0, "--mirror back --create --topics f[.]none.*" + from(destination));
+    for (String narrowing : List.of("", " --exclude f.a", " --topics f.*")) {
+      assertThat(run(source, 1, "--mirror back --failback" + narrowing))
+          .doesNotContain("Set aside");
+    }
+    run(source, 0, "--mirror back --alter --topics f[.].*");
 
     assertThat(run(source, 0, "--mirror back --failback --topics f.*"))
         .contains("f.a-0: offsets 3 to 4", "Mirroring: f.a");

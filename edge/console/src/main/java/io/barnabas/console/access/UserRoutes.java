@@ -136,6 +136,8 @@ public final class UserRoutes {
 
   private static void put(Cluster cluster, Request request) {
     Wish wish = request.body(Wish.class);
+    // First, so that nothing changes where the cluster keeps no ACLs.
+    Roles roles = new Roles(new AclAdmin(cluster));
     String password = passwordIn(wish);
     if (!password.isEmpty()) {
       if (password.length() < MIN_PASSWORD_LENGTH) {
@@ -147,7 +149,7 @@ public final class UserRoutes {
             .put(request.name("user"), mechanism, password, ScramMechanism.MIN_ITERATIONS);
       }
     }
-    new Roles(new AclAdmin(cluster)).assign(USER + request.name("user"), wish.role());
+    roles.assign(USER + request.name("user"), wish.role());
   }
 
   private static void remove(Cluster cluster, Request request) {

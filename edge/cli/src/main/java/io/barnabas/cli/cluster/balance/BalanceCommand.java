@@ -4,6 +4,7 @@ import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.metadata.placement.Balance;
 import java.util.Set;
 import java.util.concurrent.Callable;
@@ -47,11 +48,23 @@ public final class BalanceCommand implements Callable<Integer> {
       if (!execute && !plan.moves().isEmpty()) {
         console.out().println("Nothing is moved yet: --execute does it.");
       } else if (plan.obstacles().isEmpty()) {
-        console.out().println("The cluster is balanced" + (execute ? "." : ": nothing to move."));
+        console.out().println(verdict(cluster));
       } else {
         throw new ClientException("the cluster is not balanced: " + plan.obstacles().getFirst());
       }
     }
     return 0;
+  }
+
+  private String verdict(Cluster cluster) {
+    ClusterView view = cluster.describeAllTopics();
+    long waiting =
+        view.partitions().values().stream()
+            .filter(it -> !view.nodes().keySet().containsAll(it.replicas()))
+            .count();
+    return waiting == 0
+        ? "The cluster is balanced" + (execute ? "." : ": nothing to move.")
+        : "Nothing more can move now. Partitions with a replica on a broker that is down: "
+            + waiting;
   }
 }

@@ -9,6 +9,7 @@ import io.barnabas.client.admin.PartitionMove;
 import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.console.cluster.Racks;
 import io.barnabas.metadata.placement.Layout;
 import io.barnabas.metadata.placement.PartitionLoad;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;

@@ -3,13 +3,13 @@ package io.barnabas.cli.cluster.hosts;
 import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.cluster.balance.Balancing;
-import io.barnabas.cli.cluster.balance.Racks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.console.cluster.Racks;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.RemoveRaftVoterRequest;
@@ -86,7 +86,7 @@ record Departure(Cluster cluster, int broker, PrintStream out) {
   private void requireNone(List<String> topics) {
     if (!topics.isEmpty()) {
       throw new ClientException(
-          "no other broker can take what broker %d has of %s: add a broker, start those that are down, make room, or have fewer replicas"
+          "no other broker can take what broker %d has of %s: add a broker, start those that are down or remove them for good by kafka-cluster.sh unregister, make room, or have fewer replicas"
               .formatted(broker, String.join(", ", topics)));
     }
   }

@@ -5,12 +5,12 @@ import static io.barnabas.cli.Patience.patiently;
 
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
-import io.barnabas.cli.cluster.balance.Racks;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigChange;
 import io.barnabas.client.admin.ConfigResource;
+import io.barnabas.console.cluster.Racks;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BalancerConfig;
 import io.barnabas.metadata.image.ClusterState;

@@ -1,4 +1,4 @@
-package io.barnabas.cli.cluster.balance;
+package io.barnabas.console.cluster;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
@@ -67,13 +67,18 @@ public record Racks(Cluster cluster) {
     return ClusterState.DRAINING.read(shown);
   }
 
+  public RackGoal goal() {
+    List<Place> brokers = brokers();
+    RackGoal ofAll = new RackGoal(brokers, Set.of());
+    return ofAll.applies() ? new RackGoal(brokers, draining()) : ofAll;
+  }
+
   /** The partitions that lie in fewer racks than they could; null where racks are not used. */
   public @Nullable List<TopicPartition> misplaced() {
-    List<Place> brokers = brokers();
-    if (!new RackGoal(brokers, Set.of()).applies()) {
+    RackGoal goal = goal();
+    if (!goal.applies()) {
       return null;
     }
-    RackGoal goal = new RackGoal(brokers, draining());
     return cluster.describeAllTopics().partitions().entrySet().stream()
         .filter(it -> goal.lacking(it.getValue().replicas()) > 0)
         .map(Map.Entry::getKey)
