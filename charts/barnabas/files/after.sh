@@ -2,11 +2,11 @@
 # Runs after an install, upgrade or rollback.
 mapfile -t paused < "$release/maintenance"
 if ((${#paused[@]} > 0)); then
-  barnabas pod "${cluster[@]}" await "${paused[@]}"
+  in_turn barnabas pod "${cluster[@]}" await "${paused[@]}"
   echo 'The pods have paused. Topics and users are applied when the maintenance ends.'
   exit 0
 fi
-barnabas pod "${cluster[@]}" await --brokers "$BROKERS"
+in_turn barnabas pod "${cluster[@]}" await --brokers "$BROKERS"
 # Unregisters drained brokers that have stopped, and ends the drain of those that are wanted again.
-barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
-barnabas provision "${cluster[@]}" "$release/declared.json"
+in_turn barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
+provision

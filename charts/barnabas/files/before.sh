@@ -9,16 +9,24 @@ fi
 if [ "$PROTOCOL" != "$OLD_PROTOCOL" ] && ((OLD_BROKERS + OLD_CONTROLLERS > 1 || BROKERS > 1)); then
   fail "Nodes with $PROTOCOL cannot talk to nodes with $OLD_PROTOCOL. Pass the values again, or uninstall and install: the volumes are kept."
 fi
-# The chart of 0.3.0 noted only the protocol.
-had=${OLD_PROTECTION:-}
-[[ -v OLD_PROTECTION || $OLD_PROTOCOL != *SSL ]] || had+=' tls'
-[[ -v OLD_PROTECTION || $OLD_PROTOCOL != SASL* ]] || had+=' logins'
-require_protection "$had" "$ALLOW_REMOVING"
+if [[ $PAUSED && $PODS != "${OLD_PODS:-}" ]]; then
+  fail 'These values would restart or scale pods during the maintenance. Change only maintenance, as with --reuse-values.'
+fi
+# A rollback takes no values, and may undo a safeguard that never started. The pods know that.
+if [ "$JOB" = before ]; then
+  # The chart of 0.3.0 noted only the protocol.
+  had=${OLD_PROTECTION:-}
+  [[ -v OLD_PROTECTION || $OLD_PROTOCOL != *SSL ]] || had+=' tls'
+  [[ -v OLD_PROTECTION || $OLD_PROTOCOL != SASL* ]] || had+=' logins'
+  require_protection "$had" "$ALLOW_REMOVING"
+fi
+# Where no broker tells the id, the pods refuse.
 if [[ $RESTORED && $RESTORED != "${OLD_RESTORED:-}" ]] &&
-  [[ $(kafka-cluster.sh cluster-id "${cluster[@]}") != *"$RESTORED"* ]]; then
-  fail 'A restore needs a new install: uninstall, delete the claims, and install with restore.id.'
+  running=$(kafka-cluster.sh cluster-id --bootstrap-server "$BOOTSTRAP" --config "$client") &&
+  [[ $running != *"$RESTORED"* ]]; then
+  fail 'A restore needs a new install on empty volumes. The running cluster was not restored with these values of restore.'
 fi
 # The name tells of a broker that kubectl scale has added.
 if ((BROKERS < OLD_BROKERS)) || getent hosts "$NAME-$BROKERS.$DOMAIN" > /dev/null; then
-  barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
+  in_turn barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
 fi

@@ -13,6 +13,12 @@ fail() {
   exit 1
 }
 
+# Bash takes no signal while a command runs in the foreground.
+in_turn() {
+  "$@" &
+  wait $!
+}
+
 # Takes the protection that there was, and what of it may go.
 require_protection() {
   local word lost=''
@@ -20,7 +26,7 @@ require_protection() {
     [[ " $PROTECTION $2 " == *" $word "* ]] || lost+=,$word
   done
   [ -z "$lost" ] ||
-    fail "These values would turn off: ${lost#,}. Pass the values again, or confirm with allowRemoving={${lost#,}}."
+    fail "These values would turn off: ${lost#,}. Go back to the earlier ones, or upgrade with allowRemoving={${lost#,}}."
 }
 
 # A key store is one file; a Secret has two.

@@ -10,3 +10,12 @@ end_sidecar() {
   done
 }
 trap end_sidecar EXIT
+
+# The passwords in this pod's variables belong to one declaration, and the ConfigMap may have another.
+# shellcheck disable=SC2154
+provision() {
+  until cp "$release/declared.json" /tmp && [[ $(sha256sum < /tmp/declared.json) == "$DECLARED"* ]]; do
+    in_turn sleep 2
+  done
+  in_turn barnabas provision "${cluster[@]}" "$@" /tmp/declared.json
+}

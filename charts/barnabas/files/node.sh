@@ -14,10 +14,29 @@ tool() {
   KAFKA_OPTS='' KAFKA_HEAP_OPTS='' "$@"
 }
 
-# Bash takes no signal while a command runs in the foreground.
-wait_as() {
-  tool barnabas pod "${cluster[@]}" "$@" --config "$settings" --host "$host" &
-  wait $!
+# Answers the probes until let_go. Its own settings, since the node's may be what is broken.
+hold() {
+  {
+    echo "listeners=${PROTOCOL#SASL_}://:9092"
+    echo "inter.broker.listener.name=${PROTOCOL#SASL_}"
+    grep -E '^(metrics\.(host|port|tls)|ssl\.keystore\.(type|location))=' "$settings"
+  } > "$run/hold.properties"
+  KAFKA_OPTS='' KAFKA_HEAP_OPTS='' barnabas pod "${cluster[@]}" hold --config "$run/hold.properties" --host "$host" &
+  holder=$!
+}
+
+let_go() {
+  kill "$holder"
+  wait "$holder" || :
+}
+
+# What kubectl exec starts has no parent in the container.
+has_guest() {
+  local status
+  for status in /proc/[0-9]*/status; do
+    if [ "$status" != "/proc/$node/status" ] && grep -qsx 'PPid:[[:space:]]*0' "$status"; then return; fi
+  done
+  return 1
 }
 
 is_paused() {
@@ -25,24 +44,25 @@ is_paused() {
 }
 
 found_or_join() {
-  local step answer options
-  wait_as join --voter "${VOTERS// /:9093,}:9093" --cluster-id-prefix "$prefix" > "$run/step"
+  local step answer options brokers nodes
+  brokers=$(< "$release/BROKERS")
+  nodes=$VOTERS$(seq -f " $NAME-%.0f.$DOMAIN" 0 $((brokers - 1)) | tr -d '\n')
+  in_turn tool barnabas pod "${cluster[@]}" join --config "$settings" --host "$host" --cluster-id-prefix "$prefix" \
+    --voter "${VOTERS// /:9093,}:9093" --node "${nodes// /,}" ${RESTORE+--restoring} > "$run/step"
   read -r step answer < "$run/step"
   if [ "$step" = join ]; then CLUSTER_ID=$answer; fi
   # Formatted for a cluster that never formed.
   if [ -e "$data/meta.properties" ] && [[ $step == found || $stored != "$CLUSTER_ID" ]]; then
     mv -T "$data" "$(mktemp -d "$data.unused.XXXXXX")"
   fi
-  if [ "$step" = join ]; then
-    return
-  elif [ -v RESTORE ]; then
+  if [[ $step == found && -v RESTORE ]]; then
     read -ra options <<< "$RESTORE"
-    tool barnabas restore --config "$settings" --standalone --cluster-id "$CLUSTER_ID" \
-      --brokers "$(seq -s , 0 $(($(< "$release/BROKERS") - 1)))" "${options[@]}" ||
+    hold
+    in_turn tool barnabas restore --config "$settings" --standalone --cluster-id "$CLUSTER_ID" \
+      --brokers "$(seq -s , 0 $((brokers - 1)))" "${options[@]}" ||
       fail 'The restore has failed. Where it asks for a new cluster id, uninstall, and install with another restore.id.'
-  elif grep -qix 'remote.backup.enable=true' "$settings" && tool barnabas restore --config "$settings" --list; then
-    fail 'The volumes are empty, and the bucket has a backup. Uninstall, and install with restore.id or another tieredStorage.url.'
-  else
+    let_go
+  elif [ "$step" = found ]; then
     export KAFKA_INITIAL_CONTROLLERS=$id@$host:9093:$answer
   fi
 }
@@ -80,19 +100,28 @@ fi
 printf '%s\n' "$SETTINGS" "node.id=$id" "process.roles=${roles#,}" "log.dirs=$data" ${RACK:+"broker.rack=$RACK"} \
   "listeners=${listeners#,}" "advertised.listeners=${advertised#,}" > "$settings"
 
-if is_paused; then
-  wait_as pause --list "$release/maintenance"
-fi
 node=$BASHPID
+if is_paused; then
+  echo 'This pod is paused until the value maintenance no longer lists it, and no command runs in it.'
+  hold
+  while is_paused || has_guest; do in_turn sleep 1; done
+  let_go
+fi
 while sleep 2; do if is_paused; then kill "$node"; fi; done &
-
-# The volume outlives the release, and --no-hooks skips the hook's check.
-touch "$volume/protection"
-require_protection "$(< "$volume/protection")" "$(cat "$release/ALLOW_REMOVING" 2> /dev/null)"
 
 mkdir -p "$data"
 stored=$(sed -n 's/^cluster.id=//p' "$data/meta.properties" 2> /dev/null || :)
 written=$(find "$data" -mindepth 2 -size +0 '(' -name '*.log' -o -name '*.checkpoint' ')' -print -quit)
+
+# The volume outlives the release, and a rollback or --no-hooks skips the hook's check.
+had=''
+if [ -e "$volume/protection" ]; then
+  had=$(< "$volume/protection")
+elif [ -n "$written" ]; then
+  had=$(tool barnabas pod "${cluster[@]}" protection --config "$settings" || :)
+fi
+require_protection "$had" "$(cat "$release/ALLOW_REMOVING" 2> /dev/null)"
+
 if [[ $stored == "$prefix"* && $written ]]; then
   CLUSTER_ID=$stored
 elif [[ $written && -v RESTORE ]]; then
@@ -100,7 +129,11 @@ elif [[ $written && -v RESTORE ]]; then
 elif [ -z "$written" ]; then
   found_or_join
 fi
-echo "$PROTECTION" > "$volume/protection"
+# Noted only once the node listens, so that a rollback can undo a safeguard that never started.
+{
+  until { : < /dev/tcp/127.0.0.1/9093 || : < /dev/tcp/127.0.0.1/9091; } 2> /dev/null; do sleep 1; done
+  echo "$PROTECTION" > "$volume/protection.new" && mv "$volume/protection.new" "$volume/protection"
+} &
 if [ -v CONSOLE_PASSWORD ]; then
   mkdir -p "$data"
   tool barnabas password --log-dir "$data" <<< "$CONSOLE_PASSWORD"

@@ -1,5 +1,9 @@
 # shellcheck shell=bash disable=SC2154
 # Runs beside the roll, since the hook waits for a parent chart's pods, which may wait for topics and users.
-barnabas pod "${cluster[@]}" await --brokers "$BROKERS"
-barnabas provision "${cluster[@]}" --partitions "$PARTITIONS" --replication-factor "$REPLICATION_FACTOR" \
-  "$release/declared.json"
+# A Deployment, because Helm can neither change a Job nor roll one back.
+in_turn barnabas pod "${cluster[@]}" await --brokers "$BROKERS"
+for ((pause = 5; pause <= 320; pause *= 2)); do
+  if provision --partitions "$PARTITIONS" --replication-factor "$REPLICATION_FACTOR"; then break; fi
+  in_turn sleep "$pause"
+done
+in_turn sleep infinity

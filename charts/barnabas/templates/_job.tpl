@@ -3,6 +3,8 @@
 BROKERS: {{ int .Values.replicas | quote }}
 CONTROLLERS: {{ int .Values.controllers.replicas | quote }}
 RESTORED: {{ and (.Values.restore).id (include "barnabas.clusterId" .) | default "" | quote }}
+PODS: {{ include (print .Template.BasePath "/nodes.yaml") . | sha256sum | trunc 16 | quote }}
+PAUSED: {{ join " " .Values.maintenance | quote }}
 ALLOW_REMOVING: {{ join " " .Values.allowRemoving | quote }}
 {{- end }}
 
@@ -18,10 +20,11 @@ ALLOW_REMOVING: {{ join " " .Values.allowRemoving | quote }}
 {{- dict "topics" $topics "users" $users | toJson }}
 {{- end }}
 
-{{/* A job's pod. Takes the root and the name of its script. */}}
+{{/* A job's pod. Takes the root and the job's name. */}}
 {{- define "barnabas.job" -}}
 {{- $root := first . }}
-{{- $script := last . }}
+{{- $job := last . }}
+{{- $script := trimSuffix "-rollback" $job }}
 {{- $values := $root.Values }}
 {{- $name := include "barnabas.name" $root }}
 {{- /* Jobs follow the nodes into a mesh. Other sidecars would never end. */}}
@@ -35,29 +38,30 @@ ALLOW_REMOVING: {{ join " " .Values.allowRemoving | quote }}
 {{- $proxy := dig "proxy.istio.io/config" "" $meta.annotations | fromYaml }}
 {{- $_ := set $meta.annotations "proxy.istio.io/config" (set $proxy "holdApplicationUntilProxyStarts" true | toJson) }}
 {{- $_ := set $meta.annotations "config.linkerd.io/proxy-admin-shutdown" "enabled" }}
-{{- $own := dict "labels" (dict "app.kubernetes.io/name" "barnabas-hook" "app.kubernetes.io/instance" $name) -}}
+{{- $own := dict "labels" (dict "app.kubernetes.io/name" "barnabas-hook" "app.kubernetes.io/instance" $name "app.kubernetes.io/component" $job) -}}
 metadata: {{ mergeOverwrite $meta (default dict $values.jobs | deepCopy) $own | toJson }}
 spec:
-  restartPolicy: Never
+  restartPolicy: {{ ternary "Always" "Never" (eq $job "provision") }}
   {{- include "barnabas.pod" (list $root (include "barnabas.protection" $root | contains "ssl.client.auth")) | nindent 2 }}
   containers:
     - name: {{ $script }}
       {{- include "barnabas.container" (list $root "job" "client" $script) | nindent 6 }}
       resources:
-        requests: {cpu: 100m, memory: 128Mi}
+        requests: {{ ternary "{cpu: 10m, memory: 32Mi}" "{cpu: 100m, memory: 128Mi}" (eq $job "provision") }}
         limits: {memory: 512Mi}
       env:
         {{- include "barnabas.env" $root | nindent 8 }}
-        - {name: NAME, value: {{ quote $name }}}
+        - {name: JOB, value: {{ $job }}}
         - {name: TIMEOUT, value: {{ int $values.hookTimeoutSeconds | quote }}}
         {{- range $key, $value := include "barnabas.shape" $root | fromYaml }}
         - {name: {{ $key }}, value: {{ quote $value }}}
         {{- end }}
         {{- if eq $script "before" }}
-        {{- range list "BROKERS" "CONTROLLERS" "PROTOCOL" "PROTECTION" "RESTORED" }}
+        {{- range list "BROKERS" "CONTROLLERS" "PROTOCOL" "PROTECTION" "RESTORED" "PODS" }}
         - {name: OLD_{{ . }}, valueFrom: {configMapKeyRef: {name: {{ $name }}, key: {{ . }}, optional: true}}}
         {{- end }}
         {{- else }}
+        - {name: DECLARED, value: {{ include "barnabas.declared" $root | sha256sum | quote }}}
         {{- range (include "barnabas.declared" $root | fromJson).users }}
         {{- if not .deleted }}
         - {name: {{ .passwordVariable }}, valueFrom: {secretKeyRef: {name: {{ quote .secret }}, key: password}}}

@@ -42,7 +42,11 @@ http{{ if .Values.tls.secret }}s{{ end }}
 {{- define "barnabas.clusterId" -}}
 {{- $layout := ternary "combined" "dedicated" (eq (int .Values.controllers.replicas) 0) }}
 {{- $id := printf "%s/%s/%s" .Release.Namespace (include "barnabas.name" .) $layout | sha256sum }}
-{{- with (.Values.restore).id }}{{ $id = print (trunc 11 $id) (printf "%s/%s" $id (toJson . | trimAll `"`) | sha256sum) }}{{ end }}
+{{- with and (.Values.restore).id .Values.restore }}
+{{- /* Other options make another restore. */}}
+{{- $restore := list $id (toJson .id | trimAll `"`) (default "" .at) (not .allowGaps) (join "," .without) }}
+{{- $id = print (trunc 11 $id) (toJson $restore | sha256sum) }}
+{{- end }}
 {{- trunc 21 $id }}A
 {{- end }}
 

@@ -2,6 +2,7 @@
 
 {{- define "barnabas.env" -}}
 - {name: DOMAIN, value: {{ include "barnabas.domain" . }}}
+- {name: NAME, value: {{ include "barnabas.name" . | quote }}}
 - {name: BOOTSTRAP, value: "{{ include "barnabas.service" . }}:9092"}
 - {name: PROTOCOL, value: {{ include "barnabas.protocol" . }}}
 - {name: PROTECTION, value: {{ include "barnabas.protection" . | quote }}}
@@ -47,7 +48,8 @@ securityContext: {{ include "barnabas.securityContext" (first .) }}
 {{- end }}
 {{- end }}
 {{- $secrets := list }}
-{{- range concat (default list ($values.global).imagePullSecrets) (default list $values.image.pullSecrets) }}
+{{- $global := default list ($values.global).imagePullSecrets }}
+{{- range concat (ternary $global (list $global) (kindIs "slice" $global)) (default list $values.image.pullSecrets) }}
 {{- $secrets = append $secrets (ternary (dict "name" .) . (kindIs "string" .)).name }}
 {{- end }}
 {{- with $secrets }}

@@ -19,7 +19,7 @@ data:
   PROTECTION: {{ include "barnabas.protection" . | quote }}
   maintenance: {{ quote $paused }}
   declared.json: {{ quote $declared }}
-{{- range $hook, $events := dict "before" "pre-upgrade,pre-rollback" "after" "post-install,post-upgrade,post-rollback" }}
+{{- range $hook, $events := dict "before" "pre-upgrade" "before-rollback" "pre-rollback" "after" "post-install,post-upgrade,post-rollback" }}
 ---
 apiVersion: batch/v1
 kind: Job
@@ -36,16 +36,19 @@ spec:
   ttlSecondsAfterFinished: 86400
   template: {{- include "barnabas.job" (list $ $hook) | nindent 4 }}
 {{- end }}
-{{- if and (or .Values.topics .Values.users) (not $paused) }}
-{{- $pod := include "barnabas.job" (list . "provision") }}
+{{- if or .Values.topics .Values.users }}
 ---
-apiVersion: batch/v1
-kind: Job
+apiVersion: apps/v1
+kind: Deployment
 metadata:
-  {{- /* A job cannot be changed. It has no time to live, or Argo CD would make it again. */}}
-  name: {{ $name }}-provision-{{ print $pod $declared | sha256sum | trunc 8 }}
+  name: {{ $name }}-provision
   labels: {{- include "barnabas.labels" . | nindent 4 }}
 spec:
-  backoffLimit: 6
-  template: {{- nindent 4 $pod }}
+  strategy: {type: Recreate}
+  selector:
+    matchLabels:
+      app.kubernetes.io/name: barnabas-hook
+      app.kubernetes.io/instance: {{ quote $name }}
+      app.kubernetes.io/component: provision
+  template: {{- include "barnabas.job" (list . "provision") | nindent 4 }}
 {{- end }}

@@ -160,11 +160,15 @@ class Pod(threading.Thread):
 
     def run_container(self):
         process, pid = self.launch()
-        self.report(False)
+        self.report('readinessProbe' not in self.container)
         self.follow_probes(process)
         with contextlib.suppress(ProcessLookupError):
             os.kill(pid, signal.SIGTERM)
-        code = process.wait(self.spec['terminationGracePeriodSeconds'])
+        with contextlib.suppress(subprocess.TimeoutExpired):
+            process.wait(self.spec['terminationGracePeriodSeconds'])
+        if process.poll() is None:
+            os.kill(pid, signal.SIGKILL)
+        code = process.wait()
         self.report(False)
         return code
 

@@ -43,6 +43,6 @@ until kubectl label --overwrite namespace default pod-security.kubernetes.io/enf
   sleep 1
 done
 kube-controller-manager --kubeconfig=kubeconfig --secure-port=0 --leader-elect=false \
-  --controllers=statefulset,job,serviceaccount,disruption,garbagecollector,pvc-protection &> controllers.log &
+  --controllers=statefulset,deployment,replicaset,job,serviceaccount,disruption,garbagecollector,pvc-protection &> controllers.log &
 python3 -B -u "$(dirname "$0")/kubelet.py" &
 "$@"

@@ -76,6 +76,11 @@ public final class ClusterRestore {
     copies = new MetadataCopies(this.store, config.backup());
   }
 
+  /** Whether the bucket has a backup, whole or not, of this release or of 0.3.0. */
+  public static CompletionStage<Boolean> hasBackup(ObjectStore store) {
+    return store.list(MetadataCopies.FOLDER, "", 1).thenApply(it -> !it.isEmpty());
+  }
+
   /** How far a run goes. */
   public enum Mode {
     /** Checks the objects, and writes nothing. */

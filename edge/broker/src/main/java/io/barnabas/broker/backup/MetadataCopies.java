@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
  * with AES-GCM, which also authenticates its name. Number 0 is what a restored cluster begins with.
  */
 record MetadataCopies(ShardStore store, BackupConfig config) {
-  private static final String FOLDER = "metadata/";
+  static final String FOLDER = "metadata/";
   private static final int MAX_BYTES = 1 << 30;
   private static final int NONCE_BYTES = 12;
   private static final int TAG_BITS = 128;

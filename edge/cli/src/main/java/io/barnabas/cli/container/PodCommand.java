@@ -9,10 +9,6 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
-import io.barnabas.client.TopicPartition;
-import io.barnabas.client.admin.LogDirAdmin;
-import io.barnabas.client.metadata.ClusterView;
-import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.environment.Internal;
@@ -22,17 +18,16 @@ import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.Closeable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.Security;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -63,40 +58,53 @@ public final class PodCommand {
   }
 
   /**
-   * The first voter founds the quorum only when all others say that their volumes are empty too.
-   * Otherwise the loss of its volume would make a second cluster.
+   * The first voter founds the quorum only when all other pods say that their volumes are empty
+   * too. Otherwise the loss of its volume would make a second cluster.
    */
   @Command(description = "With an empty volume: print 'join CLUSTER_ID' or 'found DIRECTORY_ID'.")
   void join(
       @Option(names = "--config", required = true) Path file,
       @Option(names = "--host", required = true) String host,
       @Option(names = "--voter", required = true, split = ",") List<String> addresses,
+      @Option(names = "--node", required = true, split = ",") List<String> nodes,
+      @Option(names = "--restoring") boolean isRestoring,
       @Option(names = "--cluster-id-prefix", required = true) String idPrefix)
       throws IOException, InterruptedException {
     BrokerConfig config = ServerConfigFile.read(file);
+    PodVolume volume = new PodVolume(config);
     List<BrokerAddress> voters = addresses.stream().map(BrokerAddress::parse).toList();
     List<BrokerAddress> others = voters.stream().filter(it -> !it.host().equals(host)).toList();
+    List<String> peers = nodes.stream().filter(it -> !it.equals(host)).toList();
     boolean isFirst = voters.getFirst().host().equals(host);
     try (Closeable _ = standIn(config, host, PodState.EMPTY);
         Cluster cluster = cluster()) {
-      await(
-          () -> {
-            if (isFirst && not(PodState.EMPTY, hostsOf(others)).isEmpty()) {
-              console.out().println("found " + Uuid.random(UUID::randomUUID));
-              return;
-            }
-            String id = clusterId(cluster, others, idPrefix);
-            if (config.cluster().isBroker()) {
-              requireRoom(cluster, config);
-            }
-            console.out().println("join " + id);
-          });
+      String id =
+          await(
+              () -> {
+                List<String> reasons = new ArrayList<>();
+                if (isFirst) {
+                  Optional<String> used = firstNot(PodState.EMPTY, peers);
+                  if (used.isEmpty()) {
+                    return "";
+                  }
+                  reasons.add(used.get() + " has data, or does not run");
+                }
+                String found = clusterId(cluster, others, idPrefix, reasons);
+                if (config.cluster().isBroker()) {
+                  volume.requireRoom(cluster, BrokerAddress.parse(bootstrapServer));
+                }
+                return found;
+              });
+      if (id.isEmpty() && !isRestoring) {
+        volume.requireNoBackup();
+      }
+      console.out().println(id.isEmpty() ? "found " + Uuid.random(UUID::randomUUID) : "join " + id);
     }
   }
 
   /** As told by a voter that knows a leader. */
-  private static String clusterId(Cluster cluster, List<BrokerAddress> voters, String idPrefix) {
-    List<String> reasons = new ArrayList<>();
+  private static String clusterId(
+      Cluster cluster, List<BrokerAddress> voters, String idPrefix, List<String> reasons) {
     for (BrokerAddress voter : voters) {
       try (BrokerConnection connection = cluster.newConnection(voter)) {
         DescribeClusterResponse answer =
@@ -116,73 +124,24 @@ public final class PodCommand {
       }
     }
     throw new ClientException(
-        "there is no quorum, and not all voters have empty volumes: " + String.join("; ", reasons));
+        "there is no quorum, and not all pods have empty volumes: " + String.join("; ", reasons));
   }
 
-  /** A replaced claim has the size of the StatefulSet's template, even if the others were grown. */
-  private void requireRoom(Cluster cluster, BrokerConfig config) {
-    long needed = bytesOf(cluster, config.nodeId());
-    long free = Path.of(config.storage().logDirs().getFirst()).toFile().getUsableSpace();
-    if (needed > free) {
-      throw new ClientException(
-          "the replicas of broker %d take %d MB, and its volume has %d MB free. Grow the claim"
-              .formatted(config.nodeId(), needed / 1_000_000, free / 1_000_000));
-    }
-  }
-
-  /** Of a broker's replicas, as the others have them; 0 while no broker tells. */
-  private long bytesOf(Cluster cluster, int broker) {
-    Map<TopicPartition, Long> sizes = new HashMap<>();
-    try (BrokerConnection first = cluster.newConnection(BrokerAddress.parse(bootstrapServer))) {
-      // One attempt, so that a new cluster's brokers do not wait for each other.
-      first.ask(new DescribeClusterRequest(), DescribeClusterResponse.class);
-      ClusterView view = cluster.describeAllTopics();
-      Map<TopicPartition, PartitionView> partitions = view.partitions();
-      for (int other : view.nodes().keySet()) {
-        if (other != broker) {
-          new LogDirAdmin(cluster)
-              .describe(other).stream()
-                  .flatMap(it -> it.replicas().stream())
-                  .forEach(it -> sizes.merge(it.partition(), it.sizeBytes(), Math::max));
-        }
-      }
-      return partitions.entrySet().stream()
-          .filter(it -> it.getValue().replicas().contains(broker))
-          .mapToLong(it -> sizes.getOrDefault(it.getKey(), 0L))
-          .sum();
-    } catch (ClientException _) {
-      return 0;
-    }
-  }
-
-  @Command(description = "Stand in for the node while a file lists this pod, or a tool runs.")
-  void pause(
+  @Command(description = "Stand in for the node until this is stopped.")
+  void hold(
       @Option(names = "--config", required = true) Path file,
-      @Option(names = "--host", required = true) String host,
-      @Option(names = "--list", required = true) Path list)
+      @Option(names = "--host", required = true) String host)
       throws IOException, InterruptedException {
-    ProcessHandle self = ProcessHandle.current();
     try (Closeable _ = standIn(ServerConfigFile.read(file), host, PodState.PAUSED)) {
-      await(
-          () -> {
-            if (linesOf(list).contains(host)) {
-              throw new ClientException("the value maintenance lists this pod");
-            }
-            if (ProcessHandle.allProcesses()
-                .anyMatch(
-                    it -> !it.equals(self) && it.info().command().equals(self.info().command()))) {
-              throw new ClientException("a tool still runs in this pod");
-            }
-          });
+      Thread.currentThread().join();
     }
   }
 
-  private static List<String> linesOf(Path file) {
-    try {
-      return Files.readAllLines(file);
-    } catch (IOException e) {
-      throw new ClientException("can't read " + file + ": " + e, e);
-    }
+  @Command(description = "Print the safeguards that the data was last served with.")
+  void protection(@Option(names = "--config", required = true) Path file) throws IOException {
+    console
+        .out()
+        .println(String.join(" ", new PodVolume(ServerConfigFile.read(file)).protection()));
   }
 
   @Command(name = "await", description = "Wait for brokers to serve, and for pods to pause.")
@@ -193,9 +152,10 @@ public final class PodCommand {
     try (Cluster cluster = cluster()) {
       await(
           () -> {
-            List<String> running = not(PodState.PAUSED, paused == null ? List.of() : paused);
-            if (!running.isEmpty()) {
-              throw new ClientException("these pods have not paused: " + running);
+            Optional<String> running =
+                firstNot(PodState.PAUSED, paused == null ? List.of() : paused);
+            if (running.isPresent()) {
+              throw new ClientException(running.get() + " has not paused");
             }
             if (brokers > 0) {
               cluster.refresh();
@@ -206,18 +166,15 @@ public final class PodCommand {
                 throw new ClientException("these brokers are not in service: " + missing);
               }
             }
+            return true;
           });
     }
   }
 
-  private static List<String> hostsOf(List<BrokerAddress> addresses) {
-    return addresses.stream().map(BrokerAddress::host).toList();
-  }
-
-  private List<String> not(String state, List<String> hosts) {
+  private Optional<String> firstNot(String state, List<String> hosts) {
     return hosts.stream()
         .filter(it -> !PodState.is(new BrokerAddress(it, statePort), state))
-        .toList();
+        .findFirst();
   }
 
   /** Answers the kubelet as a starting node does, so that it leaves the pod alone. */
@@ -245,12 +202,11 @@ public final class PodCommand {
   }
 
   /** Repeats a look until it throws nothing. */
-  private void await(Runnable look) throws InterruptedException {
+  private <T> T await(Supplier<T> look) throws InterruptedException {
     String told = "";
     while (true) {
       try {
-        look.run();
-        return;
+        return look.get();
       } catch (ClientException e) {
         String reason = String.valueOf(e.getMessage());
         if (!reason.equals(told)) {

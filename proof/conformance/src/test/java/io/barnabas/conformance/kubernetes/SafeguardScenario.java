@@ -30,6 +30,9 @@ final class SafeguardScenario {
             + TLS
             + " -X ssl.key.location=tls.key -X ssl.certificate.location=tls.crt -P");
 
+    type("helm upgrade kafka charts/barnabas --reuse-values --set 'maintenance={all}'");
+    type(UPGRADE + "--set-json 'maintenance=[]'");
+
     assertRefused("--reset-values --set 'config.num\\.partitions=2'", "tls,ssl.client.auth");
     assertThat(type(UPGRADE + "--set fullnameOverride=other", 1)).contains("a new, empty one");
     assertThat(type(UPGRADE + "--set storage.size=30Gi", 1)).contains("--cascade=orphan");
@@ -39,6 +42,9 @@ final class SafeguardScenario {
 
     type(UNINSTALL + "; helm install kafka charts/barnabas --no-hooks");
     awaitLog("kafka-0", "allowRemoving={tls,ssl.client.auth}");
+    // As the chart of 0.3.0 has left its volumes.
+    type("mv volumes/*/protection .");
+    awaitLog("kafka-0", "allowRemoving={tls}");
 
     type(UNINSTALL + "; kubectl create secret tls bare --key tls.key --cert tls.crt");
     type(
@@ -51,6 +57,13 @@ final class SafeguardScenario {
             + UPGRADE
             + "--set 'tls.secret=,allowRemoving={tls},console.ingress.host=console.example.com,console.passwordSecret=console'");
     assertThat(type(KCAT + READ)).isEqualTo("sold");
+    // Logins that never started can be rolled back. Meanwhile the pod can pause.
+    type(
+        "helm upgrade kafka charts/barnabas --reuse-values --no-hooks"
+            + " --set 'auth.adminSecret=console,console.passwordSecret=,config.num\\.partitions=six'");
+    awaitLog("kafka-0", "six");
+    type("helm upgrade kafka charts/barnabas --reuse-values --set 'maintenance={all}'");
+    type("helm rollback kafka 2 --wait --timeout 4m");
     String console = "curl -si kafka-console" + DOMAIN + ":8048/metrics";
     assertThat(type(console)).startsWith("HTTP/1.1 401");
     assertThat(type(console + " -u admin:open-sesame")).contains("topic=\"orders\"");

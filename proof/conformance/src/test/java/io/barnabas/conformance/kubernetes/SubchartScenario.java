@@ -76,6 +76,8 @@ final class SubchartScenario {
     assertThat(exec(1, "kafka-storage.sh info -c /run/barnabas/server.properties"))
         .contains("node.id=1");
     type("echo 4 | " + KCAT + "-P -t payments");
+    type(UPGRADE + " --set 'barnabas.maintenance={shop-barnabas-1},barnabas.replicas=4'", 1);
+    awaitLog("shop-barnabas-before", "during the maintenance");
     type(UPGRADE + WAIT);
   }
 
@@ -91,11 +93,16 @@ final class SubchartScenario {
     type(UPGRADE + " --set barnabas.restore.id=first" + WAIT, 1);
     awaitLog("shop-barnabas-before", "A restore needs a new install");
 
-    type(UNINSTALL + "; kubectl delete pvc --all; " + INSTALL + " --no-hooks");
+    type(UNINSTALL + "; kubectl delete pvc --all; mv s3.port away; " + INSTALL + " --no-hooks");
+    awaitLog("shop-barnabas-0", "can't be searched for a backup");
+    type("mv away s3.port");
     awaitLog("shop-barnabas-0", "the bucket has a backup");
     type(UNINSTALL + "; " + INSTALL + " --set barnabas.restore.id=first" + WAIT);
     assertThat(type(KCAT + "-C -q -e -t orders")).isEqualTo("1\n2\n3");
     assertThat(type(KCAT + "-q -G till -c 1 orders")).isEqualTo("3");
+
+    type(UPGRADE + " --set barnabas.restore.id=first,barnabas.restore.without={orders}", 1);
+    type(UPGRADE + WAIT + "; helm rollback shop 1" + WAIT);
 
     // The restored cluster needs the value no more, not even for a lost volume.
     type(UNINSTALL + "; kubectl delete pvc data-shop-barnabas-0; " + INSTALL + WAIT);

@@ -1,0 +1,110 @@
+package io.barnabas.cli.container;
+
+import io.barnabas.broker.backup.ClusterRestore;
+import io.barnabas.cli.storage.LogDirectories;
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.LogDirAdmin;
+import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.client.metadata.PartitionView;
+import io.barnabas.client.network.BrokerAddress;
+import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.real.NioVolume;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.takeover.MetadataCopy;
+import io.barnabas.objectstore.ObjectStores;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+
+/** Checks what a pod of the Helm chart may do with its volume. */
+record PodVolume(BrokerConfig config) {
+  private static final short SSL = 1;
+  private static final short SASL_PLAINTEXT = 2;
+  private static final short SASL_SSL = 3;
+
+  private Path directory() {
+    return Path.of(config.storage().logDirs().getFirst());
+  }
+
+  /** A replaced claim has the size of the StatefulSet's template, even if the others were grown. */
+  void requireRoom(Cluster cluster, BrokerAddress anyBroker) {
+    long needed = bytesOf(cluster, anyBroker, config.nodeId());
+    long free = directory().toFile().getUsableSpace();
+    if (needed > free) {
+      throw new ClientException(
+          "the replicas of broker %d take %d MB, and its volume has %d MB free. Grow the claim"
+              .formatted(config.nodeId(), needed / 1_000_000, free / 1_000_000));
+    }
+  }
+
+  /** Of a broker's replicas, as the others have them; 0 while no broker tells. */
+  private static long bytesOf(Cluster cluster, BrokerAddress anyBroker, int broker) {
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    try (BrokerConnection first = cluster.newConnection(anyBroker)) {
+      // One attempt, so that a new cluster's brokers do not wait for each other.
+      first.ask(new DescribeClusterRequest(), DescribeClusterResponse.class);
+      ClusterView view = cluster.describeAllTopics();
+      Map<TopicPartition, PartitionView> partitions = view.partitions();
+      for (int other : view.nodes().keySet()) {
+        if (other != broker) {
+          new LogDirAdmin(cluster)
+              .describe(other).stream()
+                  .flatMap(it -> it.replicas().stream())
+                  .forEach(it -> sizes.merge(it.partition(), it.sizeBytes(), Math::max));
+        }
+      }
+      return partitions.entrySet().stream()
+          .filter(it -> it.getValue().replicas().contains(broker))
+          .mapToLong(it -> sizes.getOrDefault(it.getKey(), 0L))
+          .sum();
+    } catch (ClientException _) {
+      return 0;
+    }
+  }
+
+  /** A new cluster must not take the place of one that can be restored. */
+  void requireNoBackup() {
+    if (!config.backup().isEnabled()) {
+      return;
+    }
+    try (ObjectStore store = ObjectStores.open(config).orElseThrow()) {
+      if (ClusterRestore.hasBackup(store).toCompletableFuture().join()) {
+        throw new ClientException(
+            "the volumes are empty, and the bucket has a backup. Uninstall, and install with restore.id or another tieredStorage.url");
+      }
+    } catch (CompletionException e) {
+      throw new ClientException(
+          "no new cluster forms while the bucket can't be searched for a backup: "
+              + Stages.causeOf(e).getMessage(),
+          e);
+    }
+  }
+
+  /** In the chart's words, what the brokers' listeners had when they last registered. */
+  Set<String> protection() throws IOException {
+    String clusterId = LogDirectories.metadata(directory()).getOrDefault("cluster.id", "");
+    Set<String> words = new TreeSet<>();
+    for (var broker :
+        MetadataCopy.read(new NioVolume(), directory(), clusterId).image().brokers().values()) {
+      for (var it : broker.endpoints()) {
+        if (it.securityProtocol() == SSL || it.securityProtocol() == SASL_SSL) {
+          words.add("tls");
+        }
+        if (it.securityProtocol() == SASL_PLAINTEXT || it.securityProtocol() == SASL_SSL) {
+          words.add("logins");
+        }
+      }
+    }
+    return words;
+  }
+}
