@@ -249,6 +249,9 @@ public final class Balance {
     while (!open.isEmpty() && mayCopyMore()) {
       Host from = Collections.max(open, order);
       ordered.sort(order);
+      if (ordered.isEmpty() || !isUneven.test(from, ordered.getFirst())) {
+        break;
+      }
       Map<String, Integer> tries = new HashMap<>();
       Set<Host> failed = failures.computeIfAbsent(from, _ -> new HashSet<>());
       Optional<Host> taker =

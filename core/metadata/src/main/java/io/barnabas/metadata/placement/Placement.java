@@ -3,7 +3,6 @@ package io.barnabas.metadata.placement;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -14,7 +13,6 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -27,7 +25,7 @@ final class Placement {
 
   private final Layout layout;
   private final RackGoal rackGoal;
-  private final Map<Integer, Host> hosts = new TreeMap<>();
+  private final Map<Integer, Host> hosts = new LinkedHashMap<>();
   private final Map<String, List<Part>> topics = new LinkedHashMap<>();
   private final Set<Part> changed = new LinkedHashSet<>();
   private final Set<Integer> working = new HashSet<>();
@@ -134,7 +132,8 @@ final class Placement {
   Placement(Layout layout) {
     this.layout = layout;
     this.rackGoal = new RackGoal(layout.brokers(), layout.leaving());
-    for (Place place : layout.brokers()) {
+    for (Place place :
+        layout.brokers().stream().sorted(Comparator.comparingInt(Place::broker)).toList()) {
       int id = place.broker();
       if (!layout.down().contains(id) && working.add(id) && !layout.leaving().contains(id)) {
         hosts.put(id, new Host(place, layout.roomBytes().getOrDefault(id, Long.MAX_VALUE)));
@@ -171,7 +170,14 @@ final class Placement {
   }
 
   List<Host> hostsOf(Part part) {
-    return part.replicas.stream().map(hosts::get).filter(Objects::nonNull).toList();
+    List<Host> found = new ArrayList<>(part.replicas.size());
+    for (Integer id : part.replicas) {
+      Host host = hosts.get(id);
+      if (host != null) {
+        found.add(host);
+      }
+    }
+    return found;
   }
 
   Collection<List<Part>> topics() {
@@ -256,8 +262,15 @@ final class Placement {
 
   /** Of its topic, then of all. */
   Host leastLeading(Part part) {
-    Comparator<Host> fewest = Comparator.comparingInt(it -> it.of(part.topic()).leads);
-    return Collections.min(hostsOf(part), fewest.thenComparingInt(it -> it.leads));
+    List<Host> candidates = hostsOf(part);
+    Host least = candidates.getFirst();
+    for (Host it : candidates) {
+      int more = it.of(part.topic()).leads - least.of(part.topic()).leads;
+      if (more < 0 || (more == 0 && it.leads < least.leads)) {
+        least = it;
+      }
+    }
+    return least;
   }
 
   void lead(Part part, Host leader) {

@@ -21,11 +21,17 @@ final class HelmRelease {
   static final String INSTALL = "helm install kafka charts/barnabas --wait --timeout 4m ";
   static final String UPGRADE =
       "helm upgrade kafka charts/barnabas --reuse-values --wait --timeout 4m ";
-  static final String UNINSTALL = "helm uninstall kafka --wait --cascade foreground";
+  static final String UNINSTALL = uninstall("kafka");
 
   private static final Terminal TERMINAL = new Terminal(Path.of("").toAbsolutePath(), Map.of());
 
   private HelmRelease() {}
+
+  /** Helm 4 may return while a StatefulSet is still going, which an install would then adopt. */
+  static String uninstall(String release) {
+    return "helm uninstall %s --wait --cascade foreground; until [ -z \"$(kubectl get statefulset,deployment -o name)\" ]; do sleep 1; done"
+        .formatted(release);
+  }
 
   static String type(String line) {
     return type(line, 0);

@@ -21,7 +21,7 @@ final class SubchartScenario {
   private static final String WAIT = " --wait --timeout 6m";
   private static final String INSTALL = "helm install shop ./shop -f values.yaml";
   private static final String UPGRADE = "helm upgrade shop ./shop -f values.yaml";
-  private static final String UNINSTALL = "helm uninstall shop --wait --cascade foreground";
+  private static final String UNINSTALL = HelmRelease.uninstall("shop");
   private static final String VALUES =
       """
       needs: payments
