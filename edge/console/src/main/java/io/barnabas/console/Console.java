@@ -6,8 +6,8 @@ import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.Logins;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
-import io.barnabas.console.web.Visitor;
 import io.barnabas.console.web.WebServer;
 import io.barnabas.http.Site;
 import java.io.IOException;
@@ -64,7 +64,7 @@ public final class Console implements AutoCloseable {
     boolean isPublic = site.isBehindProxy() && probes.hasOwnPort();
     return console.serve(
         console
-            .routesOf(probes, it -> isPublic || it.isRelayed())
+            .routesOf(probes, it -> isPublic || !it.isDirectScrape())
             .get("/api/cluster", _ -> Answer.json(new ClusterName(broker.cluster().clusterId()))));
   }
 
@@ -73,7 +73,7 @@ public final class Console implements AutoCloseable {
     return routesOf(probes, _ -> false);
   }
 
-  private Routes routesOf(Probes probes, Predicate<Visitor> isOutside) {
+  private Routes routesOf(Probes probes, Predicate<Request> isOutside) {
     return probes.routes(logins, own.orElseThrow().watch()::groups, isOutside);
   }
 

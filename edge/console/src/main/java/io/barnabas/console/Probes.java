@@ -7,8 +7,8 @@ import io.barnabas.console.login.Administrator;
 import io.barnabas.console.login.Logins;
 import io.barnabas.console.metrics.PrometheusText;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
-import io.barnabas.console.web.Visitor;
 import io.barnabas.environment.Internal;
 import java.nio.file.Path;
 import java.time.InstantSource;
@@ -49,7 +49,7 @@ public record Probes(
         _ -> false);
   }
 
-  Routes routes(Logins logins, Supplier<List<GroupLag>> groups, Predicate<Visitor> isOutside) {
+  Routes routes(Logins logins, Supplier<List<GroupLag>> groups, Predicate<Request> isOutside) {
     return new Routes()
         .get(
             "/metrics",

@@ -123,14 +123,21 @@ public final class ClusterReading {
 
   private static PartitionState stateOf(
       PartitionView partition, @Nullable PartitionMove move, long start, long end, long bytes) {
+    // As in Kafka, a replica that is still being added is not missed.
+    List<Integer> replicas =
+        move == null
+            ? partition.replicas()
+            : partition.replicas().stream()
+                .filter(
+                    it -> !move.adding().contains(it) || partition.inSyncReplicas().contains(it))
+                .toList();
     return new PartitionState(
         partition.index(),
         partition.leaderId(),
-        partition.replicas(),
+        replicas,
         partition.inSyncReplicas(),
         start,
         end,
-        bytes,
-        (move == null ? partition.replicas() : move.origin()).size());
+        bytes);
   }
 }

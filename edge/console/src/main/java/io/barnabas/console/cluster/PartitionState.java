@@ -9,7 +9,6 @@ import java.util.List;
  * @param start offset of the first record, -1 if not known
  * @param end offset of the next record, -1 if not known
  * @param bytes size of the leader's log, -1 if not known
- * @param replicationFactor without the replicas that a reassignment is adding
  */
 public record PartitionState(
     int partition,
@@ -18,19 +17,7 @@ public record PartitionState(
     List<Integer> inSync,
     long start,
     long end,
-    long bytes,
-    int replicationFactor) {
-
-  public PartitionState(
-      int partition,
-      int leader,
-      List<Integer> replicas,
-      List<Integer> inSync,
-      long start,
-      long end,
-      long bytes) {
-    this(partition, leader, replicas, inSync, start, end, bytes, replicas.size());
-  }
+    long bytes) {
 
   /** How many offsets it has; there are fewer records where a topic is compacted. */
   public long messages() {
@@ -38,6 +25,6 @@ public record PartitionState(
   }
 
   public boolean isUnderReplicated() {
-    return inSync.size() < replicationFactor;
+    return inSync.size() < replicas.size();
   }
 }

@@ -121,9 +121,9 @@ public final class Logins implements Entrance {
    *
    * @param isOutside those who have to log in also where only the console has a password
    */
-  public Routes.Handler forPrograms(Routes.Handler page, Predicate<Visitor> isOutside) {
+  public Routes.Handler forPrograms(Routes.Handler page, Predicate<Request> isOutside) {
     return request -> {
-      Permit permit = permitOfProgram(request.visitor(), isOutside);
+      Permit permit = permitOfProgram(request.visitor(), isOutside.test(request));
       return permit == null
           ? Answer.refusal(401, "send a user's name and password; Prometheus calls it basic_auth")
           : page.answer(
@@ -137,7 +137,7 @@ public final class Logins implements Entrance {
     };
   }
 
-  private @Nullable Permit permitOfProgram(Visitor visitor, Predicate<Visitor> isOutside) {
+  private @Nullable Permit permitOfProgram(Visitor visitor, boolean isOutside) {
     User user =
         Credentials.parse(visitor.authorization()) instanceof Credentials.Basic login && !isOpen()
             ? admit(visitor, login.user(), login.password())
@@ -149,7 +149,7 @@ public final class Logins implements Entrance {
     if (isTrusted(visitor)) {
       return Permit.EVERYTHING;
     }
-    return isOpen() || (users.isEmpty() && !isOutside.test(visitor))
+    return isOpen() || (users.isEmpty() && !isOutside)
         ? users.permitOf("ANONYMOUS", visitor.address())
         : null;
   }

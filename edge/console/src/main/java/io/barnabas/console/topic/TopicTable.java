@@ -4,7 +4,6 @@ import static java.util.Locale.ROOT;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.cluster.ClusterState;
-import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
@@ -34,7 +33,7 @@ public record TopicTable(long total, List<Row> rows) {
     static Row of(TopicState topic, double perSecond) {
       return new Row(
           TopicRow.of(topic, perSecond),
-          topic.partitions().stream().mapToInt(PartitionState::replicationFactor).min().orElse(-1));
+          topic.partitions().stream().mapToInt(it -> it.replicas().size()).min().orElse(-1));
     }
   }
 

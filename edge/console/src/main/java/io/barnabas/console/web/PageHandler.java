@@ -108,8 +108,7 @@ final class PageHandler implements HttpServer.Handler {
         exchange.sender().address().getHostAddress(),
         exchange.sender().isLocal(),
         SessionCookie.in(exchange),
-        exchange.head().header("Authorization"),
-        exchange.sender().isRelayed());
+        exchange.head().header("Authorization"));
   }
 
   /** Turns what a route throws into a response. */

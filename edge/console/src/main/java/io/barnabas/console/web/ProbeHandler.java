@@ -94,7 +94,7 @@ final class ProbeHandler implements HttpServer.Handler {
             PageHandler.visitorOf(exchange),
             "",
             Permit.NOTHING,
-            Map.of(),
+            exchange.sender().isRelayed() ? Map.of() : Map.of(Request.DIRECT, ""),
             Map.of(),
             ByteBuffer.allocate(0));
     return PageHandler.orRefusal(exchange.head(), () -> handler.answer(request));

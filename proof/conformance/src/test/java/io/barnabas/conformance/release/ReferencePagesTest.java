@@ -20,6 +20,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.EnumSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -75,7 +76,13 @@ class ReferencePagesTest {
 
   @Test
   void tools() throws Exception {
-    Map<String, CommandSpec> commands = ToolCatalog.commands();
+    Map<String, CommandSpec> commands = new LinkedHashMap<>(ToolCatalog.commands());
+    commands
+        .values()
+        .removeIf(
+            it ->
+                it.usageMessage().hidden()
+                    || (it.parent() != null && it.parent().usageMessage().hidden()));
     table("Scripts", "script", "purpose");
     ToolCatalog.scripts()
         .forEach(
