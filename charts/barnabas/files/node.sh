@@ -118,7 +118,10 @@ had=''
 if [ -e "$volume/protection" ]; then
   had=$(< "$volume/protection")
 elif [ -n "$written" ]; then
-  had=$(tool barnabas pod "${cluster[@]}" protection --config "$settings" || :)
+  had=$(tool barnabas pod "${cluster[@]}" protection --config "$settings") || {
+    echo "The volume's metadata can't be read, so it counts as having had logins and TLS." >&2
+    had='logins tls'
+  }
 fi
 require_protection "$had" "$(cat "$release/ALLOW_REMOVING" 2> /dev/null)"
 

@@ -1,5 +1,6 @@
 package io.barnabas.cli.container;
 
+import java.util.List;
 import io.barnabas.broker.backup.ClusterRestore;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.client.ClientException;
@@ -47,29 +48,30 @@ record PodVolume(BrokerConfig config) {
     }
   }
 
-  /** Of a broker's replicas, as the others have them; 0 while no broker tells. */
+  /** Of a broker's replicas, as the others have them; 0 while no broker runs. */
   private static long bytesOf(Cluster cluster, BrokerAddress anyBroker, int broker) {
-    Map<TopicPartition, Long> sizes = new HashMap<>();
     try (BrokerConnection first = cluster.newConnection(anyBroker)) {
       // One attempt, so that a new cluster's brokers do not wait for each other.
       first.ask(new DescribeClusterRequest(), DescribeClusterResponse.class);
-      ClusterView view = cluster.describeAllTopics();
-      Map<TopicPartition, PartitionView> partitions = view.partitions();
-      for (int other : view.nodes().keySet()) {
-        if (other != broker) {
-          new LogDirAdmin(cluster)
-              .describe(other).stream()
-                  .flatMap(it -> it.replicas().stream())
-                  .forEach(it -> sizes.merge(it.partition(), it.sizeBytes(), Math::max));
-        }
-      }
-      return partitions.entrySet().stream()
-          .filter(it -> it.getValue().replicas().contains(broker))
-          .mapToLong(it -> sizes.getOrDefault(it.getKey(), 0L))
-          .sum();
     } catch (ClientException _) {
       return 0;
     }
+    ClusterView view = cluster.describeAllTopics();
+    List<TopicPartition> own =
+        view.partitions().entrySet().stream()
+            .filter(it -> it.getValue().replicas().contains(broker))
+            .map(Map.Entry::getKey)
+            .toList();
+    Map<TopicPartition, Long> sizes = new HashMap<>();
+    for (int other : view.nodes().keySet()) {
+      if (other != broker && !own.isEmpty()) {
+        new LogDirAdmin(cluster)
+            .describe(other).stream()
+                .flatMap(it -> it.replicas().stream())
+                .forEach(it -> sizes.merge(it.partition(), it.sizeBytes(), Math::max));
+      }
+    }
+    return own.stream().mapToLong(it -> sizes.getOrDefault(it, 0L)).sum();
   }
 
   /** A new cluster must not take the place of one that can be restored. */

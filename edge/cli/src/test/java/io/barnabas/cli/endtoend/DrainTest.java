@@ -79,6 +79,16 @@ class DrainTest {
       } while (blocked.out().contains("u-0: 1,2 ->"));
       assertThat(blocked.exitCode()).as("%s", blocked).isOne();
       assertThat(blocked.err()).contains("u-0 can't get into enough racks");
+
+      first.run(TopicsCommand::new, "--delete --topic u");
+      try (TestBroker fifth = inRack(5, "b", address)) {
+        fifth.run(TopicsCommand::new, "--create --topic v --replica-assignment 1:5");
+      }
+      ToolRun withoutOne;
+      do {
+        withoutOne = barnabas(first, "cluster balance --watch=0");
+      } while (!withoutOne.toString().contains("that is down"));
+      assertThat(withoutOne.exitCode()).as("%s", withoutOne).isOne();
     } finally {
       controller.stop();
     }

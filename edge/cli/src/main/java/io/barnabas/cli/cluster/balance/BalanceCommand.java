@@ -48,7 +48,8 @@ public final class BalanceCommand implements Callable<Integer> {
       if (!execute && !plan.moves().isEmpty()) {
         console.out().println("Nothing is moved yet: --execute does it.");
       } else if (plan.obstacles().isEmpty()) {
-        console.out().println(verdict(cluster));
+        requireAllReplicasUp(cluster);
+        console.out().println("The cluster is balanced" + (execute ? "." : ": nothing to move."));
       } else {
         throw new ClientException("the cluster is not balanced: " + plan.obstacles().getFirst());
       }
@@ -56,15 +57,16 @@ public final class BalanceCommand implements Callable<Integer> {
     return 0;
   }
 
-  private String verdict(Cluster cluster) {
+  private static void requireAllReplicasUp(Cluster cluster) {
     ClusterView view = cluster.describeAllTopics();
     long waiting =
         view.partitions().values().stream()
             .filter(it -> !view.nodes().keySet().containsAll(it.replicas()))
             .count();
-    return waiting == 0
-        ? "The cluster is balanced" + (execute ? "." : ": nothing to move.")
-        : "Nothing more can move now. Partitions with a replica on a broker that is down: "
-            + waiting;
+    if (waiting > 0) {
+      throw new ClientException(
+          "nothing more can move now. Partitions with a replica on a broker that is down: "
+              + waiting);
+    }
   }
 }
