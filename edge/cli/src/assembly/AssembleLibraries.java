@@ -55,7 +55,8 @@ final class AssembleLibraries {
       replace(to.resolve("stores").resolve(list), path.getBytes(StandardCharsets.UTF_8));
     }
     assemble(from, to, jars, licences);
-    NativeLibraries.unpack(jars.stream().map(to::resolve).toList(), to.resolve("native"));
+    NativeLibraries.unpack(
+        jars.stream().map(from::resolve).toList(), Platform.current(), to.resolve("native"));
     Files.writeString(to.resolve("class-path"), String.join(":", jars) + "\n");
   }
 
@@ -124,7 +125,7 @@ final class AssembleLibraries {
     try (ZipFile jar = new ZipFile(path.toFile());
         ZipOutputStream out = new ZipOutputStream(bytes)) {
       OldClassFiles classes = new OldClassFiles(jar);
-      for (ZipEntry entry : jar.stream().filter(each -> platform.needs(each.getName())).toList()) {
+      for (ZipEntry entry : jar.stream().filter(each -> keeps(each.getName())).toList()) {
         byte[] content = read(jar, entry);
         ZipEntry copy = new ZipEntry(entry.getName());
         copy.setTimeLocal(NO_TIME);
@@ -134,6 +135,10 @@ final class AssembleLibraries {
       }
     }
     return bytes.toByteArray();
+  }
+
+  private boolean keeps(String entry) {
+    return platform.needs(entry) && NativeLibraries.staysInJar(entry);
   }
 
   private static byte[] read(ZipFile jar, ZipEntry entry) throws IOException {

@@ -16,13 +16,15 @@ import java.util.zip.ZipFile;
 final class NativeLibraries {
   private NativeLibraries() {}
 
-  /**
-   * @param jars with the libraries of this platform only
-   */
-  static void unpack(List<Path> jars, Path folder) throws IOException {
+  /** BoringSSL is large, and only processes that have the folder on their library path use it. */
+  static boolean staysInJar(String entry) {
+    return !entry.contains("/libnetty_tcnative");
+  }
+
+  static void unpack(List<Path> jars, Platform platform, Path folder) throws IOException {
     Map<Path, byte[]> libraries = new HashMap<>();
     for (Path jar : jars) {
-      read(jar).forEach((name, content) -> libraries.put(folder.resolve(name), content));
+      read(jar, platform).forEach((name, content) -> libraries.put(folder.resolve(name), content));
     }
     try (Stream<Path> present = Files.list(Files.createDirectories(folder))) {
       for (Path outdated : present.filter(it -> !libraries.containsKey(it)).toList()) {
@@ -34,11 +36,14 @@ final class NativeLibraries {
     }
   }
 
-  private static Map<String, byte[]> read(Path path) throws IOException {
+  private static Map<String, byte[]> read(Path path, Platform platform) throws IOException {
     boolean isMusl = isMusl();
     Map<String, byte[]> libraries = new HashMap<>();
     try (ZipFile jar = new ZipFile(path.toFile())) {
       for (ZipEntry entry : jar.stream().filter(it -> it.getName().endsWith(".so")).toList()) {
+        if (!platform.needs(entry.getName())) {
+          continue;
+        }
         String name = Path.of(entry.getName()).getFileName().toString();
         // Snappy has a second build of the same name, for musl.
         if (entry.getName().contains("-musl/") ? isMusl : !libraries.containsKey(name)) {
