@@ -11,8 +11,20 @@ case " $* " in
   *) compiler="-XX:MaxInlineLevel=4 -XX:InlineSmallCode=500 -XX:FreqInlineSize=70" ;;
 esac
 export MAVEN_OPTS="$compiler ${MAVEN_OPTS:-}"
-if command -v mvn >/dev/null 2>&1; then
-  exec mvn "$@"
+mvn=$(command -v mvn) || mvn=$("$root/build/toolchain/fetch" maven)/bin/mvn
+case " $* " in
+  *" test "* | *" verify "*) ;;
+  *) exec "$mvn" "$@" ;;
+esac
+
+# Maven counts skipped tests module by module, and gives no reasons.
+start=$(mktemp)
+trap 'rm -f "$start"' EXIT
+status=0
+"$mvn" "$@" || status=$?
+if [ -n "$(find "$root" -name 'TEST-*.xml' -newer "$start" -exec grep -l '<skipped' {} +)" ]; then
+  "$JAVA_HOME/bin/java" "$root/build/tidy/src/main/java/io/barnabas/tidy/SkippedTests.java" --since "$start" "$root"
+  missing=$("$root/build/missing-packages" "$@" | tr '\n' ' ')
+  [ -z "$missing" ] || echo "What the tests need and this machine lacks, on Debian: apt install $missing"
 fi
-maven=$("$root/build/toolchain/fetch" maven)
-exec "$maven/bin/mvn" "$@"
+exit "$status"

@@ -3,8 +3,13 @@ package io.barnabas.tidy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
@@ -13,7 +18,7 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Fails CI if Surefire's reports have a skipped test that is not listed with a reason. */
+/** Tells what a test run skipped, and fails CI for a skip that is not listed with a reason. */
 public final class SkippedTests {
   private SkippedTests() {}
 
@@ -28,8 +33,13 @@ public final class SkippedTests {
     }
   }
 
-  /** Takes the list of allowed skips, and the folder to search for reports. */
+  /** Takes the list of allowed skips or {@code --since FILE}, and the folder to search. */
   public static void main(String[] arguments) throws IOException {
+    if (arguments[0].equals("--since")) {
+      summary(Path.of(arguments[2]), Files.getLastModifiedTime(Path.of(arguments[1])))
+          .forEach(System.out::println);
+      return;
+    }
     List<Skip> skips = unlisted(Files.readAllLines(Path.of(arguments[0])), Path.of(arguments[1]));
     skips.forEach(skip -> System.err.println("Not listed in " + arguments[0] + ": " + skip));
     System.exit(skips.isEmpty() ? 0 : 1);
@@ -42,6 +52,25 @@ public final class SkippedTests {
     }
     skips.removeIf(skip -> allowed.stream().anyMatch(skip::isAllowedBy));
     return skips;
+  }
+
+  /** One line for each reason, from the reports that were written since a time. */
+  static List<String> summary(Path root, FileTime since) throws IOException {
+    Map<String, Set<String>> classes = new TreeMap<>();
+    for (Path report : reports(root)) {
+      if (Files.getLastModifiedTime(report).compareTo(since) >= 0) {
+        for (Skip skip : skipsIn(report)) {
+          classes
+              .computeIfAbsent(
+                  skip.message().replaceFirst("^.*(Assumption failed|Exception): ", ""),
+                  _ -> new TreeSet<>())
+              .add(skip.className().replaceFirst(".*\\.", ""));
+        }
+      }
+    }
+    return classes.entrySet().stream()
+        .map(it -> "Skipped in " + String.join(", ", it.getValue()) + ": " + it.getKey())
+        .toList();
   }
 
   private static List<Path> reports(Path root) throws IOException {

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,6 +31,9 @@ class SkippedTestsTest {
     assertThat(SkippedTests.unlisted(List.of("One | no tokens | why", "Two | no tokens"), root))
         .extracting(SkippedTests.Skip::method)
         .containsExactly("otherMessage", "noReason");
+    assertThat(SkippedTests.summary(root, FileTime.fromMillis(0)))
+        .containsExactly("Skipped in One: no kcat", "Skipped in One, Two: no tokens");
+    assertThat(SkippedTests.summary(root, FileTime.from(Instant.now().plusSeconds(9)))).isEmpty();
   }
 
   @Test

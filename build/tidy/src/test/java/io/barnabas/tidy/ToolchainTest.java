@@ -25,7 +25,7 @@ class ToolchainTest {
       """
       mkdir -p bin build path maven/bin
       cp "$CHECKOUT/mvnw" .; cp "$CHECKOUT"/bin/select-* bin; cp -r "$CHECKOUT/build/toolchain" build
-      for program in cut dirname grep gzip ln mkdir mktemp rm sha256sum tar uname "$JAVA_HOME/bin/java"; do
+      for program in cut dirname find grep gzip ln mkdir mktemp rm sha256sum tar uname "$JAVA_HOME/bin/java"; do
         ln -s "$(command -v "$program")" path
       done
       printf '#!/bin/sh\\necho "Maven runs $*"\\n' > maven/bin/mvn; chmod +x maven/bin/mvn
@@ -75,6 +75,16 @@ class ToolchainTest {
   void aMissingToolIsAnnouncedAndFetchedOnce() throws Exception {
     assertThat(shell(0, MVNW)).startsWith("No Maven was found").endsWith("Maven runs verify\n");
     assertThat(shell(0, "rm maven.tgz; " + MVNW)).isEqualTo("Maven runs verify\n");
+  }
+
+  @Test
+  void aBundleOfMacOsIsEntered() throws Exception {
+    String bundle =
+        """
+        mkdir -p bundle/Contents; mv maven bundle/Contents/Home; tar -czf maven.tgz bundle
+        echo "maven any $(sha256sum < maven.tgz | cut -d ' ' -f 1) file://$PWD/maven.tgz" > build/toolchain/pins
+        """;
+    assertThat(shell(0, bundle + MVNW)).endsWith("Maven runs verify\n");
   }
 
   @Test
