@@ -10,6 +10,7 @@ import io.barnabas.console.metrics.KafkaBeans;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.task.Defects;
+import io.barnabas.environment.text.ShellWord;
 import io.barnabas.http.Site;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySurvey;
@@ -28,6 +29,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.server.logging.BrokerLogging;
 import java.net.BindException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -41,9 +43,6 @@ import org.slf4j.LoggerFactory;
  * status is 1.
  */
 public final class Main {
-  /** What a tool needs besides where the broker is; {@code barnabas secure} writes it. */
-  private static final String CLIENT_FILE = " --command-config client.properties";
-
   private Main() {}
 
   /** Runs a broker until the process is told to end. */
@@ -192,7 +191,14 @@ public final class Main {
             BuildInfo.CURRENT.versionAndCommit(),
             page,
             address,
-            isOpen(config) ? "" : CLIENT_FILE);
+            isOpen(config) ? "" : " --command-config " + ShellWord.of(clientFile(config)));
+  }
+
+  /** What a tool needs besides the address; {@code barnabas secure} writes it beside the key. */
+  private static Path clientFile(BrokerConfig config) {
+    String key = config.layers().statics().getOrDefault("ssl.keystore.location", "");
+    Path written = Path.of(key).resolveSibling("client.properties");
+    return Files.exists(written) ? written : Path.of("client.properties");
   }
 
   /** Each of Testcontainers' Kafka modules waits for one of these phrases. */

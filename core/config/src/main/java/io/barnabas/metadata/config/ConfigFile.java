@@ -24,7 +24,9 @@ public record ConfigFile(Path path, List<String> overrides) {
   /** Reads it with one more check, whose complaint gets its line too. */
   @Internal
   public BrokerConfig read(HostDefaults host, Consumer<BrokerConfig> check) {
-    Map<String, String> properties = PropertiesText.read(path, overrides);
+    Map<String, String> properties =
+        SecurityFiles.follow(path, PropertiesText.read(path, overrides));
+    properties.putAll(PropertiesText.parse("", overrides));
     try {
       BrokerConfig config = BrokerConfig.parse(properties, host);
       check.accept(config);

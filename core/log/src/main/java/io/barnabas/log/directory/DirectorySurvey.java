@@ -3,6 +3,7 @@ package io.barnabas.log.directory;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Mount;
+import io.barnabas.environment.text.ShellWord;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -349,7 +350,7 @@ public final class DirectorySurvey {
   /** Tells the operator what to do about a missing directory. */
   public static String advice(String path) {
     return "Log directory %s is missing: mount its disk, or correct log.dirs. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir %s"
-        .formatted(path, path);
+        .formatted(path, ShellWord.of(path));
   }
 
   /** Tells the operator of a controller what to do if {@link #hasLostMetadataLog}. */

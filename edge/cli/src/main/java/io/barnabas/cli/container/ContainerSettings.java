@@ -1,6 +1,7 @@
 package io.barnabas.cli.container;
 
 import io.barnabas.environment.text.UserProperties;
+import io.barnabas.metadata.config.SecurityFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +36,8 @@ final class ContainerSettings {
         Optional.ofNullable(named)
             .or(() -> container.firstExisting("/mnt/shared/config/server.properties"))
             .or(() -> BitnamiSecurity.mounted(container, "server.properties"));
-    settings.putAll(UserProperties.read(mounted.orElse(stock)));
+    Path file = mounted.orElse(stock);
+    settings.putAll(SecurityFiles.follow(file, UserProperties.read(file)));
     if (mounted.isEmpty()) {
       settings.remove(ADVERTISED, PUBLISHED);
       settings.remove("log.dirs", DataDirectory.OWN);

@@ -7,6 +7,7 @@ import io.barnabas.client.admin.LogDir;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.console.figures.RemoteStatus;
 import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.environment.text.ShellWord;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
 import java.util.List;
 import java.util.Optional;
@@ -85,7 +86,7 @@ record DiskSpace(Cluster cluster, ClusterFaults faults) {
               + "a log directory "
               + directory.path()
               + " that is offline. Mount or repair its disk, or correct log.dirs. If its data is lost for good, run bin/kafka-storage.sh give-up --config FILE --log-dir "
-              + directory.path()
+              + ShellWord.of(directory.path())
               + " on that broker.");
     }
     String left =

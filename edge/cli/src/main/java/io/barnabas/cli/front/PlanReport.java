@@ -1,6 +1,7 @@
 package io.barnabas.cli.front;
 
 import io.barnabas.broker.takeover.TakeoverPlan;
+import io.barnabas.environment.text.ShellWord;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.takeover.Finding;
 import io.barnabas.registry.store.MigrationCheck;
@@ -41,7 +42,8 @@ record PlanReport(PrintStream out) {
     out.println(
         plan.isPossible()
             ? "Nothing was changed. To take it over: kafka-server-start.sh --override log.dirs="
-                + logDirs.stream().map(Path::toString).collect(Collectors.joining(","))
+                + ShellWord.of(
+                    logDirs.stream().map(Path::toString).collect(Collectors.joining(",")))
             : "It can't be taken over like this. Nothing was changed.");
   }
 

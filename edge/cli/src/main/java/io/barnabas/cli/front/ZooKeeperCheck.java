@@ -3,6 +3,7 @@ package io.barnabas.cli.front;
 import io.barnabas.broker.takeover.ZooKeeperCluster;
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.real.NioVolume;
+import io.barnabas.environment.text.ShellWord;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ZooKeeperSettings;
@@ -79,7 +80,7 @@ record ZooKeeperCheck(PrintStream out, Path file, BrokerConfig config) {
         survey.running().isEmpty() ? "" : "stop all of the brokers " + survey.running() + ", then ";
     out.printf(
         "Nothing was changed. To take it over, %srun on each: kafka-server-start.sh %s%n",
-        first, file);
+        first, ShellWord.of(file));
     return true;
   }
 

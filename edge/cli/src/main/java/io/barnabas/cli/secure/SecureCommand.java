@@ -2,6 +2,7 @@ package io.barnabas.cli.secure;
 
 import io.barnabas.cli.Console;
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.ShellWord;
 import io.barnabas.environment.text.UserTextException;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
@@ -93,7 +94,7 @@ public final class SecureCommand implements Callable<Integer> {
     Ownership owners =
         Ownership.of(
             file, settings.config().storage().logDirs().stream().map(Path::of).toList(), user);
-    SecurityFolder folder = new SecurityFolder(file.resolveSibling("security"), owners);
+    SecurityFolder folder = new SecurityFolder(file.resolveSibling("security"), home(), owners);
     SecuredSettings secured = new SecuredSettings(settings.config(), firstHost(settings));
     if (!settings.isSecured()) {
       secured.refuseExistingTls();
@@ -103,6 +104,7 @@ public final class SecureCommand implements Callable<Integer> {
         Stream.of(named, List.of(secured.host()), settings.hosts()).flatMap(List::stream).toList());
     if (settings.isSecured()) {
       settings.makeReadable(owners);
+      folder.repointNativeClient();
       console
           .out()
           .println(
@@ -138,7 +140,9 @@ public final class SecureCommand implements Callable<Integer> {
     return Base64.getUrlEncoder().encodeToString(Nonces.nextBytes(PASSWORD_BYTES));
   }
 
-  private void tell(SecurityFolder folder, String server) {
+  private void tell(SecurityFolder folder, String server) throws IOException {
+    String enter =
+        Files.isSameFile(home(), Path.of(".")) ? "" : "cd " + ShellWord.of(home()) + "\n  ";
     console
         .out()
         .println(
@@ -150,7 +154,7 @@ public final class SecureCommand implements Callable<Integer> {
               %2$s   kcat; with %4$s
 
             Start the broker, or stop it and start it again. Then try:
-              bin/kafka-topics.sh --list --bootstrap-server %3$s --command-config %1$s
+              %5$sbin/kafka-topics.sh --list --bootstrap-server %3$s --command-config %1$s
               kcat -L -b %3$s -F %2$s
 
             Other users get a password of their own, and may do what kafka-acls.sh allows them:
@@ -158,6 +162,11 @@ public final class SecureCommand implements Callable<Integer> {
                 --alter --entity-type users --entity-name alice --add-config 'SCRAM-SHA-512=[password=...]'
               bin/kafka-acls.sh --bootstrap-server %3$s --command-config %1$s \\
                 --add --allow-principal User:alice --consumer --group '*' --topic letters"""
-                .formatted(folder.javaClient(), folder.nativeClient(), server, folder.authority()));
+                .formatted(
+                    ShellWord.of(folder.nameOf(folder.javaClient())),
+                    ShellWord.of(folder.nameOf(folder.nativeClient())),
+                    ShellWord.of(server),
+                    ShellWord.of(folder.nameOf(folder.authority())),
+                    enter));
   }
 }

@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.Listener.SecurityProtocol;
+import java.io.IOException;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -49,7 +50,7 @@ record SecuredSettings(BrokerConfig config, String host) {
         .replaceFirst(".*://", "");
   }
 
-  SequencedMap<String, String> all(SecurityFolder folder, String password) {
+  SequencedMap<String, String> all(SecurityFolder folder, String password) throws IOException {
     SequencedMap<String, String> settings = new LinkedHashMap<>();
     settings.put(
         "listeners", joined(Stream.concat(bound(), config.listeners().controllers().stream())));
@@ -77,9 +78,9 @@ record SecuredSettings(BrokerConfig config, String host) {
     }
     names.forEach(name -> addLogin(settings, name, password));
     settings.put("ssl.keystore.type", "PEM");
-    settings.put("ssl.keystore.location", folder.broker().toString());
+    settings.put("ssl.keystore.location", folder.nameOf(folder.broker()).toString());
     settings.put("ssl.truststore.type", "PEM");
-    settings.put("ssl.truststore.location", folder.authority().toString());
+    settings.put("ssl.truststore.location", folder.nameOf(folder.authority()).toString());
     settings.put(
         "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     settings.put(

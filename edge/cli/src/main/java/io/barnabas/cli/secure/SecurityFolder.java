@@ -21,10 +21,15 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.SequencedSet;
+import java.util.regex.Matcher;
 import java.util.stream.Stream;
 
-/** The folder beside the settings that has keys, certificates and files for clients. */
-record SecurityFolder(Path path, Ownership owners) {
+/**
+ * The folder beside the settings that has keys, certificates and files for clients.
+ *
+ * @param home the installation
+ */
+record SecurityFolder(Path path, Path home, Ownership owners) {
   static final String USER = "admin";
   static final String MECHANISM = "SCRAM-SHA-512";
 
@@ -53,6 +58,26 @@ record SecurityFolder(Path path, Ownership owners) {
 
   Path nativeClient() {
     return path.resolve("kcat.conf");
+  }
+
+  /** How settings and commands name a file: from the installation, which upgrades replace. */
+  Path nameOf(Path file) throws IOException {
+    Path real = path.toRealPath().resolve(file.getFileName());
+    return real.startsWith(home.toRealPath().resolve("config"))
+        ? home.toRealPath().relativize(real)
+        : file;
+  }
+
+  /** Has kcat's file name this folder's CA, where it names that of an earlier installation. */
+  void repointNativeClient() throws IOException {
+    if (Files.exists(nativeClient())) {
+      String text = UserText.readLenient(nativeClient());
+      String line = Matcher.quoteReplacement("ssl.ca.location=" + nameOf(authority()));
+      String changed = text.replaceAll("(?m)^ssl\\.ca\\.location=.*/security/ca\\.pem$", line);
+      if (!changed.equals(text)) {
+        write(nativeClient(), changed, OWNER_ONLY);
+      }
+    }
   }
 
   /** The administrator's, where the folder was copied from another node of the cluster. */
@@ -134,7 +159,7 @@ record SecurityFolder(Path path, Ownership owners) {
         sasl.password=%s
         ssl.ca.location=%s
         """
-            .formatted(MECHANISM, USER, password, authority()),
+            .formatted(MECHANISM, USER, password, nameOf(authority())),
         OWNER_ONLY);
   }
 

@@ -3,6 +3,7 @@ package io.barnabas.conformance.security;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.barnabas.conformance.archive.Layout;
 import io.barnabas.conformance.archive.PageCommands;
 import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.Command;
@@ -12,13 +13,11 @@ import io.barnabas.conformance.client.Incoming;
 import io.barnabas.conformance.client.Reading;
 import io.barnabas.conformance.client.Release;
 import io.barnabas.conformance.group.Eventually;
-import java.io.File;
 import java.io.IOException;
 import java.io.Reader;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Properties;
@@ -33,9 +32,8 @@ import org.junit.jupiter.api.io.TempDir;
 /** Types what the manual says about security, in a folder like that of an unpacked archive. */
 @Timeout(600)
 class SecureTest {
-  private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
-
-  @TempDir Path home;
+  @TempDir Path folder;
+  private Path home;
   private final int port = Ports.free(6);
 
   @Test
@@ -61,6 +59,43 @@ class SecureTest {
         .contains("User:admin")
         .doesNotContain(password, "wonderland", "PRIVATE KEY");
     assertThat(typed("bin/barnabas secure").output()).contains("Passwords stay as they are");
+    assertThat(typed("grep -rl 'old broker' config").output()).isEmpty();
+  }
+
+  @Test
+  void printedCommandsWorkAndAFolderOfAnEarlierReleaseIsUpgraded() throws IOException {
+    assumeTrue(Files.exists(Path.of("/usr/bin/kcat")), "kcat is not installed");
+    layOut();
+    String printed = succeeded("cd .. && \"$0/bin/barnabas\" secure localhost");
+    for (String file : List.of("server.properties", "security/kcat.conf")) {
+      // As 0.3.0 wrote them.
+      Path path = home.resolve("config").resolve(file);
+      Files.writeString(
+          path, read(path).replace("location=config", "location=" + home + "/config"));
+    }
+    Path old = home;
+    home = Layout.in(folder.resolve("Ann's new broker"), port).home();
+    succeeded("cp -R ../*old*/config/server.properties ../*old*/config/security config");
+    Files.move(old, folder.resolve("gone"));
+    succeeded("cd / && \"$0/bin/kafka-server-start.sh\" -daemon");
+    String hint =
+        read(home.resolve("logs/kafkaServer.out"))
+            .split("Try: ", -1)[1]
+            .lines()
+            .findFirst()
+            .orElseThrow();
+    succeeded(hint);
+    succeeded("bin/barnabas secure");
+
+    String commands = printed.split("Then try:\n", -1)[1].split("\n\n", -1)[0];
+    assertThat(succeeded("set -e; cd /\n" + commands.replace("old broker", "new broker")))
+        .contains("greetings\n", "topic \"greetings\"");
+  }
+
+  private String succeeded(String line) throws IOException {
+    Command result = typed(line);
+    assertThat(result.exitCode()).as("%s\n%s", line, result.errors()).isZero();
+    return result.output();
   }
 
   @Tag("long")
@@ -81,7 +116,7 @@ class SecureTest {
   private void runUntil(String command, String expected) throws IOException, InterruptedException {
     Path said = home.resolve("said");
     Process process =
-        new ProcessBuilder((home + "/bin/barnabas " + command).split(" "))
+        new ProcessBuilder("sh", "-c", "exec \"$0\" " + command, home + "/bin/barnabas")
             .redirectErrorStream(true)
             .redirectOutput(said.toFile())
             .start();
@@ -126,33 +161,8 @@ class SecureTest {
     return lines;
   }
 
-  /** The scripts, the settings, this JVM, and the classes that the test itself has. */
   private void layOut() throws IOException {
-    for (String folder : List.of("bin", "config")) {
-      Files.createDirectory(home.resolve(folder));
-      try (Stream<Path> files = Files.list(CHECKOUT.resolve(folder))) {
-        for (Path file : files.filter(Files::isRegularFile).toList()) {
-          Files.copy(file, home.resolve(folder).resolve(file.getFileName()));
-          home.resolve(folder).resolve(file.getFileName()).toFile().setExecutable(true);
-        }
-      }
-    }
-    Files.writeString(
-        home.resolve("config/server.properties"),
-        "\nport=" + port + "\nconsole.port=-1\n",
-        StandardOpenOption.APPEND);
-    Files.createSymbolicLink(home.resolve("runtime"), Path.of(System.getProperty("java.home")));
-    Path libs = Files.createDirectory(home.resolve("libs"));
-    List<String> names = new ArrayList<>();
-    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
-      Path path = Path.of(entry).toAbsolutePath();
-      if (Files.exists(path) && !path.endsWith("test-classes")) {
-        names.add(names.size() + "-" + path.getFileName());
-        Files.createSymbolicLink(libs.resolve(names.getLast()), path);
-      }
-    }
-    Files.writeString(libs.resolve("class-path"), String.join(":", names));
-    Files.createFile(libs.resolve("complete"));
+    home = Layout.in(folder.resolve("Ann's old broker"), port).home();
   }
 
   private void awaitReady() {
@@ -169,12 +179,14 @@ class SecureTest {
   }
 
   private Command typed(String line) throws IOException {
-    return Command.run("", List.of("sh", "-c", "cd '" + home + "' && " + line));
+    return new Layout(home).typed(line);
   }
 
   /** The broker writes into the folder until it has ended. */
   @AfterEach
   void stop() throws IOException {
-    typed("while bin/kafka-server-stop.sh; do sleep 0.1; done");
+    if (home != null) {
+      new Layout(home).stop();
+    }
   }
 }

@@ -47,7 +47,8 @@ public final class DistributeCommand implements Callable<Integer> {
         .to(_ -> true);
     fleet.say(
         "Next: barnabas cluster "
-            + (nodes.stream().anyMatch(Installation::isUp) ? "rolling-restart" : "start"));
+            + (nodes.stream().anyMatch(Installation::isUp) ? "rolling-restart" : "start")
+            + options.asTyped());
     return 0;
   }
 }

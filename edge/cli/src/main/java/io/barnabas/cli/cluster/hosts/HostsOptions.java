@@ -4,6 +4,7 @@ import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.Cluster;
+import io.barnabas.environment.text.ShellWord;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -13,6 +14,8 @@ import picocli.CommandLine.Option;
 
 /** Parses the options that say which machines a cluster has, and how they are reached. */
 final class HostsOptions {
+  private static final String FOLDER = "barnabas-node";
+
   @Option(
       names = "--hosts",
       paramLabel = "FILE",
@@ -24,7 +27,7 @@ final class HostsOptions {
       paramLabel = "PATH",
       description =
           "Where Barnabas is on each of them. Default: barnabas-node, in the home folder.")
-  private String folder = "barnabas-node";
+  private String folder = FOLDER;
 
   @Option(
       names = "--ssh",
@@ -43,6 +46,20 @@ final class HostsOptions {
       paramLabel = "FILE",
       description = "A properties file with settings for the client.")
   private @Nullable Path commandConfig;
+
+  /** The options that the next command needs to reach the same nodes. */
+  String asTyped() {
+    return typed("--hosts", hosts, "")
+        + typed("--folder", folder, FOLDER)
+        + typed("--ssh", ssh, "ssh")
+        + typed("--command-config", commandConfig, "");
+  }
+
+  private static String typed(String option, @Nullable Object value, String usual) {
+    return value == null || usual.equals(value.toString())
+        ? ""
+        : " " + option + " " + ShellWord.of(value);
+  }
 
   Fleet fleet(Console console) {
     if (hosts == null) {

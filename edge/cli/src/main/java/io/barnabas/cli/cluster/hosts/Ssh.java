@@ -3,6 +3,7 @@ package io.barnabas.cli.cluster.hosts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.text.ShellWord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -89,13 +90,11 @@ record Ssh(List<String> program, String folder) {
   private List<String> command(Host host, String... action) throws IOException {
     List<String> command = new ArrayList<>(program);
     command.addAll(OPTIONS);
-    command.addAll(List.of(host.login(), "sh", "-c", quoted(script()), "barnabas", quoted(folder)));
-    Stream.of(action).map(Ssh::quoted).forEach(command::add);
+    command.addAll(
+        List.of(
+            host.login(), "sh", "-c", ShellWord.of(script()), "barnabas", ShellWord.of(folder)));
+    Stream.of(action).map(ShellWord::of).forEach(command::add);
     return command;
-  }
-
-  private static String quoted(String word) {
-    return "'" + word.replace("'", "'\\''") + "'";
   }
 
   private static String script() throws IOException {

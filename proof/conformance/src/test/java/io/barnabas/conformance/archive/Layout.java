@@ -1,0 +1,56 @@
+package io.barnabas.conformance.archive;
+
+import io.barnabas.conformance.broker.Command;
+import java.io.File;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** A folder like an unpacked archive, which needs no build. */
+public record Layout(Path home) {
+  private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
+
+  /** The scripts, the settings, this JVM, and the classes that the test itself has. */
+  public static Layout in(Path home, int port) throws IOException {
+    for (String folder : List.of("bin", "config")) {
+      Files.createDirectories(home.resolve(folder));
+      try (Stream<Path> files = Files.list(CHECKOUT.resolve(folder))) {
+        for (Path file : files.filter(Files::isRegularFile).toList()) {
+          Files.copy(file, home.resolve(folder).resolve(file.getFileName()));
+          home.resolve(folder).resolve(file.getFileName()).toFile().setExecutable(true);
+        }
+      }
+    }
+    Files.writeString(
+        home.resolve("config/server.properties"),
+        "\nport=" + port + "\nconsole.port=-1\n",
+        StandardOpenOption.APPEND);
+    Files.createSymbolicLink(home.resolve("runtime"), Path.of(System.getProperty("java.home")));
+    Path libs = Files.createDirectory(home.resolve("libs"));
+    List<String> names = new ArrayList<>();
+    for (String entry : System.getProperty("java.class.path").split(File.pathSeparator, -1)) {
+      Path path = Path.of(entry).toAbsolutePath();
+      if (Files.exists(path) && !path.endsWith("test-classes")) {
+        names.add(names.size() + "-" + path.getFileName());
+        Files.createSymbolicLink(libs.resolve(names.getLast()), path);
+      }
+    }
+    Files.writeString(libs.resolve("class-path"), String.join(":", names));
+    Files.createFile(libs.resolve("complete"));
+    return new Layout(home);
+  }
+
+  /** Runs a line in the folder. */
+  public Command typed(String line) throws IOException {
+    return Command.run("", List.of("sh", "-c", "cd \"$0\" || exit\n" + line, home.toString()));
+  }
+
+  /** Waits for the end, as the broker writes into the folder until then. */
+  public void stop() throws IOException {
+    typed("while bin/kafka-server-stop.sh; do sleep 0.1; done");
+  }
+}
