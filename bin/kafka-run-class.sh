@@ -1,26 +1,27 @@
 #!/bin/sh
 # Runs what Kafka's class of this name does. A class that is no tool of Kafka's is run with the jars of Apache Kafka
-# and those in CLASSPATH.
+# and those in CLASSPATH. With -apache, so is one of its tools.
 . "$(dirname "$(readlink -f "$0")")/launch"
 
-daemon=
+daemon='' apache=
 while [ $# -gt 0 ]; do
   case $1 in
     -daemon) daemon=-daemon; shift ;;
+    -apache) apache=yes; shift ;;
     -loggc) shift ;;
     -name) output=$2; shift 2 ;;
     *) break ;;
   esac
 done
 if [ $# = 0 ]; then
-  echo "Usage: kafka-run-class.sh [-daemon] [-name NAME] CLASS [ARGUMENT...]" >&2
+  echo "Usage: kafka-run-class.sh [-apache] [-daemon] [-name NAME] CLASS [ARGUMENT...]" >&2
   echo "Example: bin/kafka-run-class.sh kafka.tools.DumpLogSegments --files data/first-0/00000000000000000000.log" >&2
   exit 1
 fi
 
 # Kafka moved its tools between packages, but never renamed a class.
 class=$1
-case $class in
+case $apache$class in
   kafka.* | org.apache.kafka.tools.* | org.apache.zookeeper.*) name=${class##*.} ;;
   *) name= ;;
 esac

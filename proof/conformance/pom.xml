@@ -16,6 +16,7 @@
     <connect.folder>${project.build.directory}/kafka-connect</connect.folder>
     <streams.folder>${project.build.directory}/kafka-streams</streams.folder>
     <tools.folder>${project.build.directory}/kafka-tools</tools.folder>
+    <programs.folder>${project.build.directory}/kafka-programs</programs.folder>
     <servers.folder>${project.build.directory}/kafka-servers</servers.folder>
   </properties>
 
@@ -401,6 +402,31 @@
                 <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.7</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-17</version><outputDirectory>${servers.folder}/4.4</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-simple</artifactId><version>1.7.36</version><outputDirectory>${servers.folder}/logging</outputDirectory></artifactItem>
+              </artifactItems>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- With the jars of a release's server, these are the programs of its bin folder. -->
+            <id>kafka-programs</id>
+            <phase>generate-test-resources</phase>
+            <goals><goal>copy</goal></goals>
+            <configuration>
+              <artifactItems>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-shell</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-shell</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.jline</groupId><artifactId>jline</artifactId><version>3.30.4</version><outputDirectory>${programs.folder}/libraries</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-csv</artifactId><version>2.21.2</version><outputDirectory>${programs.folder}/libraries</outputDirectory></artifactItem>
+                <artifactItem><groupId>com.fasterxml.jackson.datatype</groupId><artifactId>jackson-datatype-jdk8</artifactId><version>2.21.2</version><outputDirectory>${programs.folder}/libraries</outputDirectory></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

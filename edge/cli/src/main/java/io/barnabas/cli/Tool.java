@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.ClientException;
 import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.util.List;
 import picocli.CommandLine;
 import picocli.CommandLine.ParseResult;
@@ -41,7 +42,7 @@ public final class Tool {
             .setExecutionExceptionHandler((e, command, _) -> failure(console, command, e));
     addStandardOptions(line);
     try {
-      return line.execute(ZooKeeperOption.replaced(List.of(arguments)).toArray(String[]::new));
+      return line.execute(spelledOut(ZooKeeperOption.replaced(List.of(arguments))));
     } catch (UsageException e) {
       return usageError(console, line, e);
     } catch (OutOfMemoryError e) {
@@ -52,6 +53,13 @@ public final class Tool {
               line.getCommandName(), Runtime.getRuntime().maxMemory() >> 20, e.getMessage());
       return FAILED;
     }
+  }
+
+  /** As declared options, these would have picocli refuse every value that starts like them. */
+  private static String[] spelledOut(List<String> arguments) {
+    return arguments.equals(List.of("-v"))
+        ? new String[] {"--version"}
+        : arguments.stream().map(it -> it.equals("-h") ? "--help" : it).toArray(String[]::new);
   }
 
   private static void addStandardOptions(CommandLine line) {
@@ -71,7 +79,12 @@ public final class Tool {
   }
 
   private static int failure(Console console, CommandLine command, Exception e) throws Exception {
+    String home = System.getProperty("barnabas.home");
     return switch (e) {
+      case NeedsKafkaException needs when home != null && console.in() == System.in -> {
+        console.err().println("Running Apache Kafka's own program: " + needs.getMessage());
+        yield needs.handOver(Path.of(home), command.getParseResult().originalArgs());
+      }
       case UsageException usage -> usageError(console, command, usage);
       case ClientException failed -> {
         console

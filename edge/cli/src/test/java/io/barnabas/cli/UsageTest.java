@@ -75,6 +75,7 @@ class UsageTest {
     assertThat(run.exitCode()).isZero();
     assertThat(run.err()).isEmpty();
     assertThat(run.out()).startsWith("Usage: " + name).contains("Example");
+    assertThat(ToolRun.of(tool, "-h")).isEqualTo(run);
   }
 
   @ParameterizedTest
@@ -85,6 +86,7 @@ class UsageTest {
     assertThat(run.out())
         .matches(
             "Barnabas [0-9.]+ \\(commit [0-9a-f]{8,}(-dirty)?, protocol of Apache Kafka [0-9.]+\\)\\R");
+    assertThat(ToolRun.of(tool, "-v")).isEqualTo(run);
   }
 
   @ParameterizedTest
@@ -190,7 +192,7 @@ class UsageTest {
         misuse(
             DumpLogCommand::new,
             "--files a.log --remote-log-metadata-decoder",
-            "can't be decoded yet"),
+            "can't be decoded without Kafka's classes"),
         misuse(
             DumpLogCommand::new,
             "--files a.log --offsets-decoder --cluster-metadata-decoder",

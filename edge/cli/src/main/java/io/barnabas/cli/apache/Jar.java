@@ -16,8 +16,17 @@ import java.util.Objects;
  *
  * @param path its place in every Maven repository
  * @param sha256 of its content, in hexadecimal digits
+ * @param kind of the programs that use it; empty for all
  */
-record Jar(String path, String sha256) {
+record Jar(String path, String sha256, String kind) {
+  Jar(String path, String sha256) {
+    this(path, sha256, "");
+  }
+
+  boolean isFor(String programs) {
+    return kind.isEmpty() || kind.equals(programs);
+  }
+
   /** All of them, in the order of the class path. */
   static List<Jar> all() {
     try (InputStream list = Objects.requireNonNull(Jar.class.getResourceAsStream("jars.txt"))) {
@@ -25,7 +34,7 @@ record Jar(String path, String sha256) {
           .lines()
           .filter(line -> !line.startsWith("#"))
           .map(line -> line.split(" ", -1))
-          .map(fields -> new Jar(fields[0], fields[1]))
+          .map(fields -> new Jar(fields[0], fields[1], fields.length > 2 ? fields[2] : ""))
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

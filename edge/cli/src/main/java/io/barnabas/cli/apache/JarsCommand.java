@@ -34,6 +34,12 @@ public final class JarsCommand implements Callable<Integer> {
       description = "A PEM file of certificate authorities to trust beside Java's own.")
   private @Nullable Path certificates;
 
+  @Option(
+      names = "--kind",
+      paramLabel = "KIND",
+      description = "connect or tools, which may be of different releases. Both are fetched.")
+  private String kind = "tools";
+
   private JarsCommand(Console console) {
     this.console = console;
   }
@@ -51,7 +57,7 @@ public final class JarsCommand implements Callable<Integer> {
     console
         .out()
         .println(
-            kept.files(jars).stream()
+            kept.files(jars.stream().filter(jar -> jar.isFor(kind)).toList()).stream()
                 .map(Path::toString)
                 .collect(Collectors.joining(File.pathSeparator)));
     return 0;

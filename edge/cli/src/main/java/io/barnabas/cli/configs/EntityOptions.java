@@ -63,6 +63,15 @@ final class EntityOptions {
   @Option(names = "--ip", paramLabel = "ADDRESS", description = "Short for that address.")
   private @Nullable String ip;
 
+  @Option(names = "--user-defaults", description = "Short for the default of all users.")
+  private boolean userDefaults;
+
+  @Option(names = "--client-defaults", description = "Short for the default of all client ids.")
+  private boolean clientDefaults;
+
+  @Option(names = "--ip-defaults", description = "Short for the default of all addresses.")
+  private boolean ipDefaults;
+
   @Option(names = "--group", paramLabel = "ID", description = "Short for that group.")
   private @Nullable String group;
 
@@ -80,8 +89,11 @@ final class EntityOptions {
     addNamed(chosen, EntityType.CLIENT_METRICS, clientMetrics);
     addNamed(chosen, EntityType.GROUPS, group);
     addNamed(chosen, EntityType.USERS, user);
+    addNamed(chosen, EntityType.USERS, userDefaults ? "" : null);
     addNamed(chosen, EntityType.CLIENTS, client);
+    addNamed(chosen, EntityType.CLIENTS, clientDefaults ? "" : null);
     addNamed(chosen, EntityType.IPS, ip);
+    addNamed(chosen, EntityType.IPS, ipDefaults ? "" : null);
     List<String> named = namesInOrder();
     for (int i = 0; i < types.size(); i++) {
       chosen.add(new Entity(EntityType.of(types.get(i)), i < named.size() ? named.get(i) : null));
@@ -90,6 +102,9 @@ final class EntityOptions {
     refuse(
         chosen.isEmpty() || (chosen.size() > 1 && !isTogether),
         "say whose configurations, as --topic NAME or --entity-type brokers");
+    refuse(
+        chosen.stream().map(Entity::type).distinct().count() < chosen.size(),
+        "name each type of entity only once");
     chosen.forEach(EntityOptions::check);
     return chosen;
   }

@@ -2,6 +2,7 @@ package io.barnabas.cli.consumer;
 
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.NeedsKafkaException;
 import io.barnabas.cli.OrderlyEnd;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.topics.TopicFilter;
@@ -95,6 +96,11 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
       description = "A properties file with settings for the consumer.")
   private @Nullable Path settingsFile;
 
+  @Option(
+      names = "--enable-systest-events",
+      description = "Print shutdown_complete at the end, for Kafka's system tests.")
+  private boolean tellsOfShutdown;
+
   public ConsoleConsumerCommand(Console console) {
     this.console = console;
   }
@@ -117,8 +123,17 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
       } else {
         readAlone(cluster, complete, formatter, end);
       }
+      if (tellsOfShutdown) {
+        console.out().println("shutdown_complete");
+        console.out().flush();
+      }
     }
     return 0;
+  }
+
+  static NeedsKafkaException notBuiltIn(String className) {
+    return new NeedsKafkaException(
+        className + " can't be loaded without Kafka's classes", "consumer.ConsoleConsumer");
   }
 
   private void readInGroup(

@@ -14,7 +14,8 @@ final class FormatOptions {
   @Option(
       names = "--formatter",
       paramLabel = "CLASS",
-      description = "One of Kafka's, as org.apache.kafka.tools.consumer.OffsetsMessageFormatter.")
+      description =
+          "As org.apache.kafka.tools.consumer.OffsetsMessageFormatter, or one in CLASSPATH.")
   private String formatter = "DefaultMessageFormatter";
 
   @Option(
@@ -39,7 +40,8 @@ final class FormatOptions {
   @Option(
       names = "--key-deserializer",
       paramLabel = "CLASS",
-      description = "One of Kafka's, as LongDeserializer. The default prints keys as they are.")
+      description =
+          "As LongDeserializer, or one in CLASSPATH. The default prints keys as they are.")
   private @Nullable String keyDeserializer;
 
   @Option(

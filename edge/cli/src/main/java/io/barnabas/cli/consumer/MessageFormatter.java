@@ -22,7 +22,7 @@ interface MessageFormatter {
    * The formatter of a class, under its name in any release of Kafka. The internal topics are
    * always printed as Kafka 4 prints them.
    *
-   * @throws UsageException if it is none of Kafka's
+   * @throws UsageException if it is not built in
    */
   static MessageFormatter of(String className, FormatConfig config, PrintStream out) {
     return switch (className.replaceFirst("^(org\\.apache\\.)?kafka\\..*[.$]", "")) {
@@ -32,10 +32,7 @@ interface MessageFormatter {
       case "GroupMetadataMessageFormatter" -> json(CoordinatorDecoder.GROUPS, Set.of(2), out);
       case "TransactionLogMessageFormatter" ->
           json(CoordinatorDecoder.TRANSACTIONS, Set.of(0), out);
-      default ->
-          throw new UsageException(
-              className
-                  + " can't be loaded; there are Kafka's DefaultMessageFormatter, NoOpMessageFormatter, OffsetsMessageFormatter, GroupMetadataMessageFormatter and TransactionLogMessageFormatter");
+      default -> throw ConsoleConsumerCommand.notBuiltIn(className);
     };
   }
 

@@ -13,7 +13,7 @@ interface TextDecoder {
   /**
    * The decoder that does what the class does.
    *
-   * @throws UsageException if it is none of those that come with Kafka
+   * @throws UsageException if it is not built in
    */
   static TextDecoder ofDeserializer(String className) {
     return switch (className.substring(className.lastIndexOf('.') + 1)) {
@@ -24,10 +24,7 @@ interface TextDecoder {
       case "LongDeserializer" -> number("LONG", Long.BYTES, ByteBuffer::getLong);
       case "FloatDeserializer" -> number("FLOAT", Float.BYTES, ByteBuffer::getFloat);
       case "DoubleDeserializer" -> number("DOUBLE", Double.BYTES, ByteBuffer::getDouble);
-      default ->
-          throw new UsageException(
-              className
-                  + " can't be loaded; there are those of org.apache.kafka.common.serialization");
+      default -> throw ConsoleConsumerCommand.notBuiltIn(className);
     };
   }
 

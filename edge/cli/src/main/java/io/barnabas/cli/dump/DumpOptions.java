@@ -3,6 +3,7 @@ package io.barnabas.cli.dump;
 import static io.barnabas.cli.OptionChecks.count;
 import static io.barnabas.cli.OptionChecks.refuse;
 
+import io.barnabas.cli.NeedsKafkaException;
 import io.barnabas.cli.UsageException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,7 +60,8 @@ final class DumpOptions {
       paramLabel = "CLASS",
       arity = "0..1",
       fallbackValue = "StringDecoder",
-      description = "How keys become text: StringDecoder, LongDecoder or IntegerDecoder.")
+      description =
+          "How keys become text: StringDecoder, LongDecoder, IntegerDecoder or a class in CLASSPATH.")
   private @Nullable String keyDecoder;
 
   @Option(
@@ -86,14 +88,13 @@ final class DumpOptions {
       description = "How much of a log is read. The default is all.")
   long maxBytes = Long.MAX_VALUE;
 
-  @Option(
-      names = "--max-message-size",
-      paramLabel = "BYTES",
-      description = "Taken so that scripts go on working; without effect.")
+  @Option(names = "--max-message-size", paramLabel = "BYTES", description = "Has no effect.")
   @SuppressWarnings("UnusedVariable")
   private int maxMessageSize;
 
-  @Option(names = "--remote-log-metadata-decoder", description = "Not there yet.")
+  @Option(
+      names = "--remote-log-metadata-decoder",
+      description = "The records are of __remote_log_metadata, written by Apache Kafka.")
   private boolean remoteLogs;
 
   /**
@@ -102,12 +103,20 @@ final class DumpOptions {
    * @throws UsageException before anything is printed
    */
   void check() {
-    refuse(remoteLogs, "the records of remote logs can't be decoded yet");
+    if (remoteLogs) {
+      throw needsKafka("the records of remote logs can't be decoded");
+    }
     refuse(
         count(clusterMetadata, offsets, transactions, shareGroups) > 1,
         "give one decoder only; a log has records of one kind");
     keys();
     values();
+  }
+
+  static NeedsKafkaException needsKafka(String problem) {
+    return new NeedsKafkaException(
+        problem + " without Kafka's classes, which do not see what is only in the journal",
+        "DumpLogSegments");
   }
 
   boolean showsRecords() {

@@ -28,9 +28,7 @@ enum RecordDecoder {
       case "StringDecoder", "DefaultDecoder" -> STRING;
       case "LongDecoder" -> LONG;
       case "IntegerDecoder" -> INTEGER;
-      default ->
-          throw new UsageException(
-              className + " can't be loaded; use StringDecoder, LongDecoder or IntegerDecoder");
+      default -> throw DumpOptions.needsKafka(className + " can't be loaded");
     };
   }
 

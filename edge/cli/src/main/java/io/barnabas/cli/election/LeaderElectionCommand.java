@@ -4,6 +4,7 @@ import static io.barnabas.cli.OptionChecks.count;
 import static io.barnabas.cli.OptionChecks.refuse;
 import static io.barnabas.cli.OptionChecks.require;
 
+import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.ConnectionOptions;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.ExceptionName;
@@ -79,6 +80,12 @@ public final class LeaderElectionCommand implements Callable<Integer> {
       description = "For those of a file, as " + EXAMPLE + ".")
   private @Nullable Path file;
 
+  @Option(
+      names = "--admin.config",
+      paramLabel = "FILE",
+      description = "The earlier name of --command-config.")
+  private @Nullable Path adminConfig;
+
   public LeaderElectionCommand(Console console) {
     this.console = console;
   }
@@ -95,7 +102,8 @@ public final class LeaderElectionCommand implements Callable<Integer> {
         "One and only one of the following options is required: --topic, --all-topic-partitions,"
             + " --path-to-json-file");
     refuse((topic == null) != (partition == null), "--topic and --partition go together");
-    try (Cluster cluster = connection.cluster()) {
+    try (Cluster cluster =
+        connection.cluster(ClientSettings.merged(adminConfig, List.of()).values())) {
       report(new LeaderElectionAdmin(cluster).elect(kind, all ? null : chosen()));
     }
     return 0;

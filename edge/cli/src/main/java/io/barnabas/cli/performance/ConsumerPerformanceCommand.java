@@ -105,12 +105,19 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
       description = "A properties file with settings for the consumer.")
   private @Nullable Path settingsFile;
 
-  @SuppressWarnings("UnusedVariable") // accepted, as Kafka's tool has them
   @Option(
-      names = {"--print-metrics", "--socket-buffer-size"},
+      names = "--print-metrics",
       arity = "0..1",
-      description = "Accepted, and does nothing.")
-  private @Nullable String ignored;
+      description = "Print the consumer's totals at the end.")
+  private boolean printsMetrics;
+
+  @SuppressWarnings("UnusedVariable")
+  @Option(
+      names = "--socket-buffer-size",
+      paramLabel = "BYTES",
+      arity = "0..1",
+      description = "Has no effect.")
+  private @Nullable String socketBytes;
 
   public ConsumerPerformanceCommand(Console console) {
     this.console = console;
@@ -141,10 +148,11 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
       throw new UsageException("say what to read with one of --topic and --include");
     }
     ClientProperties properties = properties();
+    ClientConfig config = ClientConfig.from(properties, "perf-consumer-client");
     Joining joining = new Joining();
     Count end;
     printHeader();
-    try (Cluster cluster = new Cluster(ClientConfig.from(properties, "perf-consumer-client"));
+    try (Cluster cluster = new Cluster(config);
         Consumer<byte[], byte[]> consumer =
             Consumer.open(cluster, properties, Deserializer.bytes(), Deserializer.bytes())) {
       if (topic == null) {
@@ -156,6 +164,13 @@ public final class ConsumerPerformanceCommand implements Callable<Integer> {
     }
     if (!isDetailed) {
       console.out().println(line(joining, end));
+    }
+    if (printsMetrics) {
+      MetricTable.print(
+          console.out(),
+          "consumer-fetch-manager-metrics",
+          config.clientId(),
+          Map.of("records-consumed-total", end.records(), "bytes-consumed-total", end.bytes()));
     }
     return 0;
   }

@@ -21,8 +21,7 @@ interface Payloads {
   byte[] next(long number);
 
   /** Random capital letters; new ones for each record. */
-  static Payloads random(int sizeBytes) {
-    Random random = new Random(0);
+  static Payloads random(int sizeBytes, Random random) {
     byte[] letters = new byte[Math.max(1, sizeBytes) * 2];
     for (int i = 0; i < letters.length; i++) {
       letters[i] = (byte) ('A' + random.nextInt(26));
@@ -44,13 +43,12 @@ interface Payloads {
    *
    * @throws UsageException if it can't be read, or has none
    */
-  static Payloads ofFile(Path file, String delimiter) {
+  static Payloads ofFile(Path file, String delimiter, Random random) {
     try {
       List<byte[]> pieces = delimiter.equals("\n") ? lines(file) : split(file, delimiter);
       if (pieces.isEmpty()) {
         throw new UsageException(file + " is empty: there is nothing to send");
       }
-      Random random = new Random(0);
       return _ -> pieces.get(random.nextInt(pieces.size()));
     } catch (IOException e) {
       throw new UsageException("can't read the payload file " + e.getMessage());

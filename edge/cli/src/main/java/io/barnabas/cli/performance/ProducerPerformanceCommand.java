@@ -12,17 +12,20 @@ import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Serializer;
 import io.barnabas.client.produce.Producer;
+import io.barnabas.client.produce.ProducerMetrics;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.Sent;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The command behind kafka-producer-perf-test.sh. */
@@ -116,9 +119,16 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
   @Option(names = "--reporting-interval", paramLabel = "MS", description = "How often to report.")
   private long reportMs = 5_000;
 
-  @SuppressWarnings("UnusedVariable") // accepted, as Kafka's tool has it
-  @Option(names = "--print-metrics", description = "Accepted, and does nothing.")
-  private boolean metrics;
+  @Option(names = "--print-metrics", description = "Print the producer's totals at the end.")
+  private boolean printsMetrics;
+
+  @Mixin private final Keys keys = new Keys();
+
+  @Option(
+      names = "--random-seed",
+      paramLabel = "N",
+      description = "The same seed gives the same random keys and values; 0 if left out.")
+  private long seed;
 
   public ProducerPerformanceCommand(Console console) {
     this.console = console;
@@ -131,7 +141,9 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    Payloads payloads = payloads();
+    keys.check();
+    Random random = new Random(seed);
+    Payloads payloads = payloads(random);
     ClientProperties properties = properties();
     Latencies all = new Latencies(records, reportMs, "");
     Latencies steady =
@@ -147,18 +159,40 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
           transactionEndNs = turnTransaction(producer, number > 0);
         }
         pace.await(number);
-        send(producer, payloads.next(number), all, number < warmUp ? null : steady);
+        send(
+            producer,
+            keys.next(number, random),
+            payloads.next(number),
+            all,
+            number < warmUp ? null : steady);
       }
       producer.flush();
       if (isTransactional) {
         producer.commitTransaction();
       }
-    }
-    console.out().print(all.summary());
-    if (warmUp > 0) {
-      console.out().print(steady.summary());
+      console.out().print(all.summary());
+      if (warmUp > 0) {
+        console.out().print(steady.summary());
+      }
+      if (printsMetrics) {
+        print(producer.metrics(), cluster.config().clientId());
+      }
     }
     return 0;
+  }
+
+  private void print(ProducerMetrics metrics, String clientId) {
+    MetricTable.print(
+        console.out(),
+        "producer-metrics",
+        clientId,
+        Map.of(
+            "record-send-total", metrics.sentRecords(),
+            "record-error-total", metrics.failedRecords(),
+            "record-retry-total", metrics.retriedRecords(),
+            "batch-split-total", metrics.splitBatches(),
+            "request-total", metrics.requests(),
+            "outgoing-byte-total", metrics.sentBytes()));
   }
 
   /** Commits what there is, and begins the next one; says when that is over. */
@@ -172,11 +206,15 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
   }
 
   private void send(
-      Producer<byte[], byte[]> producer, byte[] value, Latencies all, @Nullable Latencies steady) {
+      Producer<byte[], byte[]> producer,
+      byte @Nullable [] key,
+      byte[] value,
+      Latencies all,
+      @Nullable Latencies steady) {
     long startNs = System.nanoTime();
     Sent _ =
         producer.send(
-            new ProducerRecord<>(topic, value),
+            new ProducerRecord<>(topic, key, value),
             (_, failure) -> {
               if (failure == null) {
                 int ms = (int) TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNs);
@@ -190,16 +228,16 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
             });
   }
 
-  private Payloads payloads() {
+  private Payloads payloads(Random random) {
     require(
         count(recordBytes != null, payloadFile != null, counts) == 1,
         "say what to send with one of --record-size, --payload-file and --payload-monotonic");
     if (recordBytes != null) {
-      return Payloads.random(recordBytes);
+      return Payloads.random(recordBytes, random);
     }
     return payloadFile == null
         ? Payloads.counting()
-        : Payloads.ofFile(payloadFile, delimiter.replace("\\n", "\n").replace("\\t", "\t"));
+        : Payloads.ofFile(payloadFile, delimiter.replace("\\n", "\n").replace("\\t", "\t"), random);
   }
 
   private ClientProperties properties() {

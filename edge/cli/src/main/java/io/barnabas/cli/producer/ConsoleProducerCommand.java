@@ -2,6 +2,7 @@ package io.barnabas.cli.producer;
 
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.NeedsKafkaException;
 import io.barnabas.cli.Tool;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
@@ -71,6 +72,12 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
       description = "A properties file with the same.")
   private @Nullable Path readerFile;
 
+  @Option(
+      names = "--line-reader",
+      paramLabel = "CLASS",
+      description = "A RecordReader in CLASSPATH that makes records of the input.")
+  private String reader = "org.apache.kafka.tools.LineMessageReader";
+
   private volatile @Nullable ClientException lastFailure;
 
   @Mixin private final SendingOptions sending = new SendingOptions();
@@ -86,6 +93,10 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws IOException {
+    if (!reader.matches("(org\\.apache\\.)?kafka\\..*[.$]LineMessageReader")) {
+      throw new NeedsKafkaException(
+          reader + " can't be loaded without Kafka's classes", "ConsoleProducer");
+    }
     ReaderConfig reading =
         ReaderConfig.from(ClientSettings.untrimmed(readerFile, readerProperties));
     ClientProperties properties =
@@ -98,7 +109,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
     }
   }
 
-  /** Lines that are there together are sent together; nothing waits for a line to come. */
+  /** Lines that are there together are sent together; only --timeout waits for more. */
   private void sendLines(Producer<byte[], byte[]> producer, LineParser parser) throws IOException {
     UserLines lines = new UserLines(console.in(), "standard input");
     try {
@@ -106,7 +117,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
       while ((line = nextLine(lines)) != null) {
         producer.send(
             parser.parse(line, System.currentTimeMillis()), (_, failure) -> report(failure));
-        if (sending.sync || !lines.ready()) {
+        if (sending.sync || (sending.lingerMs == null && !lines.ready())) {
           producer.flush();
         }
       }

@@ -70,19 +70,33 @@ final class SendingOptions {
   @Option(names = "--sync", description = "Wait for each record before the next is read.")
   boolean sync;
 
-  /** Kafka's tool has them; here a batch is sent as soon as no line is waiting. */
   @Option(
-      names = {
-        "--timeout",
-        "--max-block-ms",
-        "--max-memory-bytes",
-        "--metadata-expiry-ms",
-        "--socket-buffer-size"
-      },
-      paramLabel = "N",
-      description = "Taken so that scripts go on working; without effect.")
+      names = "--timeout",
+      paramLabel = "MS",
+      description = "How long a batch waits for more lines. Left out, it does not wait.")
+  @Nullable Long lingerMs;
+
+  @Option(
+      names = "--max-block-ms",
+      paramLabel = "MS",
+      description = "How long a line may wait for its topic or for memory. Default: 60000.")
+  private @Nullable Long maxBlockMs;
+
+  @Option(
+      names = "--max-memory-bytes",
+      paramLabel = "BYTES",
+      description = "How much may be unsent. Default: 33554432.")
+  private @Nullable Long memoryBytes;
+
+  @Option(
+      names = "--metadata-expiry-ms",
+      paramLabel = "MS",
+      description = "How often to look for new partitions. Default: 300000.")
+  private @Nullable Long metadataAgeMs;
+
   @SuppressWarnings("UnusedVariable")
-  private List<Long> withoutEffect = new ArrayList<>();
+  @Option(names = "--socket-buffer-size", paramLabel = "BYTES", description = "Has no effect.")
+  private @Nullable Long socketBytes;
 
   ClientProperties properties() {
     Map<String, String> chosen = new HashMap<>();
@@ -92,6 +106,10 @@ final class SendingOptions {
     putIfGiven(chosen, "request.timeout.ms", requestTimeout);
     putIfGiven(chosen, "retries", retries);
     putIfGiven(chosen, "retry.backoff.ms", retryBackoff);
+    putIfGiven(chosen, "linger.ms", lingerMs);
+    putIfGiven(chosen, "max.block.ms", maxBlockMs);
+    putIfGiven(chosen, "buffer.memory", memoryBytes);
+    putIfGiven(chosen, "metadata.max.age.ms", metadataAgeMs);
     return ClientSettings.merged(settingsFile, settings).overriddenBy(chosen);
   }
 }

@@ -6,7 +6,6 @@ import io.barnabas.cli.UsageException;
 import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ApiVersionsResponse.FinalizedFeatureKey;
 import io.barnabas.protocol.message.ApiVersionsResponse.SupportedFeatureKey;
@@ -51,7 +50,7 @@ public final class FeaturesCommand implements Callable<Integer> {
   /** The command with its actions. */
   public static CommandLine create(Console console) {
     FeaturesCommand features = new FeaturesCommand(console);
-    return new CommandLine(features)
+    return FeatureLookups.addTo(new CommandLine(features), console)
         .addSubcommand(new Describe(features))
         .addSubcommand("upgrade", new FeatureChange.Move(features, "upgrade"))
         .addSubcommand("downgrade", new FeatureChange.Move(features, "downgrade"))
@@ -65,7 +64,8 @@ public final class FeaturesCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    throw new UsageException("say what to do: describe, upgrade, downgrade or disable");
+    throw new UsageException(
+        "say what to do: describe, upgrade, downgrade or disable; or look up version-mapping or feature-dependencies");
   }
 
   Console console() {
@@ -80,13 +80,8 @@ public final class FeaturesCommand implements Callable<Integer> {
         config);
   }
 
-  private void describe() {
-    ApiVersionsResponse answer =
-        connection.ask(
-            new ApiVersionsRequest().clientSoftwareName("barnabas").clientSoftwareVersion("1"),
-            ApiVersionsResponse.class,
-            _ -> true,
-            config);
+  private void describe(@Nullable Integer nodeId) {
+    ApiVersionsResponse answer = connection.apiVersions(nodeId, config);
     answer.supportedFeatures().stream()
         .sorted(Comparator.comparing(SupportedFeatureKey::name))
         .forEach(feature -> print(answer, feature));
@@ -117,10 +112,19 @@ public final class FeaturesCommand implements Callable<Integer> {
   }
 
   @Command(name = "describe", description = "Show each feature and its level.")
-  private record Describe(FeaturesCommand features) implements Runnable {
+  private static final class Describe implements Runnable {
+    private final FeaturesCommand features;
+
+    @Option(names = "--node-id", paramLabel = "ID", description = "Ask this node, not any.")
+    private @Nullable Integer nodeId;
+
+    Describe(FeaturesCommand features) {
+      this.features = features;
+    }
+
     @Override
     public void run() {
-      features.describe();
+      features.describe(nodeId);
     }
   }
 }

@@ -1,8 +1,11 @@
 package io.barnabas.cli.quorum;
 
+import static io.barnabas.cli.OptionChecks.refuse;
+
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.UsageException;
+import io.barnabas.client.ClientException;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeClusterResponse;
@@ -21,7 +24,8 @@ import picocli.CommandLine.Option;
     name = "kafka-cluster.sh",
     sortOptions = false,
     customSynopsis = "kafka-cluster.sh ACTION --bootstrap-server HOST:PORT [OPTION]...",
-    description = "Tells a cluster's id, and forgets brokers that are gone for good.",
+    description =
+        "Shows a cluster's id, nodes and API versions, and forgets nodes that are gone for good.",
     footer = {"", "Example:", "  kafka-cluster.sh cluster-id --bootstrap-server localhost:9092"})
 public final class KafkaClusterCommand implements Callable<Integer> {
 
@@ -31,7 +35,10 @@ public final class KafkaClusterCommand implements Callable<Integer> {
   public static CommandLine create(Console console) {
     return new CommandLine(new KafkaClusterCommand())
         .addSubcommand(new ClusterId(console))
-        .addSubcommand(new Unregister(console));
+        .addSubcommand(new ListEndpoints(console))
+        .addSubcommand(new ApiVersions(console))
+        .addSubcommand(new Unregister(console))
+        .addSubcommand(new UnregisterController(console));
   }
 
   /** Runs the tool. */
@@ -41,7 +48,8 @@ public final class KafkaClusterCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    throw new UsageException("say what to do: cluster-id or unregister");
+    throw new UsageException(
+        "say what to do: cluster-id, list-endpoints, api-versions, unregister or unregister-controller");
   }
 
   /** Has the options that say how to reach the cluster. */
@@ -49,7 +57,7 @@ public final class KafkaClusterCommand implements Callable<Integer> {
     @Mixin final NodeConnection connection = new NodeConnection();
 
     @Option(
-        names = {"--config", "-c"},
+        names = {"--command-config", "--config", "-c"},
         paramLabel = "FILE",
         description = "A properties file with settings for the client.")
     @Nullable Path config;
@@ -68,6 +76,74 @@ public final class KafkaClusterCommand implements Callable<Integer> {
       DescribeClusterResponse answer = connection.describeCluster(_ -> true, config);
       ServerErrorException.check(answer.errorCode(), answer.errorMessage());
       console.out().println("Cluster ID: " + answer.clusterId());
+    }
+  }
+
+  @Command(name = "list-endpoints", description = "List the brokers, or the controllers.")
+  private static final class ListEndpoints extends Action {
+    private final Console console;
+
+    @Option(names = "--include-fenced-brokers", description = "Also list those that are down.")
+    private boolean withFenced;
+
+    ListEndpoints(Console console) {
+      this.console = console;
+    }
+
+    @Override
+    public void run() {
+      boolean ofControllers = connection.isOfControllers();
+      refuse(withFenced && ofControllers, "--include-fenced-brokers needs --bootstrap-server");
+      console.out().print(EndpointViews.table(connection.nodes(withFenced, config), ofControllers));
+    }
+  }
+
+  @Command(name = "api-versions", description = "Show the API versions that each node serves.")
+  private static final class ApiVersions extends Action {
+    private final Console console;
+
+    ApiVersions(Console console) {
+      this.console = console;
+    }
+
+    @Override
+    public void run() {
+      connection
+          .nodes(false, config)
+          .forEach(
+              it -> console.out().println(EndpointViews.name(it) + " -> " + apis(it.brokerId())));
+    }
+
+    private String apis(int nodeId) {
+      try {
+        return EndpointViews.apis(connection.apiVersions(nodeId, config));
+      } catch (ClientException e) {
+        return "ERROR: " + e.getMessage();
+      }
+    }
+  }
+
+  @Command(
+      name = "unregister-controller",
+      description = "Forget a controller that will not come back.")
+  private static final class UnregisterController extends Action {
+    private final Console console;
+
+    @Option(
+        names = {"--id", "-i"},
+        paramLabel = "ID",
+        required = true,
+        description = "The controller's id. Required.")
+    private int controller;
+
+    UnregisterController(Console console) {
+      this.console = console;
+    }
+
+    @Override
+    public void run() {
+      connection.unregisterController(controller, config);
+      console.out().println("Controller " + controller + " is no longer registered.");
     }
   }
 

@@ -53,7 +53,7 @@ public final class LevelOptions {
         .toList();
   }
 
-  private static void check(String name, short level) {
+  static void check(String name, short level) {
     FeatureRange range = FeatureRange.find(FeatureRange.ofThisRelease(), name);
     refuse(range.highest() == 0, "there is no feature " + name);
     if (!range.contains(level)) {
@@ -66,12 +66,16 @@ public final class LevelOptions {
   private Map<String, Short> over(List<FeatureLevelRecord> defaults) {
     Map<String, Short> levels = new LinkedHashMap<>();
     defaults.forEach(it -> levels.put(it.name(), it.featureLevel()));
-    for (String feature : features) {
-      Matcher parts = LEVEL.matcher(feature);
-      refuse(!parts.matches(), "--feature has the form name=level, not " + feature);
-      levels.put(parts.group(1), Short.valueOf(parts.group(2)));
-    }
+    features.stream()
+        .map(LevelOptions::parse)
+        .forEach(it -> levels.put(it.getKey(), it.getValue()));
     return levels;
+  }
+
+  static Map.Entry<String, Short> parse(String feature) {
+    Matcher parts = LEVEL.matcher(feature);
+    refuse(!parts.matches(), "--feature has the form name=level, not " + feature);
+    return Map.entry(parts.group(1), Short.valueOf(parts.group(2)));
   }
 
   boolean namesRelease() {

@@ -4,10 +4,19 @@ import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.message.ApiVersionsRequest;
+import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
+import io.barnabas.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
+import io.barnabas.protocol.message.UnregisterControllerRequest;
+import io.barnabas.protocol.message.UnregisterControllerResponse;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
@@ -55,9 +64,51 @@ final class NodeConnection {
   /** Describes the cluster by the kind of nodes that are named. */
   DescribeClusterResponse describeCluster(
       Predicate<DescribeClusterResponse> isAnswer, @Nullable Path config) {
+    return ask(describing(), DescribeClusterResponse.class, isAnswer, config);
+  }
+
+  /** The nodes of the kind that is named, by id. */
+  List<DescribeClusterBroker> nodes(boolean withFenced, @Nullable Path config) {
+    var request = describing().includeFencedBrokers(withFenced);
+    DescribeClusterResponse answer = ask(request, DescribeClusterResponse.class, _ -> true, config);
+    ServerErrorException.check(answer.errorCode(), answer.errorMessage());
+    return answer.brokers().stream()
+        .sorted(Comparator.comparing(DescribeClusterBroker::brokerId))
+        .toList();
+  }
+
+  private DescribeClusterRequest describing() {
+    return new DescribeClusterRequest().endpointType(isOfControllers() ? CONTROLLERS : BROKERS);
+  }
+
+  boolean isOfControllers() {
+    return brokers == null;
+  }
+
+  /** What one node serves; any node where the id is null. */
+  ApiVersionsResponse apiVersions(@Nullable Integer nodeId, @Nullable Path config) {
     var request =
-        new DescribeClusterRequest().endpointType(brokers == null ? CONTROLLERS : BROKERS);
-    return ask(request, DescribeClusterResponse.class, isAnswer, config);
+        new ApiVersionsRequest().clientSoftwareName("barnabas").clientSoftwareVersion("1");
+    if (nodeId == null) {
+      return ask(request, ApiVersionsResponse.class, _ -> true, config);
+    }
+    try (Cluster cluster = ClientSettings.cluster(addresses(), config)) {
+      if (isOfControllers()) {
+        cluster.useControllers();
+      }
+      return cluster.ask(nodeId, request, ApiVersionsResponse.class);
+    }
+  }
+
+  /** Has the cluster forget a controller (KIP-1312). */
+  void unregisterController(int nodeId, @Nullable Path config) {
+    UnregisterControllerResponse answer =
+        ask(
+            new UnregisterControllerRequest().controllerId(nodeId),
+            UnregisterControllerResponse.class,
+            it -> it.errorCode() != ErrorCode.NOT_CONTROLLER.code(),
+            config);
+    ServerErrorException.check(answer.errorCode(), answer.errorMessage());
   }
 
   private String addresses() {

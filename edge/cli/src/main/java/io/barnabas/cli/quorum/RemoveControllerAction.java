@@ -33,6 +33,9 @@ final class RemoveControllerAction implements Runnable {
   @Option(names = "--dry-run", description = "Only say what would be done.")
   private boolean dryRun;
 
+  @Option(names = "--unregister", description = "Also have the cluster forget the controller.")
+  private boolean unregisters;
+
   RemoveControllerAction(Console console, MetadataQuorumCommand quorum) {
     this.console = console;
     this.quorum = quorum;
@@ -56,8 +59,29 @@ final class RemoveControllerAction implements Runnable {
     console
         .out()
         .printf(
-            "%s KRaft controller %d with directory id %s%n",
+            "%sKRaft controller %d with directory id %s%n",
             dryRun ? "DRY RUN of removing " : "Removed ", nodeId, directoryId);
+    if (unregisters) {
+      if (!dryRun) {
+        unregister();
+      }
+      console
+          .out()
+          .printf(
+              "%s KRaft controller %d%n",
+              dryRun ? "DRY RUN of unregistering" : "Unregistered", nodeId);
+    }
+  }
+
+  private void unregister() {
+    try {
+      quorum.connection.unregisterController(nodeId, quorum.config);
+    } catch (ClientException e) {
+      throw new ClientException(
+          "the controller is still registered: %s. To try again: kafka-cluster.sh unregister-controller --id %d"
+              .formatted(e.getMessage(), nodeId),
+          e);
+    }
   }
 
   private Uuid directoryId() {

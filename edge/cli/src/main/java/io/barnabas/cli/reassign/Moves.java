@@ -38,12 +38,17 @@ final class Moves {
    * How moves are begun.
    *
    * @param isAdditional whether others may be under way
+   * @param keepsReplicationFactor whether a move that changes it is refused
    * @param bytesPerSecond between brokers; -1 without a limit
    * @param directoryBytesPerSecond between log directories; likewise
    * @param timeoutMs for moves between log directories to begin
    */
   record Terms(
-      boolean isAdditional, long bytesPerSecond, long directoryBytesPerSecond, long timeoutMs) {}
+      boolean isAdditional,
+      boolean keepsReplicationFactor,
+      long bytesPerSecond,
+      long directoryBytesPerSecond,
+      long timeoutMs) {}
 
   void execute(Plan plan, Terms terms) {
     plan.check();
@@ -63,7 +68,10 @@ final class Moves {
             + " --reassignment-json-file option during rollback%n",
         Plan.json(current));
     limit(plan, terms, ongoing, current);
-    SortedMap<TopicPartition, ClientException> failures = admin.begin(plan.replicas());
+    SortedMap<TopicPartition, ClientException> failures =
+        terms.keepsReplicationFactor()
+            ? admin.beginKeepingReplicationFactor(plan.replicas())
+            : admin.begin(plan.replicas());
     if (!failures.isEmpty()) {
       throw new ClientException("Error reassigning partition(s):" + lines(failures));
     }

@@ -95,6 +95,11 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
       description = "Begin though others are being moved; also changes the throttle.")
   private boolean additional;
 
+  @Option(
+      names = "--disallow-replication-factor-change",
+      description = "With --execute: refuse a move that changes the number of replicas.")
+  private boolean keepsReplicationFactor;
+
   @Option(names = "--preserve-throttles", description = "Leave throttles as they are.")
   private boolean preservesThrottles;
 
@@ -123,6 +128,9 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
         controllers.isSet() && !list && !(cancel && preservesThrottles),
         "--bootstrap-controller is for --list, and for --cancel with --preserve-throttles; use"
             + " --bootstrap-server");
+    refuse(
+        keepsReplicationFactor && !execute,
+        "--disallow-replication-factor-change is for --execute");
     try (Cluster cluster = controllers.cluster(connection)) {
       Moves moves = new Moves(cluster, console.out());
       if (generate) {
@@ -143,7 +151,13 @@ public final class ReassignPartitionsCommand implements Callable<Integer> {
   private void act(Moves moves, Plan plan) {
     if (execute) {
       moves.execute(
-          plan, new Moves.Terms(additional, bytesPerSecond, directoryBytesPerSecond, timeoutMs));
+          plan,
+          new Moves.Terms(
+              additional,
+              keepsReplicationFactor,
+              bytesPerSecond,
+              directoryBytesPerSecond,
+              timeoutMs));
     } else if (verify) {
       moves.verify(plan, preservesThrottles);
     } else {

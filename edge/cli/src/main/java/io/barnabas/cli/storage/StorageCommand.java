@@ -3,6 +3,7 @@ package io.barnabas.cli.storage;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.UsageException;
+import io.barnabas.cli.quorum.FeatureLookups;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -22,7 +23,7 @@ public final class StorageCommand implements Callable<Integer> {
 
   /** The command with its subcommands. */
   public static CommandLine create(Console console) {
-    return new CommandLine(new StorageCommand())
+    return FeatureLookups.addTo(new CommandLine(new StorageCommand()), console)
         .addSubcommand(new FormatCommand(console))
         .addSubcommand(new GiveUpCommand(console))
         .addSubcommand(new InfoCommand(console))
@@ -36,6 +37,7 @@ public final class StorageCommand implements Callable<Integer> {
 
   @Override
   public Integer call() {
-    throw new UsageException("say what to do: format, give-up, info or random-uuid");
+    throw new UsageException(
+        "say what to do: format, give-up, info or random-uuid; or look up version-mapping or feature-dependencies");
   }
 }

@@ -55,6 +55,12 @@ final class TopicOptions {
       description = "A setting of the topic to create. May be repeated.")
   List<String> configs = new ArrayList<>();
 
+  @Option(
+      names = "--delete-config",
+      paramLabel = "NAME",
+      description = "Only warns, as in Kafka since 4.0. Use kafka-configs.sh.")
+  List<String> deletedConfigs = new ArrayList<>();
+
   @Option(names = "--if-exists", description = "Do nothing if there is no such topic.")
   boolean ifExists;
 

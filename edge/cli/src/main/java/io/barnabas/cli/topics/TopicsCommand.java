@@ -52,6 +52,9 @@ public final class TopicsCommand implements Callable<Integer> {
   @Override
   public Integer call() {
     Action action = actions.chosen();
+    if (!options.deletedConfigs.isEmpty()) {
+      console.err().println("--delete-config is no longer supported; use kafka-configs.sh.");
+    }
     options.check(action);
     describing.check(action);
     try (Cluster cluster = connection.cluster()) {

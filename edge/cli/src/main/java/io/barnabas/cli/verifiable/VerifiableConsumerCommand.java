@@ -1,5 +1,6 @@
 package io.barnabas.cli.verifiable;
 
+import static io.barnabas.cli.OptionChecks.refuse;
 import static io.barnabas.cli.verifiable.Events.event;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -102,6 +103,12 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
       description = "A properties file with settings for the consumer.")
   private @Nullable Path settingsFile;
 
+  @Option(
+      names = "--close-timeout",
+      paramLabel = "MS",
+      description = "How long to wait for the group at the end; 30000 if left out.")
+  private int closeTimeoutMs = 30_000;
+
   public VerifiableConsumerCommand(Console console) {
     this.events = new Events(console);
   }
@@ -113,6 +120,7 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
 
   @Override
   public Integer call() {
+    refuse(closeTimeoutMs < 0, "--close-timeout must be 0 or more");
     ClientProperties properties = properties();
     events.tell(event("startup_complete"));
     try (OrderlyEnd end = new OrderlyEnd();
@@ -124,6 +132,7 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
         while ((most < 0 || read < most) && !end.isAskedFor()) {
           read += read(consumer, most < 0 ? Long.MAX_VALUE : most - read);
         }
+        consumer.close(Duration.ofMillis(closeTimeoutMs));
       }
       events.tell(event("shutdown_complete"));
     }

@@ -88,18 +88,24 @@ public final class ReassignmentAdmin {
    */
   public SortedMap<TopicPartition, ClientException> begin(
       Map<TopicPartition, List<Integer>> replicas) {
-    return alter(replicas);
+    return alter(replicas, true);
+  }
+
+  /** As {@link #begin}, but the cluster refuses a move that changes the number of replicas. */
+  public SortedMap<TopicPartition, ClientException> beginKeepingReplicationFactor(
+      Map<TopicPartition, List<Integer>> replicas) {
+    return alter(replicas, false);
   }
 
   /** Has partitions go back to where they were; returns why some of them don't. */
   public SortedMap<TopicPartition, ClientException> cancel(Collection<TopicPartition> partitions) {
     Map<TopicPartition, @Nullable List<Integer>> wishes = new HashMap<>();
     partitions.forEach(partition -> wishes.put(partition, null));
-    return alter(wishes);
+    return alter(wishes, true);
   }
 
   private SortedMap<TopicPartition, ClientException> alter(
-      Map<TopicPartition, ? extends @Nullable List<Integer>> wishes) {
+      Map<TopicPartition, ? extends @Nullable List<Integer>> wishes, boolean mayResize) {
     List<ReassignableTopic> topics =
         ByTopic.values(
             new TreeMap<>(wishes),
@@ -110,6 +116,7 @@ public final class ReassignmentAdmin {
         cluster.askController(
             new AlterPartitionReassignmentsRequest()
                 .topics(topics)
+                .allowReplicationFactorChange(mayResize)
                 .timeoutMs(cluster.config().requestTimeoutMs()),
             AlterPartitionReassignmentsResponse.class);
     ServerErrorException.check(response.errorCode(), response.errorMessage());

@@ -1,0 +1,3 @@
+#!/bin/sh
+. "$(dirname "$(readlink -f "$0")")/launch"
+launch_apache org.apache.kafka.shell.MetadataShell "$@"

@@ -1,0 +1,46 @@
+package io.barnabas.cli;
+
+import io.barnabas.environment.Internal;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * A call that needs a class written against Kafka's interfaces. An installation hands the whole
+ * call to Apache Kafka's own program, so throw it before anything is read or printed.
+ */
+@Internal
+public final class NeedsKafkaException extends UsageException {
+  private final String mainClass;
+
+  /**
+   * @param program its main class, below {@code org.apache.kafka.tools}
+   */
+  public NeedsKafkaException(String message, String program) {
+    super(message);
+    this.mainClass = "org.apache.kafka.tools." + program;
+  }
+
+  /** Runs the program on this process's streams, and returns its exit code. */
+  int handOver(Path home, List<String> arguments) throws IOException {
+    List<String> command = new ArrayList<>();
+    command.addAll(
+        List.of(home.resolve("bin/kafka-run-class.sh").toString(), "-apache", mainClass));
+    command.addAll(arguments);
+    ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+    // bin/launch has put our native libraries first, and Kafka's jars need other versions.
+    builder
+        .environment()
+        .computeIfPresent("LD_LIBRARY_PATH", (_, path) -> path.replaceFirst("^[^:]*:?", ""));
+    Process program = builder.start();
+    Runtime.getRuntime()
+        .addShutdownHook(
+            new Thread(
+                () -> {
+                  program.destroy();
+                  var _ = program.onExit().join();
+                }));
+    return program.onExit().join().exitValue();
+  }
+}
