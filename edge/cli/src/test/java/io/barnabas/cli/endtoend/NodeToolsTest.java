@@ -48,8 +48,11 @@ class NodeToolsTest {
     Path second = start(2, freeAddress(), freeAddress(), "--no-initial-controllers");
     assertThat(endpointsOnce("-b BROKER", it -> it.contains("r2")))
         .matches(
-            "ID +HOST +PORT +RACK +STATE +ENDPOINT_TYPE *\n"
-                + "1 +127.0.0.1 +\\d+ +r1 +unfenced +broker *\n2 .* unfenced .*\n");
+            """
+            ID +HOST +PORT +RACK +STATE +ENDPOINT_TYPE *
+            1 +127.0.0.1 +\\d+ +r1 +unfenced +broker *
+            2 .* unfenced .*
+            """);
     aReplicaIsNotAdded();
     theControllerLeaves(second);
 
@@ -58,6 +61,12 @@ class NodeToolsTest {
     assertThat(
             out(KafkaClusterCommand::create, "list-endpoints -b BROKER --include-fenced-brokers"))
         .containsPattern("r2 +fenced");
+
+    running.add(BrokerProcess.start(ServerConfigFile.read(second)));
+    assertThat(endpointsOnce("-C CONTROLLER", it -> it.contains("\n2 "))).contains("\n1 ");
+    assertThat(out(KafkaClusterCommand::create, "unregister-controller -b BROKER --id 2"))
+        .isEqualTo("Controller 2 is no longer registered.\n");
+    assertThat(endpointsOnce("-C CONTROLLER", it -> !it.contains("\n2 "))).contains("\n1 ");
   }
 
   private void aReplicaIsNotAdded() throws IOException {
