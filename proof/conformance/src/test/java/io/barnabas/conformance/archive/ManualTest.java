@@ -43,12 +43,12 @@ class ManualTest {
 
       type(terminal, commands("docs/operations/production.md"));
 
-      type(terminal, withoutSystemd("## Backup"));
+      type(terminal, withoutSystemd("## Copy the files"));
       assertThat(terminal.home().resolve("metadata.json")).content().contains("greetings");
       terminal.output(
           "bin/kafka-topics.sh --create --topic trial --bootstrap-server localhost:9092");
 
-      type(terminal, withoutSystemd("## Restore"));
+      type(terminal, withoutSystemd("## Restore the files"));
       assertThat(terminal.home().resolve("data.old/trial-0")).isDirectory();
       assertThat(terminal.output("bin/kafka-topics.sh --list --bootstrap-server localhost:9092"))
           .contains("greetings")
@@ -58,7 +58,7 @@ class ManualTest {
   }
 
   private static List<String> withoutSystemd(String heading) throws IOException {
-    return PageCommands.under("docs/operations/recovery.md", heading).stream()
+    return PageCommands.under("docs/operations/backup.md", heading).stream()
         .filter(line -> !line.contains("sudo "))
         .toList();
   }

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A cluster comes back from lost disks and machines, by the commands of "Backup and recovery". */
+/** A cluster comes back from lost disks and machines, as "Recover from a failure" says. */
 @Tag("long")
 @Timeout(600)
 class RescueTest {

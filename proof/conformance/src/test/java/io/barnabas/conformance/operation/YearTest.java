@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the page "Cluster operations", while an official client writes. */
+/** Types the commands that run and scale a cluster over SSH, while an official client writes. */
 @Tag("long")
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
 class YearTest {
@@ -23,7 +23,9 @@ class YearTest {
 
   @BeforeEach
   void readThePage(@TempDir Path folder) throws IOException {
-    lines.addAll(PageCommands.under("docs/operations/cluster.md", "# Manage a cluster over SSH"));
+    lines.addAll(PageCommands.under("docs/operations/cluster.md", "## Set up a cluster over SSH"));
+    lines.addAll(PageCommands.under("docs/operations/scaling.md", "## Over SSH"));
+    lines.addAll(PageCommands.under("docs/operations/cluster.md", "## Routine tasks"));
     machines = new Machines(folder);
   }
 
