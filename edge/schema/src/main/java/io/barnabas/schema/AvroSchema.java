@@ -30,12 +30,22 @@ public final class AvroSchema implements ParsedSchema {
     return avro;
   }
 
-  /** Most parsers refuse a type that a reference has defined already. */
+  /** Most parsers refuse a type that is defined after its use, or again after a reference. */
   @Override
   public String source() {
     boolean redefines =
         !canonical.references().isEmpty() && AvroParser.definesMore(text, canonical.schema());
-    return SchemaJson.isStandard(text) && !redefines ? text : canonical.schema();
+    return SchemaJson.isStandard(text) && isSpeltAsSpecified() && !redefines
+        ? text
+        : canonical.schema();
+  }
+
+  private boolean isSpeltAsSpecified() {
+    try {
+      return AvroParser.standard(text).equals(text);
+    } catch (InvalidSchemaException _) {
+      return false;
+    }
   }
 
   @Override

@@ -38,6 +38,51 @@ class AvroSchemaTest {
     avro.assertStable(union);
   }
 
+  /** COLOR and PAIR stand for definitions; a pair has a color. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      quoteCharacter = '`',
+      textBlock =
+          """
+      COLOR                          | {'type':'Color'}                      | COLOR | 'Color'
+      COLOR                          | ['null',{'type':'n.Color','doc':'x'}] | COLOR | ['null','Color']
+      'int'                          | ['null',{'type':'R'}]                 | 'int' | ['null','R']
+      'Color'                        | COLOR                                 | COLOR | 'Color'
+      {'type':'map','values':{'type':'Color'}} | ['null',COLOR]              | {'type':'map','values':COLOR} | ['null','Color']
+      ['m.Pair','Color']             | [PAIR,COLOR]                          | [{'type':'record','name':'m.Pair','fields':[{'name':'c','type':{'type':'enum','name':'n.Color','symbols':['RED']}}]},'Color'] | ['m.Pair','Color']
+      """)
+  void confluentsSpellingsAreStoredAsTheSpecificationHasThem(
+      String first, String second, String standardFirst, String standardSecond) throws Exception {
+    ParsedSchema sent = avro.parse(withTwoFields(first, second));
+    ParsedSchema standard = avro.parse(withTwoFields(standardFirst, standardSecond));
+    assertThat(sent.canonical()).isEqualTo(standard.canonical());
+    assertThat(sent.source()).isEqualTo(standard.canonical().schema());
+    assertThat(standard.source()).as("as sent").contains("\"n.R\"");
+    avro.assertStable(sent);
+  }
+
+  private static String withTwoFields(String first, String second) {
+    return record("n.R", "{'name':'a','type':" + first + "},{'name':'b','type':" + second + "}")
+        .replace("PAIR", record("m.Pair", "{'name':'c','type':'n.Color'}"))
+        .replace("COLOR", "{'type':'enum','name':'Color','symbols':['RED']}");
+  }
+
+  @Test
+  void recordsMayUseEachOtherAndAReferenceMayBeWrapped() throws Exception {
+    avro.with("Id", "{'type':'fixed','name':'Id','size':2}");
+    String one = record("A", "{'name':'b','type':'B'},{'name':'id','type':{'type':'Id'}}");
+    String other = record("B", "{'name':'a','type':['null','A']}");
+    avro.assertStable(avro.parse("[" + one + "," + other + "]", "Id"));
+  }
+
+  @Test
+  void aDefaultThatLooksLikeATypeStays() throws Exception {
+    String text =
+        record("R", "{'name':'m','type':{'type':'map','values':'string'},'default':{'type':'R'}}");
+    assertThat(avro.parse(text).source()).isEqualTo(avro.text(text).schema());
+  }
+
   @Test
   void aChangeInAReferenceIsFound() throws Exception {
     String user = record("User", "{'name':'home','type':'Address'}");
@@ -69,6 +114,7 @@ class AvroSchemaTest {
       textBlock =
           """
       {'name':'home','type':'Address'}                  | field R.home uses the type "Address"
+      {'name':'home','type':{'type':'Address'}}         | field R.home uses the type "Address"
       {'name':'a-b','type':'int'}                       | a-b
       {'name':'a','type':'int'},{'name':'a','type':'int'} | Duplicate field a
       {'name':'a'}                                      | No field type

@@ -170,6 +170,16 @@ class JsonSchemaTest {
     json.assertInvalid(message, schema);
   }
 
+  @Test
+  void aFlawInADefinitionCountsOnlyIfThatIsUsed() throws Exception {
+    String definitions = "'definitions':{'a':{'$id':'#a','properties':{'f':{'type':'file'}}}}";
+    json.assertStable(json.parse("{" + definitions + "}"));
+    for (String target : List.of("#/definitions/a", "#a")) {
+      json.assertInvalid(
+          "/f/type must be", "{" + definitions + ",'items':{'$ref':'" + target + "'}}");
+    }
+  }
+
   /** In these, OPEN and CLOSED stand for the content model, and A for a property with a string. */
   @ParameterizedTest
   @CsvSource(

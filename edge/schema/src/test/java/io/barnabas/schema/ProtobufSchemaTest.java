@@ -195,11 +195,8 @@ class ProtobufSchemaTest {
       message M { reserved 1 to 3; int32 a = 2; }    | M.a has a reserved number
       message M { reserved 'a'; int32 a = 2; }       | M.a has a reserved name
       message M { map<float, int32> a = 1; }         | M.AEntry is a map's entry
-      message M { int32 a = 1 [default = 1]; }       | M.a has a default
       message M { int32 a = 1 [deprecated = 7]; }    | an option of M.a has an invalid value
       message M { optional group G = 1 {} }          | G is a group
-      enum E { A = 1; }                              | E must begin with the value 0
-      enum E { A = 0; B = 0; }                       | E.B repeats a number
       import 'other.proto'; message M { Other o = 1; }                        | "other.proto" is neither a standard file nor
       import '../protobuf/confluent/meta.proto'; message M { confluent.Meta m = 1; }     | is neither a standard file nor
       message M { int32 a = 1 }                      | line 1: expected ';'
@@ -208,6 +205,17 @@ class ProtobufSchemaTest {
       """)
   void whatIsInvalidIsNamed(String body, String message) {
     protobuf.assertInvalid(message, PROTO3 + body);
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "enum E { A = 1; }",
+        "enum E { A = 0; B = 0; }",
+        "message M { int32 a = 1 [default = 1]; }"
+      })
+  void whatConfluentTakesAndCanReadIsTakenThoughProtocRefusesIt(String body) throws Exception {
+    protobuf.assertStable(protobuf.parse(PROTO3 + body));
   }
 
   @ParameterizedTest
@@ -240,6 +248,12 @@ class ProtobufSchemaTest {
       int32 a = 1;                          | message N {}               | M.N: the reader lacks this message
       oneof o { int32 a = 1; int32 b = 2; } | int32 a = 1; int32 b = 2;  | MULTIPLE_FIELDS_MOVED_TO_ONEOF
       oneof o { int32 a = 1; }              | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
+      oneof o { int32 a = 1; } int32 b = 2; | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
+      oneof o { int32 a = 1; } oneof p { int32 b = 2; } | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
+      oneof renamed { int32 a = 1; }        | oneof o { int32 a = 1; int32 b = 2; } |
+      oneof renamed { string a = 1; }       | oneof o { int32 a = 1; }   | FIELD_SCALAR_KIND_CHANGED
+      repeated int32 a = 1;                 | int32 a = 1;               |
+      repeated int32 a = 1;                 | optional int32 a = 1;      | FIELD_NUMERIC_LABEL_CHANGED
       """)
   void fieldsEvolveByTheDocumentedRules(String reader, String writer, String reason)
       throws Exception {

@@ -109,7 +109,7 @@ class SchemaLimitsTest {
                       i -> record("R" + i, i == 0 ? "" : "{'name':'a','type':'R" + (i - 1) + "'}"))
                   + "]");
           avro.assertInvalid(
-              "neither defined before it",
+              "limit of 150 nested types",
               "["
                   + join(
                       3000,

@@ -3,6 +3,8 @@ package io.barnabas.console.schema;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.util.MinimalPrettyPrinter;
+import io.barnabas.schema.InvalidSchemaException;
+import io.barnabas.schema.avro.AvroParser;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,8 +30,8 @@ public final class AvroDecoder implements ValueDecoder {
    */
   public AvroDecoder(String schema) throws IOException {
     try {
-      this.schema = new Schema.Parser().parse(schema);
-    } catch (AvroRuntimeException e) {
+      this.schema = new Schema.Parser().parse(AvroParser.standard(schema));
+    } catch (AvroRuntimeException | InvalidSchemaException e) {
       throw new IOException("this is no Avro schema: " + e.getMessage(), e);
     }
   }

@@ -22,7 +22,6 @@ import org.apache.avro.util.Schemas;
  */
 public final class AvroParser {
   private static final int MAX_NAMES = 10_000;
-  private static final Set<String> NAMED = Set.of("record", "error", "enum", "fixed");
 
   /** {@code text} is the canonical one. */
   public record Parsed(Schema schema, String text, long heapBytes) {}
@@ -69,6 +68,12 @@ public final class AvroParser {
     }
   }
 
+  /** A text as the specification has it; the same text if it is so already. */
+  @Internal
+  public static String standard(String text) throws InvalidSchemaException {
+    return AvroSpelling.standard(text, SchemaJson.readWithDoubles(text), Set.of());
+  }
+
   private static int namesIn(String text) throws InvalidSchemaException {
     AvroParser counter = new AvroParser();
     counter.measure(SchemaJson.read(text));
@@ -76,9 +81,11 @@ public final class AvroParser {
   }
 
   private void read(String text) throws InvalidSchemaException {
-    measure(SchemaJson.read(text));
+    JsonNode tree = SchemaJson.readWithDoubles(text);
+    measure(tree);
+    String standard = AvroSpelling.standard(text, tree, parser.getTypes().keySet());
     try {
-      documents.add(parser.parseInternal(text));
+      documents.add(parser.parseInternal(standard));
     } catch (RuntimeException e) {
       throw invalid(e);
     }
@@ -88,7 +95,7 @@ public final class AvroParser {
   /** Each name and alias gets a copy of its namespace, so these are bounded beforehand. */
   private void measure(JsonNode node) throws InvalidSchemaException {
     heapBytes += 250;
-    if (NAMED.contains(node.path("type").asText())) {
+    if (AvroSpelling.NAMED.contains(node.path("type").asText())) {
       int length = node.path("namespace").asText().length() + node.path("name").asText().length();
       int count = 1 + node.path("aliases").size();
       names += count;
@@ -101,13 +108,13 @@ public final class AvroParser {
     }
   }
 
-  /** The specification has a name defined before its use. The recursion is that of the text. */
+  /** Finds names that nothing defines. The recursion is that of the text. */
   private void checkUses(Schema type, String user) throws InvalidSchemaException {
     if (SchemaResolver.isUnresolvedSchema(type)) {
       String name = SchemaResolver.getUnresolvedSchemaName(type);
       if (!defined.contains(name)) {
         throw new InvalidSchemaException(
-            "%s uses the type \"%s\", which is neither defined before it nor in a reference"
+            "%s uses the type \"%s\", which neither this schema nor a reference defines"
                 .formatted(user, name));
       }
       recursive = true;

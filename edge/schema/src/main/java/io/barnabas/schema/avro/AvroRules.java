@@ -11,7 +11,7 @@ import org.apache.avro.Schema;
 
 /** Checks the depth, the names and the defaults of a parsed schema. */
 final class AvroRules {
-  private static final int MAX_DEPTH = 150;
+  static final int MAX_DEPTH = 150;
 
   private final IdentityHashMap<Schema, Integer> heights = new IdentityHashMap<>();
   private final List<Schema> types = new ArrayList<>();

@@ -6,20 +6,24 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import java.io.IOException;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.util.internal.Accessor;
 
 /**
  * Writes a value that is in Avro's JSON encoding. Unlike Avro's own reader it names the field that
- * is wrong, refuses unknown fields, fills in defaults, and takes a union's value without its
- * branch.
+ * is wrong, fills in defaults, and takes a union's value without its branch.
  *
  * @param isDefault whether the value is a default in the schema, where no union names its branch
+ * @param skipsFurtherFields of a record that has all of its own; otherwise one may be misspelt
  */
-record AvroWriter(BinaryEncoder out, EncodingBudget budget, boolean isDefault) {
+record AvroWriter(
+    BinaryEncoder out, EncodingBudget budget, boolean isDefault, boolean skipsFurtherFields) {
   void write(Schema schema, JsonNode value, int depth) throws IOException, EncodingException {
     budget.countValue(depth);
     switch (schema.getType()) {
@@ -92,18 +96,38 @@ record AvroWriter(BinaryEncoder out, EncodingBudget budget, boolean isDefault) {
   private void writeRecord(Schema schema, JsonNode value, int depth)
       throws IOException, EncodingException {
     require(value.isObject(), "an object", value);
-    for (Map.Entry<String, JsonNode> entry : value.properties()) {
-      if (!isDefault && schema.getField(entry.getKey()) == null) {
-        throw new EncodingException("not a field of " + schema.getFullName()).in(entry.getKey());
+    List<String> keys = new ArrayList<>();
+    for (Schema.Field field : schema.getFields()) {
+      keys.add(keyOf(schema, field, value));
+    }
+    long given = keys.stream().filter(value::has).count();
+    if (!isDefault && given < value.size() && !(skipsFurtherFields && given == keys.size())) {
+      Set<String> known = new HashSet<>(keys);
+      for (Map.Entry<String, JsonNode> entry : value.properties()) {
+        if (!known.contains(entry.getKey())) {
+          throw new EncodingException("not a field of " + schema.getFullName()).in(entry.getKey());
+        }
       }
     }
     for (Schema.Field field : schema.getFields()) {
       try {
-        writeField(field, value.path(field.name()), depth);
+        writeField(field, value.path(keys.get(field.pos())), depth);
       } catch (EncodingException e) {
         throw e.in(field.name());
       }
     }
+  }
+
+  /** An alias counts unless another field has that name. */
+  private String keyOf(Schema record, Schema.Field field, JsonNode value) throws EncodingException {
+    if (isDefault || value.has(field.name())) {
+      return field.name();
+    }
+    budget.countSearch(field.aliases().size());
+    return field.aliases().stream()
+        .filter(alias -> value.has(alias) && record.getField(alias) == null)
+        .findFirst()
+        .orElse(field.name());
   }
 
   private void writeField(Schema.Field field, JsonNode value, int depth)
@@ -112,7 +136,8 @@ record AvroWriter(BinaryEncoder out, EncodingBudget budget, boolean isDefault) {
       write(field.schema(), value, depth);
     } else if (field.hasDefaultValue()) {
       // The public accessor expands nested defaults without any bound.
-      new AvroWriter(out, budget, true).write(field.schema(), Accessor.defaultValue(field), depth);
+      new AvroWriter(out, budget, true, true)
+          .write(field.schema(), Accessor.defaultValue(field), depth);
     } else {
       throw new EncodingException("missing, and the schema has no default");
     }

@@ -5,6 +5,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import io.barnabas.environment.Internal;
 import io.barnabas.schema.AvroSchema;
 import io.barnabas.schema.JsonSchema;
 import io.barnabas.schema.ParsedSchema;
@@ -28,10 +29,18 @@ public final class PayloadEncoder {
   private static final int FIRST_MESSAGE = 0;
 
   private final ParsedSchema schema;
+  private final boolean skipsFurtherFields;
   private final Map<String, Descriptor> messages = new HashMap<>();
 
   public PayloadEncoder(ParsedSchema schema) {
+    this(schema, false);
+  }
+
+  /** With {@code skipsFurtherFields}, an Avro record may have more fields than its schema. */
+  @Internal
+  public PayloadEncoder(ParsedSchema schema, boolean skipsFurtherFields) {
     this.schema = schema;
+    this.skipsFurtherFields = skipsFurtherFields;
     if (schema instanceof ProtobufSchema protobuf) {
       collectMessages(protobuf.descriptor());
     }
@@ -59,7 +68,11 @@ public final class PayloadEncoder {
     try {
       switch (schema) {
         case AvroSchema avro ->
-            new AvroWriter(EncoderFactory.get().directBinaryEncoder(out, null), budget, false)
+            new AvroWriter(
+                    EncoderFactory.get().directBinaryEncoder(out, null),
+                    budget,
+                    false,
+                    skipsFurtherFields)
                 .write(avro.avro(), value, 0);
         case ProtobufSchema protobuf -> {
           out.write(FIRST_MESSAGE);

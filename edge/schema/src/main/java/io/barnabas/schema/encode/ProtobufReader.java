@@ -23,13 +23,13 @@ import java.util.Set;
 import java.util.regex.Pattern;
 
 /**
- * Reads a message from Protobuf's JSON mapping.
+ * Reads a message from Protobuf's JSON mapping. As in protobuf-java, a scalar may be quoted or not.
  *
  * @param types by their full names, for the contents of an {@code Any}
  */
 record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
   private static final Pattern NUMBER =
-      Pattern.compile("-?\\d{1,400}(\\.\\d{1,400})?([eE][+-]?\\d{1,4})?");
+      Pattern.compile("[+-]?(\\d{1,400}(\\.\\d{0,400})?|\\.\\d{1,400})([eE][+-]?\\d{1,4})?");
 
   Message read(Descriptor type, JsonNode value, int depth) throws EncodingException {
     budget.countValue(depth);
@@ -130,12 +130,7 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
     FieldDescriptor keys = field.getMessageType().findFieldByNumber(1);
     FieldDescriptor values = field.getMessageType().findFieldByNumber(2);
     for (Map.Entry<String, JsonNode> entry : value.properties()) {
-      boolean isTruth =
-          keys.getType() == FieldDescriptor.Type.BOOL && entry.getKey().matches("true|false");
-      JsonNode key =
-          isTruth
-              ? BooleanNode.valueOf(entry.getKey().equals("true"))
-              : TextNode.valueOf(entry.getKey());
+      JsonNode key = TextNode.valueOf(entry.getKey());
       try {
         message.addRepeatedField(
             field,
@@ -158,14 +153,17 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
       case UINT64, FIXED64 -> (Object) Scalars.unsigned(unquoted(value), Long.SIZE);
       case FLOAT -> (Object) Scalars.asFloat(unquoted(value));
       case DOUBLE -> (Object) Scalars.asDouble(unquoted(value));
-      case BOOL -> (Object) Scalars.truth(value);
-      case STRING -> Scalars.text(value);
+      case BOOL -> (Object) Scalars.truth(unquoted(value));
+      case STRING -> value.isNumber() || value.isBoolean() ? value.asText() : Scalars.text(value);
       case BYTES -> bytes(value);
       case ENUM -> constant(field.getEnumType(), value);
     };
   }
 
   private static JsonNode unquoted(JsonNode value) {
+    if (value.isTextual() && Set.of("true", "false").contains(value.textValue())) {
+      return BooleanNode.valueOf(value.asBoolean());
+    }
     return value.isTextual() && NUMBER.matcher(value.textValue()).matches()
         ? new DecimalNode(new BigDecimal(value.textValue()))
         : value;
@@ -183,8 +181,8 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
   private static EnumValueDescriptor constant(EnumDescriptor type, JsonNode value)
       throws EncodingException {
     EnumValueDescriptor constant;
-    if (value.isNumber()) {
-      int number = (int) Scalars.signed(value, Integer.SIZE);
+    if (unquoted(value).isNumber()) {
+      int number = (int) Scalars.signed(unquoted(value), Integer.SIZE);
       constant =
           type.isClosed()
               ? type.findValueByNumber(number)

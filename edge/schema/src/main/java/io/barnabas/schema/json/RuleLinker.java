@@ -69,6 +69,10 @@ public final class RuleLinker {
     long heapBytes = 0;
     for (int i = 0; i < reached.size(); i++) {
       Rule rule = reached.get(i);
+      InvalidSchemaException flaw = reader.flaws.get(rule);
+      if (flaw != null) {
+        throw flaw;
+      }
       for (RuleReader.Reference reference : reader.references.getOrDefault(rule, List.of())) {
         rule.append("$ref", target(rule, reference));
       }

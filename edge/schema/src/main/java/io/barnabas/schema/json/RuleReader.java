@@ -22,6 +22,10 @@ final class RuleReader {
 
   final List<Resource> resources = new ArrayList<>();
   final Map<Rule, List<Reference>> references = new HashMap<>();
+
+  /** They count only in rules that are used, which a definition need not be. */
+  final Map<Rule, InvalidSchemaException> flaws = new HashMap<>();
+
   private final IdentityHashMap<JsonNode, Rule> rules = new IdentityHashMap<>();
   private final Map<String, Regex> patterns = new HashMap<>();
   private final boolean strict;
@@ -160,7 +164,13 @@ final class RuleReader {
           "definitions",
           "$defs" ->
           members(rule, keyword, value, scope);
-      default -> Assertions.read(rule, node, keyword);
+      default -> {
+        try {
+          Assertions.read(rule, node, keyword);
+        } catch (InvalidSchemaException e) {
+          flaws.putIfAbsent(rule, e);
+        }
+      }
     }
   }
 

@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The rules of the language that protobuf-java leaves to protoc. */
+/** Of the rules that protobuf-java leaves to protoc, those that protect data. */
 final class ProtoRules {
   private static final Set<FieldDescriptor.JavaType> MAP_KEYS =
       EnumSet.of(
@@ -38,7 +38,6 @@ final class ProtoRules {
 
   /** Unless {@code strict}, only what reading data depends on is checked. */
   static void check(FileDescriptor file, boolean strict) throws InvalidSchemaException {
-    boolean proto3 = file.toProto().getSyntax().equals("proto3");
     List<EnumDescriptor> enums = new ArrayList<>(file.getEnumTypes());
     for (Descriptor message : messages(file)) {
       enums.addAll(message.getEnumTypes());
@@ -50,17 +49,16 @@ final class ProtoRules {
       }
     }
     for (FieldDescriptor field : fields(file)) {
-      checkField(field, strict && proto3);
+      checkField(field);
     }
     if (strict) {
       for (EnumDescriptor type : enums) {
-        checkEnum(type, proto3);
+        checkEnum(type);
       }
     }
   }
 
-  private static void checkField(FieldDescriptor field, boolean proto3)
-      throws InvalidSchemaException {
+  private static void checkField(FieldDescriptor field) throws InvalidSchemaException {
     if (field.getType() == FieldDescriptor.Type.GROUP) {
       throw group(field.getFullName());
     }
@@ -73,7 +71,6 @@ final class ProtoRules {
         field.getContainingOneof() != null && (field.isRepeated() || field.isRequired()),
         name,
         "is in a oneof, so it cannot be repeated or required");
-    refuse(proto3 && field.hasDefaultValue(), name, "has a default, which proto3 does not allow");
   }
 
   private static void checkEntry(Descriptor entry) throws InvalidSchemaException {
@@ -112,19 +109,11 @@ final class ProtoRules {
     }
   }
 
-  private static void checkEnum(EnumDescriptor type, boolean proto3) throws InvalidSchemaException {
-    refuse(
-        proto3 && type.getValues().getFirst().getNumber() != 0,
-        type.getFullName(),
-        "must begin with the value 0 in proto3");
-    boolean aliases = type.toProto().getOptions().getAllowAlias();
+  private static void checkEnum(EnumDescriptor type) throws InvalidSchemaException {
     Set<String> names = new HashSet<>(type.toProto().getReservedNameList());
     NavigableMap<Integer, EnumValueDescriptor> numbers = new TreeMap<>();
     for (EnumValueDescriptor value : type.getValues()) {
-      refuse(
-          numbers.put(value.getNumber(), value) != null && !aliases,
-          value.getFullName(),
-          "repeats a number without allow_alias");
+      numbers.put(value.getNumber(), value);
       refuse(names.contains(value.getName()), value.getFullName(), "has a reserved name");
     }
     for (var range : type.toProto().getReservedRangeList()) {

@@ -18,11 +18,12 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Protobuf's rules for updating a message, and those that Confluent's registry adds: the package
- * and the names of messages stay, a oneof keeps its fields, no required field goes, and no required
- * number becomes optional.
+ * and the names of messages stay, a oneof of one name keeps its fields, no required field goes, and
+ * no required number becomes optional.
  */
 public final class ProtobufComparison {
   private record Pair(Descriptor reader, Descriptor writer) {}
@@ -110,10 +111,15 @@ public final class ProtobufComparison {
       OneofDescriptor oneof = field.getRealContainingOneof();
       if (oneof != null
           && oneofs.contains(oneof.getName())
-          && reader.findFieldByNumber(field.getNumber()) == null) {
+          && !isIn(oneof.getName(), reader.findFieldByNumber(field.getNumber()))) {
         refuse(field, "the reader's oneof " + oneof.getName() + " lacks it (ONEOF_FIELD_REMOVED)");
       }
     }
+  }
+
+  private static boolean isIn(String oneof, @Nullable FieldDescriptor field) {
+    OneofDescriptor own = field == null ? null : field.getRealContainingOneof();
+    return own != null && own.getName().equals(oneof);
   }
 
   /** A reader keeps only the last field of a oneof, so the writer must never set two. */
@@ -152,6 +158,7 @@ public final class ProtobufComparison {
         mismatch(reader, writer, "FIELD_NAMED_TYPE_CHANGED");
       }
     } else if (reader.isRepeated() != writer.isRepeated()
+        && (writer.isRepeated() || writer.hasPresence())
         && encoding(reader.getType()) != FieldDescriptor.Type.BYTES) {
       refuse(
           reader,

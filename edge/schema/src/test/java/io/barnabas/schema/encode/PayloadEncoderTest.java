@@ -2,6 +2,7 @@ package io.barnabas.schema.encode;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import com.fasterxml.jackson.databind.DeserializationFeature;
@@ -116,6 +117,30 @@ class PayloadEncoderTest {
             "{'i':1,'e':'\\ud83c'}", ".e: the string has an unpaired surrogate",
             "{'i':1,'a':[null,{'i':1,'f':'a'}]}", ".a[1].f: expected 2 bytes")
         .forEach((value, message) -> assertThat(refusal(schema, value)).startsWith(message));
+  }
+
+  @Test
+  void aFurtherAvroFieldIsSkippedOnRequestUnlessItMayBeAMisspeltOne() throws Exception {
+    ParsedSchema schema =
+        parse(
+            SchemaType.AVRO,
+            "{'type':'record','name':'R','fields':[{'name':'a','type':'int','default':0,'aliases':['old']}]}");
+    PayloadEncoder skipping = new PayloadEncoder(schema, true);
+    EncodingBudget budget = new EncodingBudget(1000);
+    assertThat(skipping.encode(JSON.readTree("{\"z\":{},\"a\":7}"), budget))
+        .isEqualTo(encode(schema, "{'a':7}"))
+        .isEqualTo(encode(schema, "{'old':7}"));
+    assertThatThrownBy(() -> skipping.encode(JSON.readTree("{\"A\":7}"), budget))
+        .hasMessage("not a field of R");
+    assertThat(refusal(schema, "{'a':7,'z':1}")).startsWith(".z: not a field");
+  }
+
+  @Test
+  void aProtobufScalarMayBeQuotedOrNot() throws Exception {
+    ParsedSchema schema = parse(SchemaType.PROTOBUF, PROTOBUF);
+    assertThat(encode(schema, "{'smallOne':'+1','e':'1','f':'.5','m':{'1':true,'2':5},'y':'true'}"))
+        .isEqualTo(
+            encode(schema, "{'smallOne':1,'e':'B','f':0.5,'m':{'1':'true','2':'5'},'y':true}"));
   }
 
   @Test
