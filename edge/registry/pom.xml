@@ -19,6 +19,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>
 </project>

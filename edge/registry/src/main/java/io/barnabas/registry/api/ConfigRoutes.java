@@ -36,9 +36,7 @@ record ConfigRoutes(Registry registry) {
   Response put(Request request) {
     String subject = SubjectRights.scopeToAlter(request);
     ObjectNode fields = StoredJson.object();
-    Parameters.body(request).properties().stream()
-        .filter(field -> !field.getValue().isNull() || field.getKey().equals(Settings.ALIAS))
-        .forEach(field -> take(field.getKey(), field.getValue(), fields));
+    Parameters.body(request).forEachEntry((name, value) -> take(name, value, fields));
     if (fields.isEmpty()) {
       throw invalidLevel();
     }
@@ -49,10 +47,12 @@ record ConfigRoutes(Registry registry) {
         request,
         "alter the config of " + SubjectRights.describe(subject),
         () -> registry.settings().updateConfig(subject, fields));
-    if (fields.has(Settings.LEVEL)) {
-      fields.set("compatibility", fields.remove(Settings.LEVEL));
+    ObjectNode own =
+        registry.log().known().flatMap(it -> Settings.ownConfig(it, subject)).orElse(fields);
+    if (own.has(Settings.LEVEL)) {
+      own.set("compatibility", own.remove(Settings.LEVEL));
     }
-    return Response.json(fields);
+    return Response.json(own);
   }
 
   /**
@@ -69,17 +69,20 @@ record ConfigRoutes(Registry registry) {
         Parameters.relative(subject, alias, RegistryError.INVALID_SUBJECT));
   }
 
+  /** A null clears its field. */
   private static void take(String name, JsonNode value, ObjectNode fields) {
     switch (name) {
       case "compatibility", Settings.LEVEL ->
           fields.put(
               Settings.LEVEL,
-              Settings.named(CompatibilityLevel.values(), value.asText())
-                  .orElseThrow(ConfigRoutes::invalidLevel)
-                  .name());
+              value.isNull()
+                  ? null
+                  : Settings.named(CompatibilityLevel.values(), value.asText())
+                      .orElseThrow(ConfigRoutes::invalidLevel)
+                      .name());
       case "normalize" -> {
-        require(value.isBoolean(), "normalize must be true or false");
-        fields.set(name, value);
+        require(value.asText("false").matches("true|false"), "normalize must be true or false");
+        fields.put(name, value.isNull() ? null : Boolean.valueOf(value.asBoolean()));
       }
       case Settings.ALIAS -> {
         require(value.isTextual() || value.isNull(), "alias must be a string");
@@ -87,15 +90,25 @@ record ConfigRoutes(Registry registry) {
       }
       case "compatibilityGroup" -> {
         require(
-            value.isTextual() && value.textValue().length() <= MAX_GROUP_CHARS,
+            value.isNull() || (value.isTextual() && value.textValue().length() <= MAX_GROUP_CHARS),
             "compatibilityGroup must be a string of at most " + MAX_GROUP_CHARS + " characters");
         fields.set(name, value);
       }
-      default ->
-          require(
-              !Registrations.isSet(value),
-              "The config field '%.100s' is not supported".formatted(name));
+      case "validateFields", "validateRules", "validateNewSchemas" -> {
+        requireUnset(name, value);
+        fields.put(name, value.isNull() ? null : Boolean.FALSE);
+      }
+      case "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet" -> {
+        requireUnset(name, value);
+        fields.putNull(name);
+      }
+      default -> requireUnset(name, value);
     }
+  }
+
+  private static void requireUnset(String name, JsonNode value) {
+    require(
+        !Registrations.isSet(value), "The config field '%.100s' is not supported".formatted(name));
   }
 
   private static void require(boolean holds, String otherwise) {

@@ -1,5 +1,6 @@
 package io.barnabas.registry.api;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.http.Response;
@@ -10,6 +11,7 @@ import io.barnabas.registry.store.Settings;
 import io.barnabas.registry.store.SubjectNames;
 import java.util.Arrays;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The routes under {@code /mode}. */
 record ModeRoutes(Registry registry) {
@@ -28,8 +30,15 @@ record ModeRoutes(Registry registry) {
 
   Response put(Request request) {
     String subject = SubjectRights.scopeToAlter(request);
+    JsonNode name = Parameters.body(request).path("mode");
+    if (name.isNull()) {
+      if (hasOwn(subject)) {
+        delete(request, subject, false);
+      }
+      return Response.json(Map.of());
+    }
     Mode mode =
-        Settings.named(Mode.values(), Parameters.body(request).path("mode").asText())
+        Settings.named(Mode.values(), name.asText())
             .orElseThrow(
                 () ->
                     RegistryError.INVALID_MODE.because(
@@ -45,15 +54,24 @@ record ModeRoutes(Registry registry) {
   Response delete(Request request) {
     String subject = SubjectRights.scopeToAlter(request);
     boolean isRecursive = request.flag("recursive") && SubjectNames.isContext(subject);
-    return respond(
-        Audited.write(
-            request,
-            (isRecursive ? "delete all modes in " : "delete the mode of ")
-                + SubjectRights.describe(subject),
-            () ->
-                isRecursive
-                    ? registry.settings().deleteModesIn(subject)
-                    : registry.settings().deleteMode(subject)));
+    boolean isNone = isRecursive && subject != null && !hasOwn(subject);
+    Mode deleted = delete(request, subject, isRecursive);
+    return isNone ? Response.json(Map.of()) : respond(deleted);
+  }
+
+  private boolean hasOwn(@Nullable String subject) {
+    return Settings.ownMode(registry.log().current(), subject).isPresent();
+  }
+
+  private Mode delete(Request request, @Nullable String subject, boolean isRecursive) {
+    return Audited.write(
+        request,
+        (isRecursive ? "delete all modes in " : "delete the mode of ")
+            + SubjectRights.describe(subject),
+        () ->
+            isRecursive
+                ? registry.settings().deleteModesIn(subject)
+                : registry.settings().deleteMode(subject));
   }
 
   private static Response respond(Mode mode) {

@@ -7,6 +7,7 @@ import io.barnabas.registry.http.Routes;
 import io.barnabas.registry.http.Routes.Handler;
 import io.barnabas.registry.store.RegistryException;
 import io.barnabas.schema.SchemaType;
+import java.util.List;
 import java.util.Map;
 
 /** The table of the registry's routes. */
@@ -27,6 +28,7 @@ public final class RegistryApi {
             .get("/", _ -> Response.json(Map.of()))
             .get("/v1/metadata/id", handle(_ -> server.id()))
             .get("/v1/metadata/version", _ -> server.version())
+            .get("/v1/metadata/deployment", _ -> Response.json(Map.of("attributes", List.of())))
             .delete(CONTEXT, handle(contexts::delete));
     Routes table =
         new Routes()

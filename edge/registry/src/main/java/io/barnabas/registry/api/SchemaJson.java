@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.http.Response;
+import io.barnabas.registry.store.SchemaContent;
 import io.barnabas.registry.store.StoredJson;
 import io.barnabas.registry.store.StoredVersion;
 
@@ -22,12 +23,24 @@ record SchemaJson(Registry registry, Request request) {
             .put("subject", stored.subject())
             .put("version", stored.version())
             .put("id", stored.id());
-    return stored.isDeleted() ? put(json, stored).put("deleted", true) : put(json, stored);
+    return dated(put(json, stored), stored);
+  }
+
+  /** Adds when a version was written, and whether it is deleted. */
+  ObjectNode dated(ObjectNode json, StoredVersion stored) {
+    long timestampMs = registry.log().known().map(state -> state.timestampMs(stored)).orElse(-1L);
+    return (timestampMs < 0 ? json : json.put("ts", timestampMs))
+        .put("deleted", stored.isDeleted());
   }
 
   private ObjectNode put(ObjectNode json, StoredVersion stored) {
     json.put("guid", stored.guid().toString());
-    return StoredJson.put(json, stored.content()).put("schema", text(stored));
+    SchemaContent content = stored.content();
+    if (request.parameter("referenceFormat").filter("qualified"::equalsIgnoreCase).isPresent()) {
+      content = new SchemaContent(stored.qualifiedText(), content.metadata(), content.ruleSet());
+    }
+    json.put("schemaType", content.text().type().name());
+    return StoredJson.put(json, content).put("schema", text(stored));
   }
 
   Response plain(StoredVersion stored) {

@@ -86,10 +86,9 @@ record SchemaReads(Registry registry) {
                 Comparator.comparing((StoredVersion it) -> it.subject().equals(subject))
                     .thenComparing(StoredVersion::isLive))
             .orElseThrow();
-    ObjectNode json = new SchemaJson(registry, request).content(last);
-    json.put("subject", use.subject()).put("version", use.version());
-    long timestampMs = registry.log().known().map(state -> state.timestampMs(use)).orElse(-1L);
-    return timestampMs < 0 ? json : json.put("ts", timestampMs);
+    SchemaJson json = new SchemaJson(registry, request);
+    return json.dated(
+        json.content(last).put("subject", use.subject()).put("version", use.version()), use);
   }
 
   Response text(Request request) {

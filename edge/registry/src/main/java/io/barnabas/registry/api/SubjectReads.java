@@ -7,6 +7,7 @@ import io.barnabas.registry.Registry;
 import io.barnabas.registry.http.Request;
 import io.barnabas.registry.http.Response;
 import io.barnabas.registry.store.RegistryError;
+import io.barnabas.registry.store.RegistryException;
 import io.barnabas.registry.store.RegistryState;
 import io.barnabas.registry.store.StoredJson;
 import io.barnabas.registry.store.StoredVersion;
@@ -129,18 +130,26 @@ record SubjectReads(Registry registry) {
   }
 
   Response compatibility(Request request) {
-    Target target = target(request);
-    Submission submission = Parameters.submission(request, target.subject()).withoutNumbers();
-    List<String> violations =
-        request.names().containsKey("version")
-            ? registry
-                .registrations()
-                .violations(target.subject(), Parameters.version(request), submission)
-            : registry.registrations().violations(target.subject(), submission);
+    List<String> violations = violations(request, target(request).subject());
     ObjectNode result = StoredJson.object().put("is_compatible", violations.isEmpty());
     if (request.flag("verbose")) {
       violations.forEach(result.putArray("messages")::add);
     }
     return Response.json(result);
+  }
+
+  /** As in Confluent's registry, {@code verbose} makes an invalid schema one more reason. */
+  private List<String> violations(Request request, String subject) {
+    try {
+      Submission submission = Parameters.submission(request, subject).withoutNumbers();
+      return request.names().containsKey("version")
+          ? registry.registrations().violations(subject, Parameters.version(request), submission)
+          : registry.registrations().violations(subject, submission);
+    } catch (RegistryException e) {
+      if (e.error() != RegistryError.INVALID_SCHEMA || !request.flag("verbose")) {
+        throw e;
+      }
+      return List.of(String.valueOf(e.getMessage()));
+    }
   }
 }

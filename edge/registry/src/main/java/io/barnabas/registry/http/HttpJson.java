@@ -1,19 +1,18 @@
 package io.barnabas.registry.http;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.StreamReadConstraints;
-import com.fasterxml.jackson.core.StreamReadFeature;
 import com.fasterxml.jackson.core.exc.StreamConstraintsException;
+import com.fasterxml.jackson.core.json.DupDetector;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.cfg.JsonNodeFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.text.Encoding;
 import io.barnabas.http.JsonCodec;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -22,12 +21,16 @@ import java.io.InputStreamReader;
 import java.io.PushbackInputStream;
 import java.io.Reader;
 import java.nio.charset.CharacterCodingException;
-import java.util.Arrays;
+import java.util.ArrayDeque;
+import java.util.Deque;
 
-/** Reads JSON within limits and without rounding numbers, and writes it. */
+/**
+ * Reads JSON within limits and without rounding numbers, and writes it. Of equal keys the last
+ * counts.
+ */
 public final class HttpJson {
   private static final int MAX_DEPTH = 100;
-  private static final byte[] MARK = "\ufeff".getBytes(UTF_8);
+  private static final int HEAD_BYTES = 4;
 
   private static final JsonFactory STREAMS = factory(-1);
 
@@ -49,7 +52,6 @@ public final class HttpJson {
                 .maxNestingDepth(MAX_DEPTH)
                 .maxTokenCount(maxTokens)
                 .build())
-        .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
         // The table of names would outlive the request.
         .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
         .build();
@@ -94,14 +96,36 @@ public final class HttpJson {
     }
   }
 
-  /** Copies the value that begins at the parser's token, and ends at its last. */
+  /**
+   * Copies a value with all its keys.
+   *
+   * @deprecated use {@link #copyFindingRepeats}
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public void copy(JsonParser from, JsonGenerator to) throws IOException {
-    int depth = 0;
+    copyFindingRepeats(from, to);
+  }
+
+  /**
+   * Copies the value that begins at the parser's token, and ends at its last.
+   *
+   * @return whether an object in it has a key twice
+   */
+  @Internal
+  public boolean copyFindingRepeats(JsonParser from, JsonGenerator to) throws IOException {
+    Deque<DupDetector> open = new ArrayDeque<>(4);
+    boolean repeats = false;
     for (int tokens = 1; tokens <= maxTokens; tokens++) {
       to.copyCurrentEventExact(from);
-      depth += from.currentToken().isStructStart() ? 1 : from.currentToken().isStructEnd() ? -1 : 0;
-      if (depth == 0) {
-        return;
+      switch (from.currentToken()) {
+        case START_OBJECT, START_ARRAY -> open.push(DupDetector.rootDetector(from));
+        case END_OBJECT, END_ARRAY -> open.pop();
+        case FIELD_NAME -> repeats |= open.element().isDup(from.currentName());
+        default -> {}
+      }
+      if (open.isEmpty()) {
+        return repeats;
       }
       from.nextToken();
     }
@@ -110,7 +134,7 @@ public final class HttpJson {
 
   private static HttpError errorOf(Exception failure) {
     return switch (failure) {
-      case CharacterCodingException _ -> new HttpError(400, "Invalid JSON: not UTF-8");
+      case CharacterCodingException _ -> new HttpError(400, "Invalid JSON: not UTF-8 or UTF-16");
       case StreamConstraintsException e ->
           new HttpError(
               413, "JSON too large: " + e.getOriginalMessage().replaceAll(", from `[^`]*`", ""));
@@ -120,14 +144,13 @@ public final class HttpJson {
     };
   }
 
-  /** Given bytes, Jackson would guess their encoding, and replace what is malformed. */
+  /** Given bytes, Jackson would replace what is malformed. */
   private static Reader strictly(InputStream bytes) throws IOException {
-    PushbackInputStream in = new PushbackInputStream(bytes, MARK.length);
-    byte[] start = in.readNBytes(MARK.length);
-    if (!Arrays.equals(start, MARK)) {
-      in.unread(start);
-    }
-    return new InputStreamReader(in, UTF_8.newDecoder());
+    PushbackInputStream in = new PushbackInputStream(bytes, HEAD_BYTES);
+    byte[] head = in.readNBytes(HEAD_BYTES);
+    Encoding encoding = Encoding.detect(head);
+    in.unread(head, encoding.markBytes(), head.length - encoding.markBytes());
+    return new InputStreamReader(in, encoding.charset().newDecoder());
   }
 
   /** A tree, map, list, record or scalar as JSON on one line. */

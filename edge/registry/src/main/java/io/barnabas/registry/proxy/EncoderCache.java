@@ -40,7 +40,8 @@ final class EncoderCache {
 
   private PayloadEncoder parse(SchemaText text) throws IOException, InvalidSchemaException {
     ParsedSchema schema = catalog.parse(text);
-    PayloadEncoder encoder = new PayloadEncoder(schema);
+    // Confluent's proxy skips further fields.
+    PayloadEncoder encoder = new PayloadEncoder(schema, true);
     entries.put(text, new Entry(encoder, schema.heapBytes() + 2L * text.schema().length()));
     return encoder;
   }

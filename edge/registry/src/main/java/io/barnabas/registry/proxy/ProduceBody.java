@@ -97,6 +97,9 @@ final class ProduceBody {
     if (parser.currentToken() != JsonToken.START_ARRAY) {
       throw noRecords();
     }
+    if (!values.isEmpty()) {
+      throw new HttpError(422, "records is given twice");
+    }
     while (parser.nextToken() != JsonToken.END_ARRAY) {
       if (values.size() >= MAX_TINY_RECORDS && textBytes < (long) TINY_BYTES * values.size()) {
         throw new HttpError(
@@ -139,10 +142,10 @@ final class ProduceBody {
 
   private byte[] copy() throws IOException {
     text.reset();
-    json.copy(parser, copier);
+    boolean repeatsAKey = json.copyFindingRepeats(parser, copier);
     copier.flush();
     textBytes += text.size();
-    return text.toByteArray();
+    return repeatsAKey ? HttpJson.bytes(json.read(text.toByteArray())) : text.toByteArray();
   }
 
   /** Clients made from templates send an empty text for what they do not have. */

@@ -204,9 +204,14 @@ public final class Registrations {
         submission.version() != 0
             ? submission.version()
             : after(state.highestVersion(subject), "versions");
-    if (state.version(subject, version).isPresent()) {
+    // A soft-deleted version may come back as it was.
+    if (state
+        .version(subject, version)
+        .filter(it -> it.isLive() || it.id() != submission.id())
+        .isPresent()) {
       throw RegistryError.NOT_PERMITTED.because(
-          "Version %d of '%s' exists, and can't be overwritten".formatted(version, subject));
+          "Version %d of '%s' exists, and can't be overwritten; delete it permanently first"
+              .formatted(version, subject));
     }
     List<StoredVersion> holders = state.withId(candidate.context(), submission.id());
     if (!holders.isEmpty() && !candidate.isSameAs(holders.getLast())) {

@@ -89,10 +89,15 @@ public final class StoredJson {
   }
 
   public static int number(JsonNode parent, String field) {
-    if (!parent.path(field).isInt()) {
-      throw new IllegalArgumentException(field + " must be a 32-bit integer");
+    try {
+      // Confluent takes 1, "1" and 1.0 alike.
+      JsonNode value = parent.path(field);
+      return value.isInt()
+          ? value.intValue()
+          : Integer.parseInt(value.asText().strip().replaceFirst("\\.0+$", ""));
+    } catch (NumberFormatException e) {
+      throw new IllegalArgumentException(field + " must be a 32-bit integer", e);
     }
-    return parent.get(field).intValue();
   }
 
   /** Reads {@code schemaType}, {@code schema} and {@code references}. */

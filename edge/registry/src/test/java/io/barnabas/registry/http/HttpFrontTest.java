@@ -143,7 +143,6 @@ class HttpFrontTest {
         .contains("4000 bytes");
     assertThat(post("[".repeat(101), JSON)).contains("\"error_code\":413", "depth", "100");
     assertThat(post("[" + "1,".repeat(1500) + "1]", JSON)).contains("\"error_code\":413", "500");
-    assertThat(post("{\"a\":1,\"a\":2}", JSON)).contains("\"error_code\":400", "Duplicate");
     assertThat(post("1 2", JSON)).contains("\"error_code\":400");
   }
 

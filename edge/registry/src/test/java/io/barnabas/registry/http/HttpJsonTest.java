@@ -1,25 +1,40 @@
 package io.barnabas.registry.http;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.nio.charset.Charset;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class HttpJsonTest {
   private final HttpJson json = new HttpJson(100);
 
   @Test
-  void whatIsNotUtf8IsRefusedAndNotReplaced() {
+  void whatIsNotUnicodeIsRefusedAndNotReplaced() {
     assertThatThrownBy(() -> json.read("\"21 °C\"".getBytes(ISO_8859_1)))
-        .hasMessage("Invalid JSON: not UTF-8");
-    assertThatThrownBy(() -> json.read("\"a\"".getBytes(UTF_16LE))).isInstanceOf(HttpError.class);
+        .hasMessage("Invalid JSON: not UTF-8 or UTF-16");
+    assertThatThrownBy(() -> json.read(new byte[] {'"', 0, 'a', 0, 0, (byte) 0xdc, '"', 0}))
+        .hasMessage("Invalid JSON: not UTF-8 or UTF-16");
   }
 
   @Test
-  void aByteOrderMarkIsSkipped() {
-    assertThat(json.read("\ufeff\"21 °C\"".getBytes(UTF_8)).textValue()).isEqualTo("21 °C");
+  void utf8AndUtf16AreReadWithAndWithoutAByteOrderMark() {
+    for (Charset charset : List.of(UTF_8, UTF_16LE, UTF_16BE)) {
+      for (String mark : List.of("", "\ufeff")) {
+        assertThat(json.read((mark + "\"21 °C\"").getBytes(charset)).textValue())
+            .isEqualTo("21 °C");
+      }
+    }
+    assertThat(json.read("1".getBytes(UTF_8)).intValue()).isOne();
+  }
+
+  @Test
+  void ofEqualKeysTheLastCounts() {
+    assertThat(json.read("{\"a\":1,\"a\":2}".getBytes(UTF_8))).hasToString("{\"a\":2}");
   }
 }

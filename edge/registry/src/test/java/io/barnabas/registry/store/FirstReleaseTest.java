@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.registry.RegistryCalls;
@@ -28,6 +29,12 @@ class FirstReleaseTest {
   private record Row(String key, String value, String request, String served) {
     String subject() {
       return StoredJson.object(key).get("subject").asText();
+    }
+
+    /** With the fields that later releases have added. */
+    JsonNode servedNow() {
+      ObjectNode json = StoredJson.object(served).put("ts", 1).put("deleted", false);
+      return json.put("schemaType", json.path("schemaType").asText("AVRO"));
     }
   }
 
@@ -62,7 +69,7 @@ class FirstReleaseTest {
     assertThat(rows).hasSize(6);
     for (Row row : rows) {
       String subject = "/subjects/" + row.subject();
-      JsonNode served = StoredJson.object(row.served());
+      JsonNode served = row.servedNow();
       JsonNode request = StoredJson.object(row.request());
       assertThat(api.post(subject + "/versions", request).id()).isEqualTo(served.get("id").asInt());
       assertThat(api.post(subject, request).json()).isEqualTo(served);
@@ -74,7 +81,7 @@ class FirstReleaseTest {
   @Test
   void otherSubjectsShareAnIdUnlessItsMessageIndexesAreInDoubt() {
     for (Row row : rows) {
-      JsonNode served = StoredJson.object(row.served());
+      JsonNode served = row.servedNow();
       int id =
           api.post(
                   "/subjects/other-" + row.subject() + "/versions",
