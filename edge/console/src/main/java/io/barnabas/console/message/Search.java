@@ -5,6 +5,7 @@ import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.Decoding;
 import io.barnabas.console.schema.Undecoded;
 import io.barnabas.console.schema.ValueDecoder;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.ConsoleBudget;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
@@ -17,6 +18,7 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.PriorityQueue;
 import java.util.Queue;
 import java.util.Set;
@@ -25,7 +27,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Searches a topic for a text, and tells what it finds block by block. The newest 500 matches are
- * among those told: by offset within a partition, and by time between partitions.
+ * among those told: by offset within a partition, and by time between partitions. From a start
+ * position it is the oldest 500, found by the same rules with negated times.
  */
 public final class Search implements TopicScan.Visitor {
   private static final int MAX_FOUND = 500;
@@ -34,6 +37,7 @@ public final class Search implements TopicScan.Visitor {
   private final SearchText text;
   private final Decoding decoding;
   private final EventStream events;
+  private final boolean isOldestFirst;
 
   /** The newest matches of the block, as many as may still be shown of its partition. */
   private final Deque<Match> inBlock = new ArrayDeque<>();
@@ -45,7 +49,8 @@ public final class Search implements TopicScan.Visitor {
 
   private int found;
 
-  private Search(SearchText text, Decoding decoding, EventStream events) {
+  private Search(SearchText text, Decoding decoding, EventStream events, boolean isOldestFirst) {
+    this.isOldestFirst = isOldestFirst;
     this.text = text;
     this.decoding = decoding;
     this.events = events;
@@ -96,16 +101,33 @@ public final class Search implements TopicScan.Visitor {
   static void run(Decoding decoding, Cluster cluster, Request request, EventStream events)
       throws IOException {
     int only = Math.clamp(request.number("partition", -1), -1, Integer.MAX_VALUE);
+    Optional<ScanRange> started =
+        startedAt(request.text("from"), Math.max(0, request.number("at", 0)));
+    ScanRange range = started.orElse(ScanRange.ALL);
     TopicScan.run(
         cluster,
         request.name("topic"),
         only < 0
-            ? ScanRange.ALL
-            : ScanRange.ALL.inPartitions(
+            ? range
+            : range.inPartitions(
                 Set.of(cluster.topic(request.name("topic")).partition(only).index())),
         Isolation.of(request),
+        started.isPresent(),
         new Search(
-            new SearchText(decoding, request.text("in"), request.text("text")), decoding, events));
+            new SearchText(decoding, request.text("in"), request.text("text")),
+            decoding,
+            events,
+            started.isPresent()));
+  }
+
+  private static Optional<ScanRange> startedAt(String from, long at) {
+    return switch (from) {
+      case "", "newest" -> Optional.empty();
+      case "oldest" -> Optional.of(ScanRange.ALL);
+      case "offset" -> Optional.of(new ScanRange(null, at, Long.MAX_VALUE, Long.MIN_VALUE));
+      case "time" -> Optional.of(new ScanRange(null, 0, Long.MAX_VALUE, at));
+      default -> throw new BadRequestException("messages can't be searched from " + from);
+    };
   }
 
   @Override
@@ -117,9 +139,15 @@ public final class Search implements TopicScan.Visitor {
   public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message, TransactionStatus status) {
     if (text.isIn(message)) {
       found++;
-      inBlock.add(new Match(message.timestampMs(), preview(message, status)));
-      if (foundByPartition.merge(message.partition().partition(), 1, Integer::sum) > MAX_FOUND) {
-        inBlock.removeFirst();
+      boolean isFull =
+          foundByPartition.merge(message.partition().partition(), 1, Integer::sum) > MAX_FOUND;
+      if (!isOldestFirst) {
+        inBlock.add(new Match(message.timestampMs(), preview(message, status)));
+        if (isFull) {
+          inBlock.removeFirst();
+        }
+      } else if (!isFull) {
+        inBlock.addFirst(new Match(-message.timestampMs(), preview(message, status)));
       }
     }
   }

@@ -13,10 +13,11 @@ import java.util.Comparator;
 import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongConsumer;
 
 /**
- * Reads a topic through, the newest part of each partition first, and tells on the way how far it
- * is. It works half of the time at most, so that producers have the processor too.
+ * Reads a topic through, the newest or the oldest part of each partition first, and tells on the
+ * way how far it is. It works half of the time at most, so that producers have the processor too.
  */
 public final class TopicScan {
   private static final int FIRST_BLOCK_OFFSETS = 500;
@@ -28,6 +29,9 @@ public final class TopicScan {
   private final PartitionReader reader;
   private final TopicOffsets offsets;
   private final Visitor visitor;
+
+  /** Then all times that order the work are negated, also those that the visitor is told. */
+  private final boolean isOldestFirst;
 
   /** What is left of each partition; the one whose rest is the newest is next. */
   private final PriorityQueue<Rest> rests =
@@ -41,7 +45,9 @@ public final class TopicScan {
   private long reportedNs = System.nanoTime();
   private long workSinceNs = System.nanoTime();
 
-  private TopicScan(PartitionReader reader, TopicOffsets offsets, Visitor visitor) {
+  private TopicScan(
+      PartitionReader reader, TopicOffsets offsets, boolean isOldestFirst, Visitor visitor) {
+    this.isOldestFirst = isOldestFirst;
     this.offsets = offsets;
     this.reader = reader;
     this.visitor = visitor;
@@ -102,14 +108,20 @@ public final class TopicScan {
    */
   public static void run(Cluster cluster, String topic, ScanRange range, Visitor visitor)
       throws IOException {
-    run(cluster, topic, range, Isolation.READ_COMMITTED, visitor);
+    run(cluster, topic, range, Isolation.READ_COMMITTED, false, visitor);
   }
 
   static void run(
-      Cluster cluster, String topic, ScanRange range, Isolation isolation, Visitor visitor)
+      Cluster cluster,
+      String topic,
+      ScanRange range,
+      Isolation isolation,
+      boolean isOldestFirst,
+      Visitor visitor)
       throws IOException {
     TopicOffsets offsets = new TopicOffsets(cluster, topic, range::has, isolation);
-    TopicScan scan = new TopicScan(new PartitionReader(cluster, isolation), offsets, visitor);
+    TopicScan scan =
+        new TopicScan(new PartitionReader(cluster, isolation), offsets, isOldestFirst, visitor);
     scan.plan(range);
     try (WorkLimit.Lease _ = ConsoleBudget.SCANS.acquire()) {
       scan.read();
@@ -136,12 +148,15 @@ public final class TopicScan {
     boolean isWanted = visitor.wantsMore(Long.MAX_VALUE);
     while (isWanted && !rests.isEmpty()) {
       Rest rest = rests.remove();
-      long from = Math.max(rest.start(), rest.end() - rest.block());
-      long oldestMs = readBlock(rest.partition(), from, rest.end());
-      read += rest.end() - from;
-      if (from > rest.start()) {
+      long size = Math.min(rest.block(), rest.end() - rest.start());
+      long from = isOldestFirst ? rest.start() : rest.end() - size;
+      long leftMs = readBlock(rest.partition(), from, from + size);
+      read += size;
+      long start = isOldestFirst ? from + size : rest.start();
+      long end = isOldestFirst ? rest.end() : from;
+      if (start < end) {
         long block = Math.min(MAX_BLOCK_OFFSETS, rest.block() * BLOCK_GROWTH);
-        rests.add(new Rest(rest.partition(), rest.start(), from, oldestMs, block));
+        rests.add(new Rest(rest.partition(), start, end, leftMs, block));
       }
       Rest next = rests.peek();
       isWanted = visitor.wantsMore(next == null ? Long.MIN_VALUE : next.newestMs());
@@ -155,34 +170,33 @@ public final class TopicScan {
     }
   }
 
-  /** Gives the time of the block's first record. */
+  /** Gives the time of the record that is next to what is left. */
   private long readBlock(TopicPartition partition, long from, long to) {
-    // A block of nothing but aborted records says nothing of the time before it.
-    long[] oldestMs = {Long.MAX_VALUE};
+    // A block of nothing but aborted records says nothing of the time beyond it.
+    long[] leftMs = {Long.MAX_VALUE};
+    LongConsumer note =
+        timeMs ->
+            leftMs[0] = isOldestFirst ? -timeMs : leftMs[0] == Long.MAX_VALUE ? timeMs : leftMs[0];
     reader.read(
         partition,
         from,
         to,
         (message, status) -> {
-          if (oldestMs[0] == Long.MAX_VALUE) {
-            oldestMs[0] = message.timestampMs();
-          }
+          note.accept(message.timestampMs());
           bytes += sizeOf(message);
           visitor.visit(message, status);
           rest(message.offset() - from);
           return true;
         },
         oversized -> {
-          if (oldestMs[0] == Long.MAX_VALUE) {
-            oldestMs[0] = oversized.timeMs();
-          }
+          note.accept(oversized.timeMs());
           if (skipped++ == 0) {
             firstSkipped = oversized.reason();
           }
           rest(oversized.offset() - from);
           return true;
         });
-    return oldestMs[0];
+    return leftMs[0];
   }
 
   static int sizeOf(ConsumerRecord<ByteBuffer, ByteBuffer> message) {

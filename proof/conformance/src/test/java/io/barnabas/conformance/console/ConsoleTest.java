@@ -40,6 +40,17 @@ class ConsoleTest {
   /** Would change the title of the page if it ever ran. */
   private static final String MARKUP = "<img src=x onerror=document.title='run'><b>bold</b>";
 
+  private static final String UNITS =
+      """
+      return import('/units.js').then(({ rawOf, readable }) => [
+        ...['1.5d', '1h 30 min', '2 Weeks', '２天', ' 2小时', '172,800,000', 'Unlimited', '-1', '1,5 h', '1 M', '2 d 3',
+          '0.1 ms', '-2 d', ''].map((typed) => rawOf('retention.ms', typed)),
+        ...['500 mb', '1Ki', 'unlimited'].map((typed) => rawOf('segment.bytes', typed)),
+        rawOf('flush.messages', 'unlimited'), readable('segment.ms', '86400001'),
+        ...['1048588', '1073741824', '5000000', '0'].map((raw) => readable('segment.bytes', raw)),
+        readable('local.retention.ms', '-2')].map(String).join('\\n'))
+      """;
+
   @Test
   void aVisitorSeesFindsAndChangesWhatIsThere(@TempDir Path folder) throws IOException {
     assumeTrue(isInstalled(), "there is no browser (Debian: apt install chromium-driver)");
@@ -56,6 +67,7 @@ class ConsoleTest {
       browser.see("The cluster is healthy");
       logIn(browser);
       createTopic(browser);
+      configure(browser);
       sendAndReadMarkup(browser);
       String servers = process.broker().bootstrapServers();
       writeMany(servers);
@@ -98,8 +110,61 @@ class ConsoleTest {
     browser.type("name", "odd_na-me.1");
     browser.type("partitions", "2");
     browser.type("replicas", "1");
+    browser.clickOn("//select[@name = 'policy']/option[. = 'Compact']");
+    browser.type("retention", "2 days");
+    browser.see("Retention has no effect under compaction alone");
+    browser.await("//dialog//button[@disabled][. = 'Create']");
+    browser.keep("create-topic.png");
+    browser.clickOn("//select[@name = 'policy']/option[@value = 'delete']");
     browser.click("Create");
     browser.see("No committed messages");
+  }
+
+  private static void configure(Browser browser) throws IOException {
+    browser.click("Configuration");
+    browser.see("2 d 172800000");
+    browser.see("unlimited 9223372036854775807");
+    browser.keep("configs.png");
+    browser.clickOn("//button[@aria-label = 'Edit cleanup.policy']");
+    browser.type("value", SELECT_ALL + "compact");
+    browser.see("retention.ms: No effect unless cleanup.policy includes delete");
+    browser.click("Cancel");
+    browser.search("retention bytes");
+    browser.await("//tbody[count(tr) = 3]");
+    browser.clickOn("//button[@aria-label = 'Edit local.retention.bytes']");
+    browser.type("value", SELECT_ALL + "1.5 G\n");
+    browser.see("is not a value of local.retention.bytes");
+    browser.type("value", "iB");
+    browser.keep("edit-config.png");
+    browser.click("Save");
+    browser.await("//td[contains(., '1536 MiB 1610612736')]/div[@class = 'small idle']");
+    assertThat(browser.run(UNITS).lines())
+        .containsExactly(
+            "129600000",
+            "5400000",
+            "1209600000",
+            "172800000",
+            "7200000",
+            "172800000",
+            "-1",
+            "-1",
+            "null",
+            "null",
+            "null",
+            "null",
+            "null",
+            "null",
+            "500000000",
+            "1024",
+            "null",
+            "9223372036854775807",
+            "1 d 1 ms",
+            "≈ 1.0 MiB",
+            "1 GiB",
+            "5 MB",
+            "0 B",
+            "as retention.ms");
+    browser.click("Messages");
   }
 
   private static void sendAndReadMarkup(Browser browser) throws IOException {
@@ -137,6 +202,12 @@ class ConsoleTest {
     browser.click("Resend…");
     browser.see("the original bytes are sent"); // its key is binary
     browser.click("Cancel");
+    browser.clickOn("//select[@aria-label = 'Start position']/option[@value = 'time']");
+    browser.see("Searched all 3,002 offsets from the start position: 1 found.");
+    browser.keep("search.png");
+    browser.clickOn("//select[@aria-label = 'Start position']/option[@value = 'offset']");
+    browser.type("at", SELECT_ALL + "5000\t");
+    browser.see("Searched all 0 offsets from the start position: 0 found.");
   }
 
   private static void query(Browser browser) throws IOException {

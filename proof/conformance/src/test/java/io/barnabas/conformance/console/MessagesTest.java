@@ -125,7 +125,7 @@ class MessagesTest {
   }
 
   @Test
-  void aSearchFindsTheNewestMatchesOfAllPartitions() {
+  void aSearchFindsTheNewestMatchesOfAllPartitionsOrTheFirstFromItsStart() {
     String path = create("hits", 3);
     long startMs = System.currentTimeMillis() - 10_000;
     try (var producer = producer(Map.of())) {
@@ -140,6 +140,17 @@ class MessagesTest {
     assertThat(api.get(path + "/search?text=hit"))
         .contains(IntStream.range(3_100, 3_600).mapToObj(i -> "hit-" + i).toList())
         .contains("\"searched\":1500,", "\"isOver\":true");
+
+    assertThat(api.get(path + "/search?text=hit&from=time&at=" + (startMs + 1_000)))
+        .contains(IntStream.range(1_000, 1_500).mapToObj(i -> "\"hit-" + i + "\"").toList())
+        .doesNotContain("\"hit-999\"")
+        .contains("\"searched\":1200,\"total\":2600,", "\"isOver\":true");
+    assertThat(api.get(path + "/search?text=hit&from=offset&at=1198&partition=0"))
+        .contains("hit-2398", "hit-2399", "\"found\":2,");
+    assertThat(api.get(path + "/search?text=hit&from=oldest&partition=2"))
+        .contains("\"hit-0\"", "\"hit-499\"")
+        .doesNotContain("\"hit-500\"");
+    assertThat(api.get(path + "/search?text=hit&from=noon")).contains("searched from noon");
   }
 
   @Test

@@ -3,6 +3,7 @@ import { useState } from '../lib/hooks.js';
 import { send, useData } from '../api.js';
 import { t } from '../text.js';
 import { Dialog, dotted, Field, Head, html, Loaded, Search, tell, Tip } from '../ui.js';
+import { checked, ConfigValue, editable, matches, preview } from './configs.js';
 import { Check } from './send.js';
 
 /** @typedef {{ name: string, value: string | null, source: string, isSecret: boolean, isReadOnly: boolean, meaning: string }} Setting */
@@ -17,12 +18,12 @@ const sources = {
 
 /** @param {{ path: string, setting: Setting, onClose: () => void, onDone: () => void }} props */
 const SettingDialog = ({ path, setting, onClose, onDone }) => {
-  const [value, setValue] = useState(setting.value ?? '');
+  const [value, setValue] = useState(editable(setting));
   const [isClusterWide, setClusterWide] = useState(setting.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG');
   const [isRemoved, setRemoved] = useState(false);
   const save = async () => {
     await send('POST', path, {
-      values: { [setting.name]: isRemoved ? null : value },
+      values: { [setting.name]: isRemoved ? null : checked(setting.name, value) },
       isClusterWide: isRemoved ? setting.source === 'DYNAMIC_DEFAULT_BROKER_CONFIG' : isClusterWide,
     });
     tell(t('{name} updated.', { name: setting.name }));
@@ -32,7 +33,7 @@ const SettingDialog = ({ path, setting, onClose, onDone }) => {
     <${Dialog} title=${setting.name} action=${t('Save')} ready=${isRemoved || value || !setting.isSecret} onDo=${save} onClose=${onClose}>
       <p class="soft">${setting.meaning}</p>
       ${!isRemoved && html`
-        <${Field} name=${t('Value')}><input name="value" data-first autocomplete="off" type=${setting.isSecret ? 'password' : 'text'} value=${value}
+        <${Field} name=${t('Value')} note=${preview(setting.name, value)}><input name="value" data-first autocomplete="off" type=${setting.isSecret ? 'password' : 'text'} value=${value}
           onInput=${(/** @type {{ target: HTMLInputElement }} */ event) => setValue(event.target.value)} /><//>
         <${Check} name="clusterWide" checked=${isClusterWide} onChange=${setClusterWide}>${t('Cluster-wide default')}<//>`}
       ${setting.source.startsWith('DYNAMIC') && html`<${Check} name="remove" checked=${isRemoved} onChange=${setRemoved}>${t('Delete the dynamic config')}<//>`}
@@ -43,7 +44,7 @@ const SettingDialog = ({ path, setting, onClose, onDone }) => {
 const Row = ({ setting, onChange }) => html`
   <tr>
     <td class="mono"><${Tip} text=${setting.meaning}>${dotted(setting.name)}<//></td>
-    <td class="mono setting">${setting.isSecret ? html`<span class="tag">${t('hidden')}</span>` : dotted(setting.value ?? '–')}</td>
+    <td class="mono setting">${setting.isSecret ? html`<span class="tag">${t('hidden')}</span>` : html`<${ConfigValue} name=${setting.name} raw=${setting.value} />`}</td>
     <td class="wide-only"><span class="tag ${setting.source === 'DEFAULT_CONFIG' ? '' : 'accent'}">${sources[setting.source] ?? setting.source}</span></td>
     <td class="num">${!setting.isReadOnly && html`<button class="button quiet" aria-label=${`${t('Edit')} ${setting.name}`} onClick=${onChange}>${t('Edit')}</button>`}</td>
   </tr>`;
@@ -63,11 +64,11 @@ export const BrokerSettings = ({ parts: [id] }) => {
     <${Head} title=${t('Broker {id}', { id })} above=${html`<a class="crumb" href="/brokers">${t('Brokers')}</a>`}
       tip=${t('A config without an Edit button is read-only: change it in the properties file, and restart the broker.')} />
     <div class="stack">
-      <div class="row"><${Search} value=${search} label=${t('Search')} onInput=${setSearch} /></div>
+      <div class="row"><${Search} value=${search} label=${t('Filter configs')} onInput=${setSearch} /></div>
       <${Loaded} of=${settings}>${(/** @type {Setting[]} */ all) => html`
         <div class="card scroll"><table>
           <thead><tr><th>${t('Name')}</th><th>${t('Value')}</th><th class="wide-only">${t('Source')}</th><th></th></tr></thead>
-          <tbody>${all.filter((setting) => setting.name.includes(search.trim().toLowerCase())).sort((a, b) => rank(a) - rank(b))
+          <tbody>${all.filter((setting) => matches(setting, search)).sort((a, b) => rank(a) - rank(b))
             .map((setting) => html`<${Row} key=${setting.name} setting=${setting} onChange=${() => setChosen(setting)} />`)}</tbody>
         </table></div>`}<//>
     </div>

@@ -56,14 +56,16 @@ const Detail = ({ topic, message, columns, onResend, onCopy }) => {
     </td></tr>`;
 };
 
-const Progress = ({ of, isOver, hasFailed, onStop }) => {
+const Progress = ({ of, isOver, hasFailed, isOldestFirst, onStop }) => {
   const part = of.total ? (of.searched / of.total) * 100 : 100;
   const all = of.searched >= of.total && !hasFailed;
-  const said = isOver
-    ? all
-      ? t('Searched all {total} offsets: {found} found.', { total: brief(of.total), found: number(of.found) })
-      : t('Searched the newest {searched} of {total} offsets: {found} found.', { searched: brief(of.searched), total: brief(of.total), found: number(of.found) })
-    : t('Searching, newest first: {searched} of {total} offsets, {found} found.', { searched: brief(of.searched), total: brief(of.total), found: number(of.found) });
+  const counts = { searched: brief(of.searched), total: brief(of.total), found: number(of.found) };
+  const [whole, some, running] = isOldestFirst
+    ? [t('Searched all {total} offsets from the start position: {found} found.', counts), t('Searched the first {searched} of {total} offsets: {found} found.', counts),
+      t('Searching, oldest first: {searched} of {total} offsets, {found} found.', counts)]
+    : [t('Searched all {total} offsets: {found} found.', counts), t('Searched the newest {searched} of {total} offsets: {found} found.', counts),
+      t('Searching, newest first: {searched} of {total} offsets, {found} found.', counts)];
+  const said = isOver ? (all ? whole : some) : running;
   return html`
     <div role="status">
       <div class="row spread small soft"><${Tip} text=${offsetsTip}>${said}<//>
@@ -104,8 +106,8 @@ const useMessages = (topic, asked) => {
   };
   const search = () => {
     setState({ messages: [], progress: { searched: 0, total: 0, found: 0 } });
-    source.current = listen(query(`${path}/search`, { text: asked.text, in: asked.in, partition: asked.partition, isolation }), {
-      found: (found) => setState((now) => ({ ...now, messages: [...now.messages, ...found].sort((a, b) => b.time - a.time).slice(0, maxFound) })),
+    source.current = listen(query(`${path}/search`, { text: asked.text, in: asked.in, from: asked.from, at: asked.at, partition: asked.partition, isolation }), {
+      found: (found) => setState((now) => ({ ...now, messages: [...now.messages, ...found].sort((a, b) => (asked.from ? a.time - b.time : b.time - a.time)).slice(0, maxFound) })),
       progress: (progress) => {
         setState((now) => ({ ...now, progress, over: progress.isOver }));
         if (progress.isOver) {
@@ -188,7 +190,7 @@ export const Messages = ({ topic, partitions }) => {
     setAsked({ ...asked, ...changed });
   };
   const from = (value) =>
-    change({ from: value, live: false, at: value === 'offset' ? '0' : value === 'time' ? String(Date.now() - 3600000) : '' });
+    change({ from: value, live: false, at: value === 'offset' ? '0' : value === 'time' ? String((Math.floor(Date.now() / 60000) - 60) * 60000) : '' });
   const search = (event) => {
     event.preventDefault();
     change({ text: typed.trim(), live: false });
@@ -204,14 +206,13 @@ export const Messages = ({ topic, partitions }) => {
           onInput=${(value) => (value || !asked.text ? setTyped(value) : (setTyped(''), change({ text: '' })))} />
         <select aria-label=${t('Search in')} value=${asked.in} onChange=${(event) => change({ in: event.target.value })}>
           ${places.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select>
-        ${!asked.text && html`
-          <select aria-label=${t('Start position')} value=${asked.from} onChange=${(event) => from(event.target.value)}>
-            ${starts.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select>`}
-        ${asked.from === 'offset' && !asked.text && html`
-          <input type="number" min="0" aria-label=${t('Offset')} value=${asked.at} onChange=${(event) => change({ at: event.target.value })} />`}
-        ${asked.from === 'time' && !asked.text && html`
+        <select aria-label=${t('Start position')} value=${asked.from} onChange=${(event) => from(event.target.value)}>
+          ${starts.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select>
+        ${asked.from === 'offset' && html`
+          <input type="number" name="at" min="0" aria-label=${t('Offset')} value=${asked.at} onChange=${(event) => change({ at: event.target.value })} />`}
+        ${asked.from === 'time' && html`
           <input type="datetime-local" aria-label=${t('Timestamp')} value=${localTime(Number(asked.at))}
-            onChange=${(event) => change({ at: String(new Date(event.target.value).getTime()) })} />`}
+            onChange=${(event) => event.target.value && change({ at: String(new Date(event.target.value).getTime()) })} />`}
         ${partitions.length > 1 && html`
           <select aria-label=${t('Partition')} value=${asked.partition} onChange=${(event) => change({ partition: event.target.value })}>
             <option value="">${t('All partitions')}</option>
@@ -221,8 +222,10 @@ export const Messages = ({ topic, partitions }) => {
         <span class="grow"></span>
         <button type="button" class="button" onClick=${() => setDraft({})}>${t('Produce message…')}</button>
       </form>
-      ${found.progress && html`<${Progress} of=${found.progress} isOver=${found.over} hasFailed=${found.error} onStop=${found.stop} />`}
-      ${found.over && found.progress?.found > found.messages.length && html`<p class="small soft">${t('The newest {shown} matches are shown.', { shown: number(found.messages.length) })}</p>`}
+      ${found.progress && html`<${Progress} of=${found.progress} isOver=${found.over} hasFailed=${found.error} isOldestFirst=${asked.from} onStop=${found.stop} />`}
+      ${found.over && found.progress?.found > found.messages.length && html`<p class="small soft">${asked.from
+        ? t('The first {shown} matches are shown.', { shown: number(found.messages.length) })
+        : t('The newest {shown} matches are shown.', { shown: number(found.messages.length) })}</p>`}
       ${found.error && html`<div class="notice bad" role="alert"><div>${found.error}</div></div>`}
       <${Undecoded} of=${found.progress?.undecoded} />
       ${undecoded && !found.progress?.undecoded?.count && html`<${Note}>${t('Some keys or values are shown undecoded:')} ${undecoded}<//>`}

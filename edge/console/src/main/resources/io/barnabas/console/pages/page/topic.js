@@ -2,7 +2,8 @@ import { useState } from '../lib/hooks.js';
 import { send, session, useData } from '../api.js';
 import { brief, bytes, number, rate } from '../format.js';
 import { t } from '../text.js';
-import { Dialog, dotted, Field, follow, go, Head, html, Loaded, tell, Tip } from '../ui.js';
+import { Dialog, Field, follow, go, Head, html, Loaded, tell, Tip } from '../ui.js';
+import { TopicSettings } from './configs.js';
 import { Files } from './files.js';
 import { Note, offsetsTip } from './gaps.js';
 import { GroupState, lagOf, lagTip, timeLagOf, timeLagTip, typeOf } from './groups.js';
@@ -32,49 +33,6 @@ const Partitions = ({ partitions, remoteBytes, onReassign }) => html`
         <td class="num">${session.value.isAdministrator && html`<button class="button quiet" onClick=${() => onReassign(partition)}>${t('Reassign…')}</button>`}</td>
       </tr>`)}</tbody>
   </table></div>`;
-
-const SettingDialog = ({ topic, setting, onClose, onDone }) => {
-  const [value, setValue] = useState(setting.value ?? '');
-  const save = async (changed) => {
-    await send('POST', `/api/topics/${encodeURIComponent(topic)}/settings`, { values: { [setting.name]: changed } });
-    tell(t('{name} updated.', { name: setting.name }));
-    onDone();
-  };
-  const reset = async () => {
-    try {
-      await save(null);
-      onClose();
-    } catch (error) {
-      tell(error.message, 'bad');
-    }
-  };
-  return html`
-    <${Dialog} title=${setting.name} action=${t('Save')} onDo=${() => save(value)} onClose=${onClose}>
-      <p class="soft">${setting.meaning}</p>
-      <${Field} name=${t('Value')}><input data-first value=${value} onInput=${(event) => setValue(event.target.value)} /><//>
-      ${setting.source === 'topic' && html`<div><button type="button" class="button quiet" onClick=${reset}>${t('Reset to default')}</button></div>`}
-    <//>`;
-};
-
-const sources = { topic: t('topic'), broker: t('broker'), default: t('default') };
-
-const Settings = ({ topic, settings, onDone }) => {
-  const [chosen, setChosen] = useState(null);
-  const own = (setting) => (setting.source === 'topic' ? 0 : setting.source === 'broker' ? 1 : 2);
-  const sorted = [...settings].sort((a, b) => own(a) - own(b));
-  return html`
-    <div class="card scroll"><table>
-      <thead><tr><th>${t('Name')}</th><th>${t('Value')}</th><th class="wide-only">${t('Source')}</th><th></th></tr></thead>
-      <tbody>${sorted.map((setting) => html`
-        <tr key=${setting.name}>
-          <td class="mono"><${Tip} text=${setting.meaning}>${dotted(setting.name)}<//></td>
-          <td class="mono setting">${setting.value ?? '–'}</td>
-          <td class="wide-only"><span class="tag ${setting.source === 'topic' ? 'accent' : ''}">${sources[setting.source]}</span></td>
-          <td class="num"><button class="button quiet" aria-label=${`${t('Edit')} ${setting.name}`} onClick=${() => setChosen(setting)}>${t('Edit')}</button></td>
-        </tr>`)}</tbody>
-    </table></div>
-    ${chosen && html`<${SettingDialog} topic=${topic} setting=${chosen} onClose=${() => setChosen(null)} onDone=${onDone} />`}`;
-};
 
 /** Share groups have no committed offsets, and come from a route of their own. */
 const Consumers = ({ topic }) => {
@@ -156,6 +114,6 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
     ${tab === 'partitions' && html`<${Partitions} partitions=${data.partitions} remoteBytes=${data.remoteBytes} onReassign=${setMoved} />`}
     ${moved && html`<${ReassignDialog} topic=${name} partition=${moved} onClose=${() => setMoved(null)} />`}
     ${tab === 'readers' && html`<${Consumers} topic=${name} />`}
-    ${tab === 'settings' && html`<div class="stack"><${Settings} topic=${name} settings=${data.settings} onDone=${topic.reload} />
+    ${tab === 'settings' && html`<div class="stack"><${TopicSettings} topic=${name} settings=${data.settings} onDone=${topic.reload} />
       <${Danger} topic=${name} partitions=${data.partitions} onDone=${topic.reload} /></div>`}`}<//>`;
 };

@@ -3,28 +3,43 @@ import { query, send, useData } from '../api.js';
 import { brief, bytes, number, rate } from '../format.js';
 import { t } from '../text.js';
 import { Dialog, dotted, Field, follow, go, Head, html, Icon, Loaded, Search, Sorted, tell } from '../ui.js';
+import { checked, preview } from './configs.js';
 import { CsvLink } from './csv.js';
-import { offsetsTip } from './gaps.js';
+import { Note, offsetsTip } from './gaps.js';
 
 const rows = 50;
+
+const policies = [
+  ['', t('Broker default')],
+  ['delete', t('Delete by retention')],
+  ['compact', t('Compact')],
+  ['compact,delete', t('Compact and delete')],
+];
 
 const NewTopic = ({ onClose, onDone }) => {
   const [name, setName] = useState('');
   const [partitions, setPartitions] = useState('');
   const [replicas, setReplicas] = useState('');
   const [minInSync, setMinInSync] = useState('');
-  const [days, setDays] = useState('');
-  const [compacted, setCompacted] = useState(false);
+  const [retention, setRetention] = useState('');
+  const [chosenPolicy, setPolicy] = useState('');
+  const hasRetention = retention.trim() !== '';
+  // The broker's default may be one that ignores the retention.
+  const policy = chosenPolicy || (hasRetention ? 'delete' : '');
+  const isIdle = hasRetention && policy === 'compact';
   const create = async () => {
     const settings = {};
-    if (days) {
-      settings['retention.ms'] = String(Math.round(days * 86400000));
+    if (/^\s*\+?\d{1,3}\s*$/.test(retention.normalize('NFKC'))) {
+      throw new Error(t('Give the retention a unit: a number alone means milliseconds.'));
+    }
+    if (hasRetention) {
+      settings['retention.ms'] = checked('retention.ms', retention);
     }
     if (minInSync) {
       settings['min.insync.replicas'] = minInSync;
     }
-    if (compacted) {
-      settings['cleanup.policy'] = 'compact';
+    if (policy) {
+      settings['cleanup.policy'] = policy;
     }
     await send('POST', '/api/topics', { name, partitions: partitions ? Number(partitions) : null, replicas: replicas ? Number(replicas) : null, settings });
     tell(t('Topic {name} created.', { name }));
@@ -32,7 +47,7 @@ const NewTopic = ({ onClose, onDone }) => {
     go(`/topics/${encodeURIComponent(name)}`);
   };
   return html`
-    <${Dialog} title=${t('Create topic')} action=${t('Create')} ready=${name} onDo=${create} onClose=${onClose}>
+    <${Dialog} title=${t('Create topic')} action=${t('Create')} ready=${name && !isIdle} onDo=${create} onClose=${onClose}>
       <${Field} name=${t('Name')} tip=${t('Letters, digits, dots, dashes and underscores.')}>
         <input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value.trim())} /><//>
       <${Field} name=${t('Partitions')} tip=${t('A consumer group has at most one active member for each partition; a share group may have more.')}>
@@ -43,10 +58,12 @@ const NewTopic = ({ onClose, onDone }) => {
         <${Field} name="min.insync.replicas">
           <input name="minInSync" type="number" placeholder=${t('Broker default')} min="1" max=${replicas} value=${minInSync} onInput=${(event) => setMinInSync(event.target.value)} /><//>
       </div>
-      <${Field} name=${t('Retention (days)')}>
-        <input type="number" placeholder=${t('Broker default')} min="0" step="any" value=${days} onInput=${(event) => setDays(event.target.value)} /><//>
-      <label class="check"><input type="checkbox" checked=${compacted} onChange=${(event) => setCompacted(event.target.checked)} />
-        <span class="tip" title=${t('cleanup.policy=compact: keeps the latest value of each key, until a tombstone deletes it. Retention time does not apply.')}>${t('Compact')}</span></label>
+      <${Field} name=${t('Cleanup policy')} tip=${t('Compaction keeps the latest value of each key, until a tombstone deletes it.')}>
+        <select name="policy" value=${policy} onChange=${(event) => setPolicy(event.target.value)}>
+          ${policies.map(([value, title]) => html`<option value=${value}>${title}</option>`)}</select><//>
+      <${Field} name=${t('Retention')} note=${preview('retention.ms', retention)}>
+        <input name="retention" autocomplete="off" placeholder=${t('Broker default')} value=${retention} onInput=${(event) => setRetention(event.target.value)} /><//>
+      ${isIdle && html`<${Note}>${t('Retention has no effect under compaction alone. Clear it, or choose “Compact and delete”.')}<//>`}
     <//>`;
 };
 
