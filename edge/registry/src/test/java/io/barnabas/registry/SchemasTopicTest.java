@@ -280,9 +280,10 @@ class SchemasTopicTest {
     StoreConfig small = new StoreConfig(false, 3, 40_000);
     RegistryCalls api = node.serve(small);
     int count = 0;
-    Reply reply;
-    while ((reply = api.register("s" + count, avro("R" + count))).status() == 200) {
+    Reply reply = api.register("s0", avro("R0"));
+    while (reply.status() == 200) {
       count++;
+      reply = api.register("s" + count, avro("R" + count));
     }
     assertThat(reply.body()).contains("42205", "full");
     assertThat(node.serve(small).get("/subjects").json()).hasSize(count).isNotEmpty();

@@ -82,7 +82,7 @@ record ConfigRoutes(Registry registry) {
                       .name());
       case "normalize" -> {
         require(value.asText("false").matches("true|false"), "normalize must be true or false");
-        fields.put(name, value.isNull() ? null : Boolean.valueOf(value.asBoolean()));
+        fields.put(name, value.isNull() ? null : value.asBoolean());
       }
       case Settings.ALIAS -> {
         require(value.isTextual() || value.isNull(), "alias must be a string");
@@ -96,7 +96,7 @@ record ConfigRoutes(Registry registry) {
       }
       case "validateFields", "validateRules", "validateNewSchemas" -> {
         requireUnset(name, value);
-        fields.put(name, value.isNull() ? null : Boolean.FALSE);
+        fields.put(name, value.isNull() ? null : false);
       }
       case "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet" -> {
         requireUnset(name, value);

@@ -6,8 +6,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.registry.http.HttpJson;
+import io.barnabas.schema.ParsedSchema;
+import io.barnabas.schema.ReferenceResolver;
+import io.barnabas.schema.SchemaCatalog;
+import io.barnabas.schema.SchemaParser;
+import io.barnabas.schema.SchemaText;
+import io.barnabas.schema.SchemaType;
+import io.barnabas.schema.encode.EncodingBudget;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.charset.Charset;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -39,6 +47,21 @@ class ProduceBodyTest {
     assertThat(values(body, UTF_8))
         .containsExactly(
             "{'a':2,'n':1.50}", "[{'o':{'a':[],'b':{}}}]", "[{'a':{'a':1}},{'a':2}]", "2");
+  }
+
+  @Test
+  void anAvroRecordMayHaveAFurtherField() throws Exception {
+    String record = "{'type':'record','name':'R','fields':[{'name':'a','type':'int'}]}";
+    SchemaText text = new SchemaText(SchemaType.AVRO, record.replace('\'', '"'), List.of());
+    ParsedSchema parsed = SchemaParser.parse(text, ReferenceResolver.NONE);
+    Class<?>[] types = {SchemaCatalog.class};
+    var catalog =
+        (SchemaCatalog)
+            Proxy.newProxyInstance(getClass().getClassLoader(), types, (_, _, _) -> parsed);
+
+    var value = json.read("{\"a\":1,\"z\":2}".getBytes(UTF_8));
+    assertThat(new EncoderCache(catalog, 1 << 20).of(text).encode(value, new EncodingBudget(100)))
+        .containsExactly(2);
   }
 
   @Test
