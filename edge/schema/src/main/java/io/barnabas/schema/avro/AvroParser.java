@@ -89,7 +89,7 @@ public final class AvroParser {
     } catch (RuntimeException e) {
       throw invalid(e);
     }
-    checkUses(documents.getLast(), "The schema");
+    checkUses(documents.getLast(), "it");
   }
 
   /** Each name and alias gets a copy of its namespace, so these are bounded beforehand. */
@@ -114,7 +114,7 @@ public final class AvroParser {
       String name = SchemaResolver.getUnresolvedSchemaName(type);
       if (!defined.contains(name)) {
         throw new InvalidSchemaException(
-            "%s uses the type \"%s\", which neither this schema nor a reference defines"
+            "Invalid Avro schema: %s uses the type \"%s\", which is not defined here or in a reference"
                 .formatted(user, name));
       }
       recursive = true;
@@ -126,7 +126,7 @@ public final class AvroParser {
       for (Schema.Field field : type.getFields()) {
         checkUses(
             field.schema(),
-            "The field " + type.getName() + "." + Limits.abbreviate(field.name(), 200));
+            "the field " + type.getName() + "." + Limits.abbreviate(field.name(), 200));
       }
     }
   }
