@@ -1,5 +1,6 @@
 package io.barnabas.console;
 
+import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.alert.Watch;
@@ -32,8 +33,6 @@ final class OverviewRoute implements Routes.Handler {
   private static final ClusterState NOTHING =
       new ClusterState(null, -1, List.of(), new TreeMap<>(), Map.of());
 
-  private static final RackGoal NO_RACKS = new RackGoal(List.of(), Set.of());
-
   private final Timely<ClusterState> cluster;
   private final Timely<List<GroupLag>> groups;
   private final Timely<RackGoal> racks;
@@ -43,7 +42,10 @@ final class OverviewRoute implements Routes.Handler {
   /** Partitions that lie in too few racks, and the topic of one. */
   record Misplaced(int count, String about) {}
 
-  record Page(@JsonUnwrapped Overview overview, Misplaced inTooFewRacks) {}
+  /**
+   * @param inTooFewRacks null where brokers have racks, and the goal could not be read
+   */
+  record Page(@JsonUnwrapped Overview overview, @Nullable Misplaced inTooFewRacks) {}
 
   OverviewRoute(
       Supplier<ClusterState> cluster,
@@ -76,7 +78,12 @@ final class OverviewRoute implements Routes.Handler {
             traffic,
             Status.of(health, state, lags));
     return Answer.json(
-        new Page(overview, misplaced(state.orElse(NOTHING), goal.join().orElse(NO_RACKS))));
+        new Page(overview, misplaced(state.orElse(NOTHING), goal.join())));
+  }
+
+  static @Nullable Misplaced misplaced(ClusterState cluster, Optional<RackGoal> goal) {
+    boolean hasRacks = cluster.brokers().stream().anyMatch(it -> it.rack() != null);
+    return goal.map(it -> misplaced(cluster, it)).orElse(hasRacks ? null : new Misplaced(0, ""));
   }
 
   static Misplaced misplaced(ClusterState cluster, RackGoal goal) {

@@ -1,5 +1,8 @@
 package io.barnabas.console;
 
+import io.barnabas.client.network.BrokerAddress;
+import io.barnabas.client.metadata.Node;
+import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.console.cluster.ClusterState;
@@ -34,5 +37,16 @@ class OverviewRouteTest {
         .isEqualTo(new OverviewRoute.Misplaced(1, "t"));
     assertThat(misplaced(List.of(List.of(0, 1))).count()).isOne();
     assertThat(misplaced(List.of(List.of(0, 1)), 2, 3).count()).isZero();
+  }
+
+  @Test
+  void aGoalThatCouldNotBeReadIsUnknownWhereThereAreRacks() {
+    assertThat(OverviewRoute.misplaced(withRack("a"), Optional.empty())).isNull();
+    assertThat(OverviewRoute.misplaced(withRack(null), Optional.empty()).count()).isZero();
+  }
+
+  private static ClusterState withRack(String rack) {
+    Node broker = new Node(1, new BrokerAddress("one", 9092), rack);
+    return new ClusterState("id", 1, List.of(broker), new TreeMap<>(), Map.of());
   }
 }

@@ -522,6 +522,7 @@ export const zh = {
   'The schema is compatible under {level}.': '在 {level} 级别下，该 Schema 兼容。',
   'The schema is incompatible under {level}:': '在 {level} 级别下，该 Schema 不兼容：',
   'The schema is registered with ID {id}.': 'Schema 已注册，ID 为 {id}。',
+  'The spread over racks could not be checked.': '无法检查分区在机架间的分布。',
   'The two versions are the same.': '两个版本相同。',
   'The user loses its password, and every ACL that allows it something.': '该用户的密码及其所有“允许”类 ACL 将被删除。',
   'There are and, or, not, in, like, between, is null; distinct, having; count, sum, avg, min, max. Without an order the newest messages come first.': '支持 and、or、not、in、like、between、is null；distinct、having；count、sum、avg、min、max。不指定排序时最新的消息在前。',

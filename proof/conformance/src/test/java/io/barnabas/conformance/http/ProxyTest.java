@@ -442,6 +442,7 @@ class ProxyTest {
   /** Each command of the page, with the output that follows it there. */
   @Test
   void theManualWorksAsTyped() throws IOException {
+    assertThat(Command.run("", List.of("curl", "--version")).exitCode()).isZero();
     Matcher examples =
         Pattern.compile("(?s)```sh\n(curl .*?)```\n\n```text\n(.*?)```")
             .matcher(Files.readString(Path.of("../../docs/http.md")));

@@ -51,6 +51,7 @@ const News = ({ alert }) => html`
     <div><b>${textOf(alert)}</b> <span class="soft">${remedies[alert.kind]}</span></div></a>`;
 
 const unknowns = {
+  RACKS: t('The spread over racks could not be checked.'),
   HEALTH: t('The health of the cluster could not be checked.'),
   QUORUM: t('The quorum could not be checked; that needs DESCRIBE on the cluster.'),
   TOPICS: t('Topics and partitions could not be read in time.'),
@@ -112,7 +113,8 @@ const most = (rows, value) => Math.max(1, ...rows.map(value));
 const Content = ({ data, isStale }) => {
   const { traffic } = data;
   const troubles = [...data.troubles, ...(data.inTooFewRacks?.count ? [{ kind: 'TOO_FEW_RACKS', ...data.inTooFewRacks }] : [])];
-  const [title, tone] = verdict({ ...data, troubles }, isStale);
+  const unread = [...data.status.unknown, ...(data.inTooFewRacks ? [] : ['RACKS'])];
+  const [title, tone] = verdict({ ...data, troubles, status: { unknown: unread } }, isStale);
   const lacks = (part) => data.status.unknown.includes(part);
   const lacksSizes = lacks('TOPICS') || lacks('LOG_DIRECTORIES') || [...data.troubles, ...data.alerts].some(({ kind }) => kind === 'WITHOUT_LEADER');
   const unknown = html`<dd class="soft">${t('unknown')}</dd>`;
@@ -125,8 +127,8 @@ const Content = ({ data, isStale }) => {
       ${news(true)}
       ${troubles.map((trouble) => html`<${Trouble} trouble=${trouble} />`)}
       ${news(false)}
-      ${data.status.unknown.length > 0 && html`
-        <div class="notice plain"><span class="dot"></span><div>${data.status.unknown.map((part) => unknowns[part]).join(' ')}</div></div>`}
+      ${unread.length > 0 && html`
+        <div class="notice plain"><span class="dot"></span><div>${unread.map((part) => unknowns[part]).join(' ')}</div></div>`}
       <dl class="card figures">
         <div><dt><${Tip} text=${t('Transaction markers may be counted too.')}>${t('Messages in')}<//></dt>${messagesIn === null ? unknown : html`<dd>${brief(messagesIn)}<small>/${t('s')}</small></dd>`}</div>
         <div><dt>${t('Topics')}</dt>${lacks('TOPICS') ? unknown : html`<dd><a href="/topics">${number(data.topics)}</a><small> · ${t('partitions: {n}', { n: number(data.partitions) })}</small></dd>`}</div>
