@@ -15,12 +15,22 @@
     <main.release>17</main.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <server.folder>${project.build.outputDirectory}/io/barnabas/test/server</server.folder>
+    <!-- The oldest line that the kit serves. Spring 7's tests need JUnit 6. -->
+    <oldest.spring.version>6.2.19</oldest.spring.version>
   </properties>
 
   <dependencies>
     <dependency><groupId>org.junit.jupiter</groupId><artifactId>junit-jupiter-api</artifactId><optional>true</optional></dependency>
     <!-- Packed into the jar, so that nothing of it reaches the user's class path. -->
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><scope>provided</scope></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-server</artifactId><scope>provided</scope></dependency>
+    <!-- Used only where the application has them. -->
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-test</artifactId><version>${oldest.spring.version}</version><scope>provided</scope></dependency>
+    <dependency><groupId>org.springframework</groupId><artifactId>spring-context</artifactId><version>${oldest.spring.version}</version><scope>provided</scope></dependency>
+    <dependency>
+      <groupId>org.springframework.kafka</groupId><artifactId>spring-kafka-test</artifactId><version>${spring-kafka.version}</version><scope>provided</scope>
+      <exclusions><exclusion><groupId>*</groupId><artifactId>*</artifactId></exclusion></exclusions>
+    </dependency>
+    <dependency><groupId>org.springframework.boot</groupId><artifactId>spring-boot</artifactId><version>3.5.16</version><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>
 
@@ -35,8 +45,8 @@
             <phase>prepare-package</phase>
             <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
             <configuration>
-              <!-- Tests and the logger. Not by scope: the BOM of Netty overrides that. -->
-              <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy,org.tinylog</excludeGroupIds>
+              <!-- Tests, Spring, the logger and what only the console needs. Not by scope: the BOM of Netty overrides that. -->
+              <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy,org.springframework,io.micrometer,org.tinylog,com.h2database,org.eclipse.angus,jakarta</excludeGroupIds>
               <excludeArtifactIds>barnabas-property</excludeArtifactIds>
               <outputDirectory>${server.folder}</outputDirectory>
               <outputFile>${server.folder}/class-path</outputFile>

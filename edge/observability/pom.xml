@@ -37,7 +37,9 @@
             <phase>process-resources</phase>
             <goals><goal>exec</goal></goals>
             <configuration>
-              <executable>${project.basedir}/../../build/commit</executable>
+              <!-- Windows starts no script by itself. -->
+              <executable>sh</executable>
+              <arguments><argument>../../build/commit</argument></arguments>
               <outputFile>${project.build.outputDirectory}/io/barnabas/observability/commit</outputFile>
             </configuration>
           </execution>

@@ -7,7 +7,10 @@ import java.io.DataInputStream;
 import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.HttpURLConnection;
+import java.net.Proxy;
 import java.net.Socket;
+import java.net.URI;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -17,8 +20,9 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 
-/** The two requests that the kit needs, written out so that it brings no client library. */
+/** The few requests that the kit needs, written out so that it brings no client library. */
 record AdminRequests(int port) {
   private static final int METADATA = 3;
   private static final int CREATE_TOPICS = 19;
@@ -63,22 +67,42 @@ record AdminRequests(int port) {
   }
 
   void awaitBrokers(Set<Integer> ids) {
-    await(List.of(), known -> known.brokers.containsAll(ids), "the brokers " + ids);
+    await(() -> metadata(List.of()), known -> known.brokers.containsAll(ids), "the brokers " + ids);
   }
 
   /** The leaders by partition, once all partitions have one. */
   Map<Integer, Integer> leaders(String topic) {
     return await(
-            List.of(topic),
+            () -> metadata(List.of(topic)),
             known -> !known.leaders.isEmpty() && known.brokers.containsAll(known.leaders.values()),
             "leaders of '" + topic + "'")
         .leaders;
   }
 
-  private Metadata await(List<String> topics, Predicate<Metadata> isComplete, String wanted) {
+  /** Returns when the registry has loaded its schemas, even if it lets nobody see them. */
+  void awaitRegistry(String url) {
+    await(() -> status(url + "/subjects"), status -> status < 500, "its schemas");
+  }
+
+  private static int status(String url) {
+    try {
+      var call = (HttpURLConnection) URI.create(url).toURL().openConnection(Proxy.NO_PROXY);
+      call.setReadTimeout(TIMEOUT_MS);
+      call.setRequestProperty("Connection", "close");
+      try {
+        return call.getResponseCode();
+      } finally {
+        call.disconnect();
+      }
+    } catch (IOException e) {
+      throw new UncheckedIOException("the schema registry at " + url + " does not respond", e);
+    }
+  }
+
+  private <T> T await(Supplier<T> question, Predicate<T> isComplete, String wanted) {
     long endNs = System.nanoTime() + TestNode.PATIENCE.toNanos();
     while (endNs - System.nanoTime() > 0 && !Thread.currentThread().isInterrupted()) {
-      Metadata known = metadata(topics);
+      T known = question.get();
       if (isComplete.test(known)) {
         return known;
       }

@@ -1,6 +1,8 @@
 package io.barnabas.test;
 
+import java.util.Arrays;
 import java.util.Optional;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
@@ -11,61 +13,84 @@ import org.junit.platform.commons.support.AnnotationSupport;
  * for the class.
  */
 public final class BarnabasExtension implements ParameterResolver {
+  private static final ExtensionContext.Namespace NAMESPACE =
+      ExtensionContext.Namespace.create(BarnabasExtension.class);
+
+  /** By name, since an application need not have Spring. */
+  private static final String SPRING =
+      "org.springframework.test.context.junit.jupiter.SpringExtension";
+
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return parameter.getParameter().getType() == TestCluster.class;
+    return parameter.getParameter().getType() == TestCluster.class
+        && !isAutowired(parameter, context);
+  }
+
+  /** JUnit refuses a parameter that two extensions offer. */
+  static boolean isAutowired(ParameterContext parameter, ExtensionContext context) {
+    return usesSpring(context) && SpringWiring.autowires(parameter, context);
   }
 
   @Override
   public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    return clusterOf(context).cluster();
+  }
+
+  /** Closes it when that test or class ends. */
+  static void closeWith(ExtensionContext context, AutoCloseable resource) {
+    context.getStore(NAMESPACE).put(resource, new Open(resource));
+  }
+
+  static DeclaredCluster clusterOf(ExtensionContext context) {
     ExtensionContext owner = owner(context);
-    return owner
-        .getStore(ExtensionContext.Namespace.create(BarnabasExtension.class))
-        .getOrComputeIfAbsent(
-            owner.getUniqueId(),
-            id ->
-                new Running(
-                    annotation(owner).map(BarnabasExtension::start).orElseGet(TestCluster::start)),
-            Running.class)
-        .cluster();
+    Optional<WithBarnabas> wanted = annotation(owner);
+    if (wanted.isPresent() && owner.getTestMethod().isEmpty() && usesSpring(context)) {
+      return SpringWiring.clusterOf(context);
+    }
+    Open open =
+        owner
+            .getStore(NAMESPACE)
+            .getOrComputeIfAbsent(
+                owner.getUniqueId(),
+                id ->
+                    new Open(
+                        DeclaredCluster.start(
+                            wanted.orElse(DeclaredCluster.DEFAULT),
+                            TestCluster.builder(),
+                            text -> text)),
+                Open.class);
+    return (DeclaredCluster) open.resource();
   }
 
   /** The nearest context with the annotation, else the outermost class. */
   private static ExtensionContext owner(ExtensionContext context) {
     return annotation(context).isPresent()
         ? context
-        : context
-            .getParent()
-            .filter(parent -> parent.getTestClass().isPresent())
-            .map(BarnabasExtension::owner)
-            .orElse(context);
+        : enclosing(context).map(BarnabasExtension::owner).orElse(context);
+  }
+
+  private static Optional<ExtensionContext> enclosing(ExtensionContext context) {
+    return context.getParent().filter(parent -> parent.getTestClass().isPresent());
   }
 
   private static Optional<WithBarnabas> annotation(ExtensionContext context) {
     return AnnotationSupport.findAnnotation(context.getElement(), WithBarnabas.class);
   }
 
-  private static TestCluster start(WithBarnabas wanted) {
-    TestCluster.Builder builder = TestCluster.builder().nodes(wanted.nodes());
-    for (String topic : wanted.topics()) {
-      builder.topic(topic, wanted.partitions());
-    }
-    for (String setting : wanted.settings()) {
-      String[] parts = setting.split("=", 2);
-      if (parts.length < 2) {
-        throw new IllegalArgumentException("write the setting '" + setting + "' as name=value");
-      }
-      builder.setting(parts[0].strip(), parts[1].strip());
-    }
-    return builder.start();
+  static boolean usesSpring(ExtensionContext context) {
+    return AnnotationSupport.findRepeatableAnnotations(context.getTestClass(), ExtendWith.class)
+            .stream()
+            .flatMap(it -> Arrays.stream(it.value()))
+            .anyMatch(it -> it.getName().equals(SPRING))
+        || enclosing(context).filter(BarnabasExtension::usesSpring).isPresent();
   }
 
   @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
-  private record Running(TestCluster cluster)
+  private record Open(AutoCloseable resource)
       implements AutoCloseable, ExtensionContext.Store.CloseableResource {
     @Override
-    public void close() {
-      cluster.close();
+    public void close() throws Exception {
+      resource.close();
     }
   }
 }

@@ -3,64 +3,82 @@ package io.barnabas.test;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
+import java.io.InputStreamReader;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.Objects;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
-/** Runs nodes with the start script of an installed Barnabas. */
-record ChildProcess(Path home) implements Launcher {
-  ChildProcess {
+/**
+ * Runs nodes as child processes. Each stops when its standard input ends, so none outlives this
+ * JVM, however that ends.
+ *
+ * @param command gets the file with the settings as one more argument
+ */
+record ChildProcess(List<String> command, Map<String, String> variables) implements Launcher {
+  /** These are meant for the tests' JVM or for a real broker. */
+  private static final Set<String> NOT_INHERITED =
+      Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JMX_PORT");
+
+  /** An installation may be of any release, so its shell watches the input for it. */
+  private static final String STOP_AT_END_OF_INPUT =
+      "exec 3<&0; (read -r _ <&3; kill $$) >/dev/null 2>&1 & exec \"$@\" 3<&-";
+
+  /** The kit's own broker, on another Java. */
+  static ChildProcess onJava(Path home) {
+    return new ChildProcess(
+        List.of(
+            Jdks.requireJava(home).toString(),
+            "--enable-native-access=ALL-UNNAMED",
+            "-Dstdout.encoding=UTF-8",
+            "-Dstderr.encoding=UTF-8",
+            "-Xms48m",
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-XX:+ExitOnOutOfMemoryError",
+            ServerClasses.ENTRY),
+        Map.of("CLASSPATH", ServerClasses.classPath()));
+  }
+
+  /** The start script of an installed Barnabas. */
+  static ChildProcess installedAt(Path home) {
     if (!Files.isExecutable(home.resolve("bin/barnabas"))) {
       throw new IllegalStateException(
           home + " is no installation of Barnabas: it has no bin/barnabas");
     }
-  }
-
-  static Path onPath() {
-    for (String folder :
-        Objects.toString(System.getenv("PATH"), "").split(File.pathSeparator, -1)) {
-      try {
-        return Path.of(folder, "barnabas").toRealPath().resolveSibling("..").normalize();
-      } catch (IOException absent) {
-        // The next folder may have it.
-      }
+    if (Files.exists(home.resolve("pom.xml"))) {
+      build(home);
     }
-    throw new IllegalStateException(
-        "below Java 25 the test kit starts an installed Barnabas: set BARNABAS_HOME or -Dbarnabas.home, or put barnabas on the PATH");
+    String script = home.resolve("bin/kafka-server-start.sh").toString();
+    return new ChildProcess(List.of("sh", "-c", STOP_AT_END_OF_INPUT, "sh", script), Map.of());
   }
 
   /** A checkout builds itself at its first use, which takes longer than a node may to start. */
-  ChildProcess built() {
-    if (!Files.exists(home.resolve("pom.xml"))) {
-      return this;
-    }
+  private static void build(Path home) {
     try {
-      Process tool = builder("bin/barnabas", "--version").start();
+      Process tool = builder(List.of(home.resolve("bin/barnabas").toString()), "--version").start();
       String output = new String(tool.getInputStream().readAllBytes(), UTF_8);
       if (tool.onExit().join().exitValue() != 0) {
         throw new IllegalStateException(home + " can't be built: " + output);
       }
-      return this;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private ProcessBuilder builder(String script, String argument) {
-    ProcessBuilder builder =
-        new ProcessBuilder(home.resolve(script).toString(), argument).redirectErrorStream(true);
-    // These are meant for the tests' JVM or for a real broker.
-    builder.environment().keySet().removeAll(Set.of("JAVA_TOOL_OPTIONS", "JMX_PORT"));
+  private static ProcessBuilder builder(List<String> command, String argument) {
+    List<String> words = new ArrayList<>(command);
+    words.add(argument);
+    ProcessBuilder builder = new ProcessBuilder(words).redirectErrorStream(true);
+    builder.environment().keySet().removeAll(NOT_INHERITED);
     return builder;
   }
 
@@ -73,41 +91,43 @@ record ChildProcess(Path home) implements Launcher {
         values.putAll(node.values());
         values.store(out, null);
       }
-      ProcessBuilder builder = builder("bin/kafka-server-start.sh", settings.toString());
+      ProcessBuilder builder = builder(command, settings.toString());
+      builder.environment().putAll(variables);
       builder.environment().put("LOG_DIR", node.folder().resolve("logs").toString());
       Process process = builder.start();
-      CompletableFuture<Void> ready = new CompletableFuture<>();
-      TestNode.inBackground(() -> follow(process, node.log(), ready));
-      return new Launch(ready, () -> stop(process));
+      Launch launch = new Launch(process);
+      var unused = launch.stop().thenRun(() -> endInput(process));
+      TestNode.inBackground(() -> follow(process, node.log(), launch));
+      return launch;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static void follow(Process process, Path log, CompletableFuture<Void> ready) {
+  private static void endInput(Process process) {
+    try {
+      process.getOutputStream().close();
+    } catch (IOException gone) {
+      // It has ended already.
+    }
+  }
+
+  private static void follow(Process process, Path log, Launch launch) {
     String last = "it ended without a message";
-    try (BufferedReader lines = process.inputReader(UTF_8);
+    try (BufferedReader lines =
+            new BufferedReader(new InputStreamReader(process.getInputStream(), UTF_8));
         Writer out =
             Files.newBufferedWriter(log, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
       for (String line = lines.readLine(); line != null; line = lines.readLine()) {
         out.append(line).append('\n').flush();
         last = line;
-        if (line.startsWith("Barnabas is ready")) {
-          ready.complete(null);
-        }
+        launch.hear(line);
       }
-      ready.completeExceptionally(new IOException(last));
     } catch (IOException e) {
-      ready.completeExceptionally(e);
+      last = e.toString();
     }
-  }
-
-  private static void stop(Process process) {
-    process.toHandle().destroy(); // Process.destroy would close the pipe that it still logs to
-    process
-        .onExit()
-        .completeOnTimeout(process, TestNode.PATIENCE.toSeconds(), TimeUnit.SECONDS)
-        .join();
-    process.destroyForcibly().onExit().join();
+    endInput(process);
+    process.onExit().join();
+    launch.end(new IOException(last));
   }
 }

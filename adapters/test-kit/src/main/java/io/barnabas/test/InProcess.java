@@ -3,38 +3,34 @@ package io.barnabas.test;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
 
 /** Runs nodes on threads of this JVM. */
 final class InProcess implements Launcher {
   @Override
   public Launch launch(NodeSettings node) {
-    CompletableFuture<Runnable> started =
-        CompletableFuture.supplyAsync(() -> start(node), TestNode::inBackground);
-    Runnable stop = () -> started.exceptionally(failure -> () -> {}).join().run();
-    // A node that still waits for its quorum stops as soon as its start ends.
-    return new Launch(
-        started,
-        () -> {
-          if (started.isDone()) {
-            stop.run();
-          } else {
-            TestNode.inBackground(stop);
-          }
-        });
+    ClassLoader loader = ServerClasses.loader();
+    Launch launch = new Launch(null);
+    TestNode.inBackground(() -> run(loader, node, launch));
+    return launch;
   }
 
-  private static Runnable start(NodeSettings node) {
-    ClassLoader loader = ServerClasses.loader();
+  private static void run(ClassLoader loader, NodeSettings node, Launch launch) {
     Thread.currentThread().setContextClassLoader(loader);
+    Consumer<String> lines = launch::hear;
     try {
-      return (Runnable)
-          loader
-              .loadClass(ServerClasses.ENTRY)
-              .getMethod("start", Map.class)
-              .invoke(null, node.values());
-    } catch (ReflectiveOperationException e) {
-      throw new CompletionException(Objects.requireNonNullElse(e.getCause(), e));
+      loader
+          .loadClass(ServerClasses.ENTRY)
+          .getMethod("run", Map.class, Consumer.class, CompletableFuture.class)
+          .invoke(null, node.values(), lines, launch.stop());
+      launch.ended().complete(null);
+    } catch (ReflectiveOperationException | LinkageError e) {
+      Throwable failure = Objects.requireNonNullElse(e.getCause(), e);
+      if (launch.ready().isDone()) {
+        launch.ended().completeExceptionally(failure);
+      } else {
+        launch.end(failure);
+      }
     }
   }
 }

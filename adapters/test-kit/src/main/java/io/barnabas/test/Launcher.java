@@ -1,26 +1,27 @@
 package io.barnabas.test;
 
 import java.nio.file.Path;
-import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
+import java.util.Optional;
 
 /** Starts nodes, in this JVM or beside it. */
 sealed interface Launcher permits InProcess, ChildProcess {
-  int BROKER_JAVA = 25;
-
-  /** A node that is starting or running. */
-  record Launch(CompletableFuture<?> ready, Runnable stop) {}
-
   Launch launch(NodeSettings node);
 
-  static Launcher choose(@Nullable Path installation) {
-    if (installation != null) {
-      return new ChildProcess(installation).built();
-    }
-    if (Runtime.version().feature() >= BROKER_JAVA) {
+  /** For a cluster whose builder names neither a JDK nor an installation. */
+  static Launcher ofThisMachine() {
+    if (Runtime.version().feature() >= Jdks.BROKER_JAVA) {
       return new InProcess();
     }
-    String home = System.getProperty("barnabas.home", System.getenv("BARNABAS_HOME"));
-    return new ChildProcess(home == null ? ChildProcess.onPath() : Path.of(home)).built();
+    return named("barnabas.java.home", "BARNABAS_JAVA_HOME")
+        .map(ChildProcess::onJava)
+        .or(() -> named("barnabas.home", "BARNABAS_HOME").map(ChildProcess::installedAt))
+        .or(() -> Jdks.ofThisMachine().find().map(ChildProcess::onJava))
+        .or(() -> Jdks.ofThisMachine().homeOnPath("barnabas").map(ChildProcess::installedAt))
+        .orElseThrow(() -> new IllegalStateException(Jdks.HOW_TO_GET_ONE));
+  }
+
+  private static Optional<Path> named(String property, String variable) {
+    String name = System.getProperty(property, System.getenv(variable));
+    return name == null || name.isBlank() ? Optional.empty() : Optional.of(Path.of(name));
   }
 }

@@ -10,17 +10,23 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** What one node is started with. */
 record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
   static final String HOST = "127.0.0.1";
+
+  static final String REGISTRY_PORT = "schema.registry.port";
+  static final String PROXY_PORT = "http.port";
 
   private static final Set<String> RESERVED =
       Set.of(
@@ -35,23 +41,34 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
           "controller.listener.names",
           "zookeeper.connect",
           "console.port",
-          "schema.registry.port",
-          "http.port");
+          REGISTRY_PORT,
+          PROXY_PORT);
 
   /** Below the ports of outgoing connections, one of which could take a stopped node's. */
-  private static final int FIRST_PORT = 10_000;
+  private static final String PORTS = "10000-31999";
 
-  private static final int PORTS = 22_000;
-  private static final AtomicInteger NEXT_PORT = new AtomicInteger(new Random().nextInt(PORTS));
+  private static final Pattern RANGE = Pattern.compile("([1-9]\\d{0,4})-(\\d{1,5})");
+  private static final AtomicInteger NEXT_PORT = new AtomicInteger(new Random().nextInt());
 
   static void requireFree(String name) {
     if (RESERVED.contains(name)) {
-      throw new IllegalArgumentException(name + " is chosen by the test kit");
+      String remedy =
+          switch (name) {
+            case REGISTRY_PORT -> "ask for schemaRegistry instead";
+            case PROXY_PORT -> "ask for httpProxy instead";
+            default -> "remove the setting";
+          };
+      throw new IllegalArgumentException(name + " is chosen by the test kit: " + remedy);
     }
   }
 
-  /** Also makes the nodes' folders. */
-  static List<NodeSettings> forCluster(int count, Path root, Map<String, String> overrides) {
+  /**
+   * Also makes the nodes' folders.
+   *
+   * @param httpPorts the names of the settings that get a port
+   */
+  static List<NodeSettings> forCluster(
+      int count, Path root, Map<String, String> overrides, Set<String> httpPorts) {
     int[] controllers = IntStream.generate(NodeSettings::freePort).limit(count).toArray();
     String clusterId = randomId();
     List<NodeSettings> nodes = new ArrayList<>();
@@ -59,6 +76,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
       NodeSettings node =
           new NodeSettings(id, freePort(), root.resolve("node-" + id), defaults(count));
       node.values.putAll(overrides);
+      httpPorts.forEach(name -> node.values.put(name, "" + freePort()));
       node.values.putAll(
           Map.of(
               "node.id",
@@ -84,6 +102,9 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     String replicas = "" + Math.min(3, nodes);
     Map<String, String> values = new TreeMap<>();
     values.put("console.port", "-1");
+    // On some machines localhost is ::1 first.
+    values.put("schema.registry.host", HOST);
+    values.put("http.host", HOST);
     values.put("num.network.threads", "1");
     values.put("group.initial.rebalance.delay.ms", "0");
     values.put("offsets.topic.num.partitions", "1");
@@ -129,18 +150,32 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     return HOST + ":" + port;
   }
 
+  /** Of the registry or the proxy, if the setting with that name has given it a port. */
+  Optional<String> url(String portName) {
+    return Optional.ofNullable(values.get(portName)).map(it -> "http://" + HOST + ":" + it);
+  }
+
+  @SuppressWarnings("AddressSelection") // the host is a literal
   private static int freePort() {
-    for (int tried = 0; tried < PORTS; tried++) {
+    String ports = System.getProperty("barnabas.test.ports", PORTS);
+    Matcher range = RANGE.matcher(ports);
+    int first = range.matches() ? Integer.parseInt(range.group(1)) : 0;
+    int count = first == 0 ? 0 : Integer.parseInt(range.group(2)) - first + 1;
+    if (count < 1 || first + count > 1 << 16) {
+      throw new IllegalArgumentException(
+          "barnabas.test.ports must be a range such as " + PORTS + ", not " + ports);
+    }
+    for (int tried = 0; tried < count; tried++) {
       try (ServerSocket probe =
           new ServerSocket(
-              FIRST_PORT + Math.floorMod(NEXT_PORT.incrementAndGet(), PORTS),
+              first + Math.floorMod(NEXT_PORT.incrementAndGet(), count),
               1,
-              InetAddress.getLoopbackAddress())) {
+              InetAddress.getByName(HOST))) {
         return probe.getLocalPort();
       } catch (IOException taken) {
         // The next one may be free.
       }
     }
-    throw new IllegalStateException("no loopback port is free");
+    throw new IllegalStateException("no loopback port of " + ports + " is free");
   }
 }

@@ -2,9 +2,11 @@ package io.barnabas.test;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
 import java.net.URL;
 import java.net.URLClassLoader;
 import java.nio.file.Files;
@@ -12,6 +14,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +22,14 @@ import org.jspecify.annotations.Nullable;
  * application, so their versions of Netty and kafka-clients never meet.
  */
 final class ServerClasses extends URLClassLoader {
-  static final String ENTRY = "io.barnabas.broker.EmbeddedNode";
+  static final String ENTRY = "io.barnabas.broker.EmbeddedServer";
 
   private static final ClassLoader APPLICATION = ServerClasses.class.getClassLoader();
 
   /** One for the JVM: later starts find the classes loaded and compiled. */
   private static @Nullable ClassLoader shared;
+
+  private static @Nullable List<Path> unpacked;
 
   static {
     registerAsParallelCapable();
@@ -39,19 +44,45 @@ final class ServerClasses extends URLClassLoader {
   /** A broker that the application has on its class path is used as it is. */
   static synchronized ClassLoader loader() {
     if (shared == null) {
-      shared = applicationHas(ENTRY) ? APPLICATION : new ServerClasses(unpack());
+      shared = applicationHas(ENTRY) ? APPLICATION : new ServerClasses(urls());
     }
     return shared;
+  }
+
+  /** For a child process. */
+  static String classPath() {
+    return applicationHas(ENTRY)
+        ? System.getProperty("java.class.path")
+        : jars().stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+
+  private static URL[] urls() {
+    List<URL> urls = new ArrayList<>();
+    try {
+      for (Path jar : jars()) {
+        urls.add(jar.toUri().toURL());
+      }
+    } catch (MalformedURLException e) {
+      throw new UncheckedIOException(e);
+    }
+    return urls.toArray(URL[]::new);
+  }
+
+  private static synchronized List<Path> jars() {
+    if (unpacked == null) {
+      unpacked = unpack();
+    }
+    return unpacked;
   }
 
   private static boolean applicationHas(String className) {
     return APPLICATION.getResource(className.replace('.', '/') + ".class") != null;
   }
 
-  private static URL[] unpack() {
-    Path folder = TempFolders.create();
+  private static List<Path> unpack() {
+    Path folder = TempFolders.create("jars");
     folder.toFile().deleteOnExit();
-    List<URL> jars = new ArrayList<>();
+    List<Path> jars = new ArrayList<>();
     try (InputStream index = open("server/class-path")) {
       for (String name : new String(index.readAllBytes(), UTF_8).strip().split(":", -1)) {
         Path jar = folder.resolve(Path.of(name).getFileName());
@@ -59,12 +90,12 @@ final class ServerClasses extends URLClassLoader {
         try (InputStream packed = open(name)) {
           Files.copy(packed, jar);
         }
-        jars.add(jar.toUri().toURL());
+        jars.add(jar);
       }
     } catch (IOException e) {
       throw new UncheckedIOException("the broker can't be unpacked to " + folder, e);
     }
-    return jars.toArray(URL[]::new);
+    return jars;
   }
 
   private static InputStream open(String name) {

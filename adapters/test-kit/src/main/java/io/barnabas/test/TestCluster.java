@@ -3,13 +3,14 @@ package io.barnabas.test;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * One or several real brokers on free loopback ports, with their data in a temporary folder. Any
@@ -24,11 +25,20 @@ import org.jspecify.annotations.Nullable;
 public final class TestCluster implements AutoCloseable {
   private final Path folder;
   private final List<TestNode> nodes = new ArrayList<>();
-  private final Thread closeAtExit = new Thread(this::shutDown, "barnabas-test-exit");
+  private final Thread closeAtExit;
   private boolean isClosed;
 
-  private TestCluster(Path folder) {
+  private TestCluster(Path folder, Runnable closeClients) {
     this.folder = folder;
+    Runnable atExit =
+        () -> {
+          try {
+            closeClients.run();
+          } finally {
+            shutDown();
+          }
+        };
+    closeAtExit = new Thread(atExit, "barnabas-test-exit");
     Runtime.getRuntime().addShutdownHook(closeAtExit);
   }
 
@@ -47,7 +57,9 @@ public final class TestCluster implements AutoCloseable {
     private final Map<String, String> settings = new HashMap<>();
     private final Map<String, Integer> topics = new LinkedHashMap<>();
     private int nodeCount = 1;
-    private @Nullable Path home;
+    private final Set<String> httpPorts = new HashSet<>();
+    private Supplier<Launcher> launchers = Launcher::ofThisMachine;
+    private Runnable closeClients = () -> {};
 
     private Builder() {}
 
@@ -80,7 +92,31 @@ public final class TestCluster implements AutoCloseable {
 
     /** Runs the nodes as child processes of the Barnabas that is installed there. */
     public Builder installation(Path folder) {
-      home = folder;
+      launchers = () -> ChildProcess.installedAt(folder);
+      return this;
+    }
+
+    /** Runs the nodes as child processes on the Java, 25 or later, that is installed there. */
+    public Builder javaHome(Path folder) {
+      launchers = () -> ChildProcess.onJava(folder);
+      return this;
+    }
+
+    /** Starts the schema registry on each node. */
+    public Builder schemaRegistry() {
+      httpPorts.add(NodeSettings.REGISTRY_PORT);
+      return this;
+    }
+
+    /** Starts the HTTP proxy on each node. */
+    public Builder httpProxy() {
+      httpPorts.add(NodeSettings.PROXY_PORT);
+      return this;
+    }
+
+    /** Runs first when the JVM exits: clients that close without a broker wait for one. */
+    Builder beforeExit(Runnable close) {
+      closeClients = close;
       return this;
     }
 
@@ -90,16 +126,20 @@ public final class TestCluster implements AutoCloseable {
      * @throws IllegalStateException if that fails; nothing is left running
      */
     public TestCluster start() {
-      Launcher launcher = Launcher.choose(home);
-      TestCluster cluster = new TestCluster(TempFolders.create());
+      Launcher launcher = launchers.get();
+      TestCluster cluster = new TestCluster(TempFolders.create("cluster"), closeClients);
       try {
-        NodeSettings.forCluster(nodeCount, cluster.folder, settings)
+        NodeSettings.forCluster(nodeCount, cluster.folder, settings, httpPorts)
             .forEach(node -> cluster.nodes.add(new TestNode(node, launcher)));
         cluster.startAll();
         topics.forEach(cluster::createTopic);
         return cluster;
       } catch (RuntimeException | Error e) {
-        cluster.close();
+        try {
+          cluster.close();
+        } catch (RuntimeException also) {
+          e.addSuppressed(also);
+        }
         throw e;
       }
     }
@@ -108,6 +148,37 @@ public final class TestCluster implements AutoCloseable {
   /** For {@code bootstrap.servers}. It stays the same when nodes stop and start. */
   public String bootstrapServers() {
     return nodes.stream().map(node -> node.settings().address()).collect(Collectors.joining(","));
+  }
+
+  /**
+   * For {@code schema.registry.url}: each node's URL, with commas between them.
+   *
+   * @throws IllegalStateException if the cluster was started without the registry
+   */
+  public String schemaRegistryUrl() {
+    return nodes.stream()
+        .map(node -> url(node, NodeSettings.REGISTRY_PORT, "schemaRegistry"))
+        .collect(Collectors.joining(","));
+  }
+
+  boolean hasSchemaRegistry() {
+    return nodes.get(0).settings().url(NodeSettings.REGISTRY_PORT).isPresent();
+  }
+
+  /**
+   * The URL of the HTTP proxy of node 1.
+   *
+   * @throws IllegalStateException if the cluster was started without the proxy
+   */
+  public String httpProxyUrl() {
+    return url(nodes.get(0), NodeSettings.PROXY_PORT, "httpProxy");
+  }
+
+  private static String url(TestNode node, String portName, String option) {
+    return node.settings()
+        .url(portName)
+        .orElseThrow(
+            () -> new IllegalStateException("the test cluster was started without " + option));
   }
 
   /** Holds each node's data, and a child process's output, until the cluster is closed. */
@@ -122,20 +193,31 @@ public final class TestCluster implements AutoCloseable {
 
   /** The same with topic settings, such as {@code cleanup.policy}. */
   public synchronized void createTopic(String name, int partitions, Map<String, String> settings) {
-    running().get(0).admin().createTopic(name, partitions, settings);
+    TestNode asked = serving();
+    if (!hasQuorum()) {
+      throw new IllegalStateException(
+          "topic '" + name + "' can't be created until more than half of the nodes run");
+    }
+    asked.admin().createTopic(name, partitions, settings);
+    awaitTopic(name);
+  }
+
+  synchronized void awaitTopic(String name) {
     running().forEach(node -> node.admin().leaders(name));
   }
 
   /** The id of the node that leads a partition; waits for an election. */
   public synchronized int leaderOf(String topic, int partition) {
-    Integer leader = running().get(0).admin().leaders(topic).get(partition);
+    Integer leader = serving().admin().leaders(topic).get(partition);
     if (leader == null) {
       throw new IllegalArgumentException(topic + " has no partition " + partition);
     }
     return leader;
   }
 
-  /** Shuts a node down cleanly. It keeps its data and its port. */
+  /**
+   * Shuts a node down cleanly, also one that waits for its quorum. It keeps its data and its port.
+   */
   public synchronized void stopNode(int id) {
     node(id).stop();
   }
@@ -151,28 +233,43 @@ public final class TestCluster implements AutoCloseable {
     awaitQuorum();
   }
 
+  private boolean hasQuorum() {
+    return 2 * running().size() > nodes.size();
+  }
+
   private void awaitQuorum() {
-    List<TestNode> running = running();
-    if (2 * running.size() > nodes.size()) {
-      running.forEach(TestNode::awaitStart);
+    if (hasQuorum()) {
+      List<TestNode> running = running();
+      TestNode.awaitStart(running);
       Set<Integer> ids =
           running.stream().map(node -> node.settings().id()).collect(Collectors.toSet());
       running.forEach(node -> node.admin().awaitBrokers(ids));
+      for (TestNode node : running) {
+        node.settings().url(NodeSettings.REGISTRY_PORT).ifPresent(node.admin()::awaitRegistry);
+      }
     }
   }
 
   private List<TestNode> running() {
-    List<TestNode> running = nodes.stream().filter(TestNode::isLaunched).toList();
-    if (running.isEmpty()) {
-      throw new IllegalStateException("no node of the test cluster is running");
-    }
-    return running;
+    return nodes.stream().filter(TestNode::isLaunched).toList();
   }
 
-  private TestNode node(int id) {
+  private TestNode serving() {
+    requireOpen();
+    return nodes.stream()
+        .filter(TestNode::isServing)
+        .findFirst()
+        .orElseThrow(() -> new IllegalStateException("no node of the test cluster is running"));
+  }
+
+  private void requireOpen() {
     if (isClosed) {
       throw new IllegalStateException("the test cluster is closed");
     }
+  }
+
+  private TestNode node(int id) {
+    requireOpen();
     if (id < 1 || id > nodes.size()) {
       throw new IllegalArgumentException("the nodes are 1 to " + nodes.size() + ", not " + id);
     }

@@ -5,9 +5,11 @@ import java.nio.file.Files;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node, through its starts and stops. */
@@ -16,7 +18,7 @@ final class TestNode {
 
   private final NodeSettings settings;
   private final Launcher launcher;
-  private Launcher.@Nullable Launch launch;
+  private @Nullable Launch launch;
 
   TestNode(NodeSettings settings, Launcher launcher) {
     this.settings = settings;
@@ -32,27 +34,58 @@ final class TestNode {
   }
 
   boolean isLaunched() {
-    return launch != null;
+    return launch != null && !launch.hasDied();
+  }
+
+  boolean isServing() {
+    return launch != null && launch.wasReady() && !launch.hasDied();
   }
 
   void launch() {
-    if (launch == null) {
+    if (!isLaunched()) {
+      stop();
       launch = launcher.launch(settings);
     }
   }
 
-  void awaitStart() {
+  /** Fails with the first that fails, for which the others may be waiting. */
+  static void awaitStart(List<TestNode> nodes) {
+    CompletableFuture<?>[] all =
+        nodes.stream().map(TestNode::ready).toArray(CompletableFuture[]::new);
+    CompletableFuture<Void> started = CompletableFuture.allOf(all);
+    for (CompletableFuture<?> ready : all) {
+      var unused =
+          ready.whenComplete(
+              (none, failure) -> {
+                if (failure != null) {
+                  started.completeExceptionally(failure);
+                }
+              });
+    }
     try {
-      Objects.requireNonNull(launch).ready().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      started.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
     } catch (ExecutionException | TimeoutException e) {
-      stop();
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new IllegalStateException(
-          "node " + settings.id() + " did not start: " + cause + endOfLog(), cause);
+      TestNode failed =
+          Stream.concat(
+                  nodes.stream().filter(node -> node.ready().isCompletedExceptionally()),
+                  nodes.stream().filter(node -> !node.ready().isDone()))
+              .findFirst()
+              .orElse(nodes.get(0));
+      throw failed.giveUp(Objects.requireNonNullElse(e.getCause(), e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while a node starts", e);
     }
+  }
+
+  private CompletableFuture<Void> ready() {
+    return Objects.requireNonNull(launch).ready();
+  }
+
+  private IllegalStateException giveUp(Throwable cause) {
+    stop();
+    return new IllegalStateException(
+        "node " + settings.id() + " did not start: " + cause + endOfLog(), cause);
   }
 
   /** Of a child process. Its folder is deleted when a start fails. */
@@ -66,11 +99,26 @@ final class TestNode {
   }
 
   void stop() {
-    Launcher.Launch ending = launch;
-    launch = null;
-    if (ending != null) {
-      ending.stop().run();
+    if (launch != null) {
+      Launch ending = launch;
+      launch = null;
+      ending.stop().complete(null);
+      if (!endsInTime(ending)) {
+        ending.kill();
+        if (!endsInTime(ending)) {
+          throw new IllegalStateException("node " + settings.id() + " does not stop");
+        }
+      }
     }
+  }
+
+  /** An interrupt does not end the wait: a test that has timed out must still clean up. */
+  private static boolean endsInTime(Launch ending) {
+    return ending
+        .ended()
+        .thenApply(none -> true)
+        .completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 
   /** Nodes wait for each other, so each needs a thread. */

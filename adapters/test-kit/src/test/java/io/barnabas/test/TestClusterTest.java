@@ -13,6 +13,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.springframework.kafka.test.EmbeddedKafkaBroker;
 
 @Timeout(120)
 @WithBarnabas(topics = "orders", partitions = 2)
@@ -46,6 +47,14 @@ class TestClusterTest {
     cluster.createTopic("meanwhile", 3);
     cluster.startNode(leader);
     assertThat(send(cluster)).isEqualTo(2);
+  }
+
+  @Test
+  void an_application_that_a_test_starts_finds_the_cluster(
+      EmbeddedKafkaBroker broker, TestCluster cluster) {
+    assertThat(System.getProperty("spring.kafka.bootstrap-servers"))
+        .isEqualTo(cluster.bootstrapServers())
+        .isEqualTo(broker.getBrokersAsString());
   }
 
   @Test

@@ -88,20 +88,34 @@ public final class Broker {
    */
   public static CompletionStage<Broker> start(
       BrokerConfig config, List<? extends Shard> shards, Network network, String hostName) {
+    return start(config, shards, network, hostName, new CompletableFuture<>());
+  }
+
+  /** Once {@code abandoned} completes, a start that waits for other nodes fails. */
+  static CompletionStage<Broker> start(
+      BrokerConfig config,
+      List<? extends Shard> shards,
+      Network network,
+      String hostName,
+      CompletionStage<?> abandoned) {
     CompletableFuture<Broker> started = new CompletableFuture<>();
     Shard home = shards.getFirst();
     Supplier<CompletionStage<Broker>> start =
         () ->
             OwnNode.identify(config, home)
-                .thenCompose(own -> startAtHome(own, shards, network, hostName));
+                .thenCompose(own -> startAtHome(own, shards, network, hostName, abandoned));
     home.execute(() -> Stages.forward(Stages.attempt(start), started));
     return started;
   }
 
   private static CompletionStage<Broker> startAtHome(
-      BrokerConfig config, List<? extends Shard> shards, Network network, String hostName) {
+      BrokerConfig config,
+      List<? extends Shard> shards,
+      Network network,
+      String hostName,
+      CompletionStage<?> abandoned) {
     ControllerEndpoint controller =
-        new ControllerEndpoint(config, shards.getFirst(), network, hostName);
+        new ControllerEndpoint(config, shards.getFirst(), network, hostName, abandoned);
     return ClusterMember.start(config, shards, (NodeTransports) network, controller)
         .thenCompose(
             member ->
@@ -269,8 +283,8 @@ public final class Broker {
             config.listeners().bound(),
             listeners.addresses(),
             hostName);
-    return member
-        .announce(advertised, listeners::openDeferred)
+    return controller
+        .unlessAbandoned(member.announce(advertised, listeners::openDeferred))
         .thenRun(listeners::serve)
         .thenRun(links::start)
         .thenCompose(_ -> plugins.ready(member.home()))

@@ -20,6 +20,8 @@ import io.barnabas.observability.http.ListenerAccess;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 
 /** A broker on the real world: this machine's threads, files and sockets. */
 public final class BrokerProcess {
@@ -46,6 +48,11 @@ public final class BrokerProcess {
   }
 
   static BrokerProcess start(BrokerBudget fitted) {
+    return start(fitted, AdvertisedHost.of(fitted.config()), new CompletableFuture<>());
+  }
+
+  /** Once {@code abandoned} completes, a start that waits for other nodes fails. */
+  static BrokerProcess start(BrokerBudget fitted, String hostName, CompletionStage<?> abandoned) {
     BrokerConfig config = fitted.config();
     BrokerConfig.checkStart(config);
     ResourceBudget budget = fitted.resources();
@@ -67,7 +74,7 @@ public final class BrokerProcess {
       NetworkLimits limits = new NetworkLimits(fitted, shards);
       network = new SecuredNetwork(config, limits.transport());
       Broker broker =
-          Broker.start(config, shards.all(), network, AdvertisedHost.of(config))
+          Broker.start(config, shards.all(), network, hostName, abandoned)
               .toCompletableFuture()
               .join();
       broker.follow(network::follow);

@@ -31,6 +31,8 @@ import io.barnabas.protocol.Principal;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReference;
@@ -46,6 +48,7 @@ final class ControllerEndpoint implements ClusterMember.Door {
   private final Shard home;
   private final Network network;
   private final String hostName;
+  private final CompletionStage<?> abandoned;
   private final AuditLog audit;
   private final OpenListeners listeners = new OpenListeners();
   private final Map<Integer, ShardMetrics> metrics = new ConcurrentHashMap<>();
@@ -59,7 +62,13 @@ final class ControllerEndpoint implements ClusterMember.Door {
    *
    * @param hostName what other nodes are told to connect to where the configuration names no host
    */
-  ControllerEndpoint(BrokerConfig config, Shard home, Network network, String hostName) {
+  ControllerEndpoint(
+      BrokerConfig config,
+      Shard home,
+      Network network,
+      String hostName,
+      CompletionStage<?> abandoned) {
+    this.abandoned = abandoned;
     this.config = config;
     this.home = home;
     this.network = network;
@@ -99,6 +108,15 @@ final class ControllerEndpoint implements ClusterMember.Door {
         .plugins()
         .start(quorum.image().clusterId(), home)
         .thenCompose(_ -> listen(quorum));
+  }
+
+  @Override
+  public <T> CompletionStage<T> unlessAbandoned(CompletionStage<T> wait) {
+    CompletionStage<T> ended =
+        abandoned.thenComposeAsync(
+            _ -> CompletableFuture.failedStage(new CancellationException("The start is abandoned")),
+            home);
+    return wait.applyToEither(ended, result -> result);
   }
 
   private CompletionStage<Void> listen(ActiveController quorum) {

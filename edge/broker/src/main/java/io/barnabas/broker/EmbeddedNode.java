@@ -5,7 +5,12 @@ import io.barnabas.metadata.config.HostDefaults;
 import java.util.Map;
 import org.slf4j.LoggerFactory;
 
-/** Starts a node for the test kit, which calls across class loaders and so in the JDK's types. */
+/**
+ * Starts a node in this JVM.
+ *
+ * @deprecated use the test kit, which also has the schema registry and the HTTP proxy
+ */
+@Deprecated
 public final class EmbeddedNode {
   private EmbeddedNode() {}
 

@@ -9,6 +9,7 @@ import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.Channel;
+import io.netty.channel.ChannelException;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelInboundHandlerAdapter;
@@ -107,10 +108,15 @@ final class Listener extends ChannelInboundHandlerAdapter implements Listening {
   private void configure(Channel accepted) {
     ByteBufAllocator allocator = transport.allocator();
     int maxUnsentBytes = limits().maxUnsentBytes();
-    accepted.config().setOption(ChannelOption.TCP_NODELAY, true);
-    accepted.config().setOption(ChannelOption.SO_KEEPALIVE, true);
-    if (transport.options().sendBufferBytes() >= 0) {
-      accepted.config().setOption(ChannelOption.SO_SNDBUF, transport.options().sendBufferBytes());
+    try {
+      accepted.config().setOption(ChannelOption.TCP_NODELAY, true);
+      accepted.config().setOption(ChannelOption.SO_KEEPALIVE, true);
+      if (transport.options().sendBufferBytes() >= 0) {
+        accepted.config().setOption(ChannelOption.SO_SNDBUF, transport.options().sendBufferBytes());
+      }
+    } catch (ChannelException reset) {
+      // macOS refuses options once the peer has reset the connection. Its first read ends it.
+      LOG.debug("Can't set the socket options of {}", accepted, reset);
     }
     accepted.config().setAllocator(allocator);
     accepted.config().setMessageSizeEstimator(AnswerSize.ESTIMATOR);

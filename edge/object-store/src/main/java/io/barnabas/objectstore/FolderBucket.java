@@ -6,6 +6,7 @@ import io.barnabas.environment.ObjectKeys;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.ObjectStoreException.Reason;
+import io.barnabas.environment.real.FileRules;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -307,8 +308,8 @@ final class FolderBucket implements Bucket {
   /** All of them, as whoever created one may not have synced it yet. */
   private void syncFoldersOf(Path file) throws IOException {
     for (Path folder : Stream.concat(foldersOf(file).stream(), Stream.of(root)).toList()) {
-      try (FileChannel channel = FileChannel.open(folder)) {
-        channel.force(true);
+      try {
+        FileRules.syncFolder(folder);
       } catch (NoSuchFileException _) {
         // Deleted, which the sync of its parent makes durable.
       }

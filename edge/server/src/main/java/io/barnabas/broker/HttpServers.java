@@ -35,9 +35,18 @@ final class HttpServers {
    * @throws io.barnabas.metadata.config.InvalidConfigException if one can't be had, or its TLS
    */
   HttpServers(BrokerConfig config, Consumer<String> warnings) {
-    registryFront = config.schemaRegistry().map(it -> new HttpFront("schema registry", it, config));
-    proxyFront = config.httpProxy().map(it -> new HttpFront("HTTP proxy", it, config));
-    metrics = config.metrics().map(it -> new MetricsPort(it, config));
+    List<HttpFront> taken = new ArrayList<>();
+    try {
+      registryFront =
+          config.schemaRegistry().map(it -> new HttpFront("schema registry", it, config));
+      registryFront.ifPresent(taken::add);
+      proxyFront = config.httpProxy().map(it -> new HttpFront("HTTP proxy", it, config));
+      proxyFront.ifPresent(taken::add);
+      metrics = config.metrics().map(it -> new MetricsPort(it, config));
+    } catch (RuntimeException e) {
+      taken.forEach(HttpFront::close); // the tests' JVM lives on
+      throw e;
+    }
     fronts()
         .filter(it -> !it.isLoopback())
         .forEach(it -> it.endpoint().exposure(config).ifPresent(warnings));

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.Barnabas;
 import io.barnabas.test.TestCluster;
+import io.barnabas.test.WithBarnabas;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,33 +15,22 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.boot.test.context.SpringBootTest;
-import org.springframework.test.annotation.DirtiesContext;
-import org.springframework.test.context.DynamicPropertyRegistry;
-import org.springframework.test.context.DynamicPropertySource;
 
 @SpringBootTest
-@DirtiesContext
+@WithBarnabas(topics = {"orders", "invoices"})
 @Timeout(120)
 class ShopTest {
-  static final TestCluster KAFKA =
-      TestCluster.builder().topic("orders", 3).topic("invoices", 1).start();
-
-  @DynamicPropertySource
-  static void kafka(DynamicPropertyRegistry properties) {
-    properties.add("spring.kafka.bootstrap-servers", KAFKA::bootstrapServers);
-  }
-
   @Test
-  void an_order_gets_an_invoice() {
+  void an_order_gets_an_invoice(TestCluster kafka) {
     Map<String, Object> settings =
         Map.of(
             "bootstrap.servers",
-            KAFKA.bootstrapServers(),
+            kafka.bootstrapServers(),
             "auto.offset.reset",
             "earliest",
             "isolation.level",
             "read_committed");
-    try (var barnabas = Barnabas.connect(KAFKA.bootstrapServers());
+    try (var barnabas = Barnabas.connect(kafka.bootstrapServers());
         var official =
             new KafkaConsumer<>(settings, new StringDeserializer(), new StringDeserializer())) {
       barnabas.send("orders", "ada", "tea");

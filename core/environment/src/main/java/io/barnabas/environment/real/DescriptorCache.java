@@ -4,6 +4,7 @@ import java.io.File;
 import java.io.IOException;
 import java.nio.channels.ClosedChannelException;
 import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Bounds the descriptors behind the open files of a volume: the least recently used idle one is
- * closed, and opened again when it is needed. Any thread; no system call is made under the lock.
+ * closed, and opened again when it is needed. Any thread; only on Windows is a system call made
+ * under the lock.
  */
 final class DescriptorCache {
   private static final Logger LOG = LoggerFactory.getLogger(DescriptorCache.class);
@@ -250,11 +252,49 @@ final class DescriptorCache {
                 source,
                 change,
                 handle -> {
-                  unregister(handle);
-                  handle.path = target.resolve(source.relativize(handle.path));
-                  register(handle);
+                  follow(handle, source, target);
                   release(handle);
                 }));
+  }
+
+  /**
+   * Renames a folder where no file in it may be open. The one change under the lock, which keeps
+   * its files closed.
+   *
+   * @throws AccessDeniedException while one of them has a lease
+   */
+  synchronized <T> T renameClosed(Path from, Path to, Call<T> change) throws IOException {
+    Path source = from.toAbsolutePath();
+    List<Handle> inside = within(source);
+    if (inside.stream().anyMatch(handle -> handle.leases > 0)) {
+      throw new AccessDeniedException(from.toString(), to.toString(), "a file in it is in use");
+    }
+    for (Handle handle : inside) {
+      FileChannel channel = detach(handle);
+      if (channel != null) {
+        channel.close();
+      }
+    }
+    T result = change.run();
+    inside.forEach(handle -> follow(handle, source, to.toAbsolutePath()));
+    return result;
+  }
+
+  private void follow(Handle handle, Path source, Path target) {
+    unregister(handle);
+    handle.path = target.resolve(source.relativize(handle.path));
+    register(handle);
+  }
+
+  synchronized boolean isOpen(Path file) {
+    return byName.containsKey(file.toAbsolutePath().toString());
+  }
+
+  private List<Handle> within(Path name) {
+    List<Handle> found = new ArrayList<>(byName.getOrDefault(name.toString(), List.of()));
+    String inside = name + File.separator;
+    byName.subMap(inside, inside + Character.MAX_VALUE).values().forEach(found::addAll);
+    return found;
   }
 
   private <T> T changeName(Path name, Call<T> change, Consumer<Handle> afterwards)
@@ -278,9 +318,7 @@ final class DescriptorCache {
 
   private synchronized List<Handle> beginChange(Path name) {
     changing.add(name);
-    List<Handle> affected = new ArrayList<>(byName.getOrDefault(name.toString(), List.of()));
-    String inside = name + File.separator;
-    byName.subMap(inside, inside + Character.MAX_VALUE).values().forEach(affected::addAll);
+    List<Handle> affected = within(name);
     // Nobody knows which file an open call under way will get, so that one is never reopened.
     affected.stream().filter(handle -> handle.opening).forEach(DescriptorCache::keepForGood);
     affected.removeIf(handle -> handle.opening);

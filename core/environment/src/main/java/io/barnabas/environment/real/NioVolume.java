@@ -187,7 +187,18 @@ public final class NioVolume implements Volume {
 
   @Override
   public void move(Path from, Path to) throws IOException {
-    descriptors.rename(from, to, () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE));
+    DescriptorCache.Call<Path> move = () -> Files.move(from, to, StandardCopyOption.ATOMIC_MOVE);
+    if (FileRules.ARE_POSIX) {
+      descriptors.rename(from, to, move);
+    } else if (Files.isDirectory(from)) {
+      FileRules.whileInUse(() -> descriptors.renameClosed(from, to, move));
+    } else {
+      // Windows deletes a file that is open, but does not replace it.
+      if (descriptors.isOpen(to) && Files.exists(from)) {
+        delete(to);
+      }
+      FileRules.whileInUse(() -> descriptors.rename(from, to, move));
+    }
     SecretFiles.restrictIfMetadata(to);
   }
 
@@ -225,13 +236,13 @@ public final class NioVolume implements Volume {
     throw new FileLockedException(file);
   }
 
-  /** On Linux and macOS a folder can be opened for reading and then synced like a file. */
   @Override
   public void syncDirectory(Path folder) throws IOException {
-    try (FileChannel channel =
-        descriptors.patiently(() -> FileChannel.open(folder, StandardOpenOption.READ))) {
-      channel.force(true);
-    }
+    descriptors.patiently(
+        () -> {
+          FileRules.syncFolder(folder);
+          return folder;
+        });
   }
 
   @Override

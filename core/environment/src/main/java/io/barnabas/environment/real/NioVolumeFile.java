@@ -90,10 +90,15 @@ public final class NioVolumeFile implements VolumeFile {
     return lease()::close;
   }
 
-  /** A lease for as long as a socket takes; empty if descriptors are short. */
+  /**
+   * A lease for as long as a socket takes. Empty if descriptors are short, and on Windows, where it
+   * would keep the folder from being renamed.
+   */
   public Optional<Lease> longLease() {
     try {
-      return descriptors.allowsLongLease() ? Optional.of(lease()) : Optional.empty();
+      return FileRules.ARE_POSIX && descriptors.allowsLongLease()
+          ? Optional.of(lease())
+          : Optional.empty();
     } catch (IOException e) {
       return Optional.empty(); // reading it will tell
     }
@@ -253,6 +258,9 @@ public final class NioVolumeFile implements VolumeFile {
     if (start >= end) {
       return true;
     }
+    if (!FileRules.ARE_POSIX) {
+      return false; // Windows does not tell, and can't truncate a file while it is mapped
+    }
     try (Arena arena = Arena.ofConfined()) {
       return channel.map(MapMode.READ_ONLY, start, end - start, arena).isLoaded();
     }
@@ -292,6 +300,9 @@ public final class NioVolumeFile implements VolumeFile {
   }
 
   private static void advise(FileChannel channel, long position, int sizeBytes) throws IOException {
+    if (!FileRules.ARE_POSIX) {
+      return;
+    }
     try (Arena arena = Arena.ofConfined()) {
       ReadAdvice.willNeed(channel.map(MapMode.READ_ONLY, position, sizeBytes, arena));
     } catch (UnsupportedOperationException e) {

@@ -63,6 +63,9 @@ public final class SecretFiles {
    * Warns where it can't be done: some mounts have no permissions, and the data must still open.
    */
   public static void restrict(Path path) {
+    if (!FileRules.ARE_POSIX) {
+      return; // on Windows a file inherits the ACL of its folder
+    }
     try {
       Set<PosixFilePermission> permissions = Files.getPosixFilePermissions(path);
       if (permissions.removeAll(OTHERS)) {

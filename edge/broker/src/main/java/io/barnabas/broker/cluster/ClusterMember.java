@@ -82,6 +82,12 @@ public final class ClusterMember {
 
     /** Completes when it is open. */
     CompletionStage<Void> open(ActiveController controller);
+
+    /** Fails a wait for other nodes once this node's start is abandoned. */
+    @Internal
+    default <T> CompletionStage<T> unlessAbandoned(CompletionStage<T> wait) {
+      return wait;
+    }
   }
 
   private ClusterMember(
@@ -216,7 +222,7 @@ public final class ClusterMember {
   private CompletionStage<Void> load(Door door) {
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
-        .thenCompose(_ -> controller.open())
+        .thenCompose(_ -> door.unlessAbandoned(controller.open()))
         .thenApply(loaded -> TieredTopics.requireReadable(loaded, config))
         .thenCompose(_ -> absent.settle())
         .thenCompose(_ -> strays(controller.image()).clear())

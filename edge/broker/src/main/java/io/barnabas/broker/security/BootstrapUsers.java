@@ -2,13 +2,13 @@ package io.barnabas.broker.security;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.barnabas.environment.real.FileRules;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.login.ScramMechanism;
 import java.io.IOException;
 import java.net.URLEncoder;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -87,9 +87,9 @@ public final class BootstrapUsers {
   }
 
   private static void write(Path marker) {
-    try (FileChannel directory = FileChannel.open(marker.resolveSibling("."))) {
+    try {
       Files.write(marker, new byte[0]);
-      directory.force(true);
+      FileRules.syncFolder(marker.resolveSibling("."));
     } catch (IOException e) {
       log.error(
           "Can't write {}: if that user is deleted, its JAAS password works again after a restart: {}",

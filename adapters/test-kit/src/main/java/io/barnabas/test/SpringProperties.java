@@ -1,0 +1,122 @@
+package io.barnabas.test;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import org.springframework.core.env.ConfigurableEnvironment;
+import org.springframework.core.env.EnumerablePropertySource;
+import org.springframework.core.env.MapPropertySource;
+import org.springframework.core.env.MutablePropertySources;
+import org.springframework.core.env.PropertySource;
+import org.springframework.core.env.StandardEnvironment;
+import org.springframework.core.env.SystemEnvironmentPropertySource;
+import org.springframework.test.context.support.TestPropertySourceUtils;
+
+/**
+ * Points a Spring environment to a cluster. Setting the usual properties is not enough: one for the
+ * producer, a binder or the application's own client would still lead to a real broker.
+ */
+record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster declared) {
+  private static final String PROPERTIES = "barnabas";
+
+  /** Spring Boot reads a source as environment variables if its name ends so. */
+  private static final String VARIABLES = "barnabas-systemEnvironment";
+
+  private static final String DYNAMIC = "Dynamic Test Properties";
+
+  /** These match a name without its punctuation and case. */
+  private static final Pattern BROKERS =
+      Pattern.compile(".*(bootstrapservers|kafka.*binderbrokers)\\d*");
+
+  private static final Pattern REGISTRY =
+      Pattern.compile(".*schemaregistry(urls?|clientendpoint)\\d*");
+
+  private static final String LOCAL = "(localhost|127\\.0\\.0\\.1|\\[::1])";
+  private static final Pattern USUAL_BROKER =
+      Pattern.compile("(?i)(PLAINTEXT://)?" + LOCAL + ":9092(,.*)?");
+  private static final Pattern USUAL_REGISTRY = Pattern.compile("(?i)http://" + LOCAL + ":8081/?");
+  private static final Pattern INDEXED = Pattern.compile(".*(\\[\\d+]|_\\d+_?)");
+
+  /** Puts the cluster's addresses above all sources but {@code @DynamicPropertySource}. */
+  void apply() {
+    MutablePropertySources sources = environment.getPropertySources();
+    sources.remove(PROPERTIES);
+    sources.remove(VARIABLES);
+    Map<String, Object> properties = new HashMap<>(declared.properties());
+    Map<String, Object> variables = new HashMap<>();
+    Set<String> seen = new HashSet<>();
+    for (PropertySource<?> source : sources) {
+      if (source instanceof EnumerablePropertySource<?> listed
+          && !source.getName().equals(DYNAMIC)) {
+        for (String name : listed.getPropertyNames()) {
+          if (isOfAnotherTest(source, name)
+              || !seen.add(plain(name))
+              || !(source.getProperty(name) instanceof CharSequence text)) {
+            continue;
+          }
+          String value = resolved(name, text.toString());
+          if (isDeliberate(source, value)) {
+            // Kept in this source, which outranks the system properties of a running test.
+            properties.replaceAll(
+                (ours, address) -> plain(ours).equals(plain(name)) ? value : address);
+          } else {
+            redirect(
+                name,
+                value,
+                source instanceof SystemEnvironmentPropertySource ? variables : properties);
+          }
+        }
+      }
+    }
+    sources.addFirst(new SystemEnvironmentPropertySource(VARIABLES, variables));
+    sources.addFirst(new MapPropertySource(PROPERTIES, properties));
+    Optional.ofNullable(sources.get(DYNAMIC)).ifPresent(sources::addFirst);
+  }
+
+  private static boolean isOfAnotherTest(PropertySource<?> source, String name) {
+    return source.getName().equals(StandardEnvironment.SYSTEM_PROPERTIES_PROPERTY_SOURCE_NAME)
+        && SystemProperties.isSet(name);
+  }
+
+  /** What the test's own annotations set stays, as does Confluent's registry in memory. */
+  private static boolean isDeliberate(PropertySource<?> source, String value) {
+    return value.startsWith("mock://")
+        || (source.getName().equals(TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME)
+            && !value.contains("${")
+            && !USUAL_BROKER.matcher(value).matches()
+            && !USUAL_REGISTRY.matcher(value).matches());
+  }
+
+  private void redirect(String name, String value, Map<String, Object> into) {
+    String plain = plain(name);
+    String addresses;
+    if (BROKERS.matcher(plain).matches() || USUAL_BROKER.matcher(value).matches()) {
+      addresses = declared.cluster().bootstrapServers();
+    } else if (REGISTRY.matcher(plain).matches()
+        || (plain.contains("registry") && USUAL_REGISTRY.matcher(value).matches())) {
+      addresses = declared.cluster().schemaRegistryUrl();
+    } else {
+      return;
+    }
+    // An element of a list is one address, and so is a URL for any client but Confluent's.
+    boolean takesOne =
+        INDEXED.matcher(name).matches()
+            || (addresses.startsWith("http") && !name.contains("schema.registry.url"));
+    into.put(name, takesOne ? addresses.split(",", 2)[0] : addresses);
+  }
+
+  /** Other placeholders are left alone: they may lead to a supplier that is not ready. */
+  private String resolved(String name, String text) {
+    boolean mayMatter =
+        REGISTRY.matcher(plain(name)).matches() || text.contains(":9092") || text.contains(":8081");
+    return (mayMatter ? environment.resolvePlaceholders(text) : text).strip();
+  }
+
+  private static String plain(String name) {
+    return name.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "");
+  }
+}

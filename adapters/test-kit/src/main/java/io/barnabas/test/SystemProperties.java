@@ -1,0 +1,58 @@
+package io.barnabas.test;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** Sets system properties until it is closed. Of several that are open, the latest counts. */
+final class SystemProperties implements AutoCloseable {
+  private static final List<SystemProperties> OPEN = new ArrayList<>();
+  private static final Map<String, @Nullable String> ORIGINALS = new HashMap<>();
+
+  private final Map<String, String> values;
+
+  SystemProperties(Map<String, String> values) {
+    this.values = values;
+    synchronized (OPEN) {
+      for (String name : values.keySet()) {
+        if (!ORIGINALS.containsKey(name)) {
+          ORIGINALS.put(name, System.getProperty(name));
+        }
+      }
+      OPEN.add(this);
+      values.forEach(System::setProperty);
+    }
+  }
+
+  static boolean isSet(String name) {
+    synchronized (OPEN) {
+      return ORIGINALS.containsKey(name);
+    }
+  }
+
+  /** Tests that run in parallel end in any order. */
+  @Override
+  public void close() {
+    synchronized (OPEN) {
+      if (OPEN.remove(this)) {
+        values.keySet().forEach(SystemProperties::restore);
+      }
+    }
+  }
+
+  private static void restore(String name) {
+    String value =
+        OPEN.stream()
+            .filter(it -> it.values.containsKey(name))
+            .map(it -> it.values.get(name))
+            .reduce((earlier, later) -> later)
+            .orElseGet(() -> ORIGINALS.remove(name));
+    if (value == null) {
+      System.clearProperty(name);
+    } else {
+      System.setProperty(name, value);
+    }
+  }
+}

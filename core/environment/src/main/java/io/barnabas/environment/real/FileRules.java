@@ -1,0 +1,54 @@
+package io.barnabas.environment.real;
+
+import io.barnabas.environment.Internal;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.FileSystemException;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.concurrent.locks.LockSupport;
+
+/** Where the files of Windows differ from those of Linux and macOS. Blocking. */
+@Internal
+public final class FileRules {
+  /** False on Windows. */
+  static final boolean ARE_POSIX =
+      FileSystems.getDefault().supportedFileAttributeViews().contains("posix");
+
+  private static final long PAUSE_NS = 10_000_000;
+  private static final int MAX_PAUSES = 500;
+
+  private FileRules() {}
+
+  /** Makes the names in a folder durable. On Windows, Java can't open a folder to do so. */
+  public static void syncFolder(Path folder) throws IOException {
+    if (ARE_POSIX) {
+      try (FileChannel channel = FileChannel.open(folder)) {
+        channel.force(true);
+      }
+    } else if (!Files.exists(folder)) {
+      throw new NoSuchFileException(folder.toString());
+    }
+  }
+
+  /** Repeats a rename that Windows refuses while a reader or a virus scanner has a file open. */
+  static void whileInUse(DescriptorCache.Call<?> rename) throws IOException {
+    for (int pauses = 0; ; pauses++) {
+      try {
+        rename.run();
+        return;
+      } catch (FileSystemException e) {
+        // A sharing violation has no type of its own.
+        boolean mayPass =
+            e instanceof AccessDeniedException || e.getClass() == FileSystemException.class;
+        if (!mayPass || pauses == MAX_PAUSES) {
+          throw e;
+        }
+        LockSupport.parkNanos(PAUSE_NS);
+      }
+    }
+  }
+}

@@ -1,0 +1,106 @@
+package io.barnabas.broker;
+
+import io.barnabas.console.Probes;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import io.barnabas.metadata.config.PropertiesText;
+import io.barnabas.network.ProcessResources;
+import io.barnabas.server.logging.BrokerLogging;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/**
+ * Runs a node of the test kit, in the tests' JVM or in a child of it. The kit calls across class
+ * loaders, and so in the JDK's types.
+ */
+@Internal
+public final class EmbeddedServer {
+  /** Spares the start a look-up of the machine's name, which can take seconds on macOS. */
+  private static final String HOST = "127.0.0.1";
+
+  private EmbeddedServer() {}
+
+  /**
+   * Runs the node of a properties file until the standard input ends. It does so when the parent
+   * dies, too, and needs no signal, which Windows lacks.
+   */
+  public static void main(String[] arguments) {
+    BrokerLogging logging = BrokerLogging.install();
+    Thread.setDefaultUncaughtExceptionHandler(Main::report);
+    CompletableFuture<Void> stop = new CompletableFuture<>();
+    Thread.ofPlatform().daemon().name("parent").start(() -> awaitEndOfInput(stop));
+    int status = 0;
+    try {
+      BrokerConfig config = parse(PropertiesText.read(Path.of(arguments[0]), List.of()));
+      logging.configure(config.logging()).forEach(line -> System.out.println("Warning: " + line));
+      run(config, System.out::println, stop);
+    } catch (RuntimeException | Error failure) {
+      System.out.println("Barnabas can't start: " + Main.reason(failure));
+      status = 1;
+    }
+    logging.close();
+    Runtime.getRuntime().halt(status);
+  }
+
+  private static void awaitEndOfInput(CompletableFuture<Void> stop) {
+    try {
+      System.in.transferTo(OutputStream.nullOutputStream());
+    } catch (IOException broken) {
+      // An end as well.
+    }
+    stop.complete(null);
+  }
+
+  /**
+   * Runs a node until {@code stop} completes, even if it still waits for its quorum then. Returns
+   * when its threads, ports and files are closed.
+   *
+   * @param lines gets the warnings and the ready line, in the words of {@link Main}
+   */
+  public static void run(
+      Map<String, String> settings, Consumer<String> lines, CompletableFuture<?> stop) {
+    settings.keySet().stream()
+        .filter(name -> name.startsWith("logging."))
+        .forEach(
+            name -> lines.accept("Warning: " + name + " has no effect: the tests' logger is used"));
+    run(parse(settings), lines, stop);
+  }
+
+  private static void run(BrokerConfig config, Consumer<String> lines, CompletableFuture<?> stop) {
+    Consumer<String> warnings = line -> lines.accept("Warning: " + line);
+    BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
+    config.warnings().forEach(warnings);
+    budget.warnings(budget.config()).forEach(warnings);
+    HttpServers http = new HttpServers(config, warnings);
+    BrokerProcess process = null;
+    try {
+      process = BrokerProcess.start(budget, HOST, stop);
+      http.start(process, config);
+      if (config.metrics().isPresent()) {
+        http.startMetrics(
+            new Probes(process.observed(), http::whyNotReady, true), Optional.empty());
+      }
+      lines.accept("Barnabas is ready");
+      stop.join();
+    } finally {
+      try {
+        http.close();
+      } finally {
+        if (process != null) {
+          process.stop();
+        }
+      }
+    }
+  }
+
+  private static BrokerConfig parse(Map<String, String> settings) {
+    return BrokerConfig.parse(settings, HostDefaults.of(1, "data"));
+  }
+}
