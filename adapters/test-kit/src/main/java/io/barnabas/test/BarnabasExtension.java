@@ -1,7 +1,9 @@
 package io.barnabas.test;
 
+import java.lang.annotation.Annotation;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Consumer;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
@@ -9,8 +11,8 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Resolves parameters of type {@link TestCluster}: as {@link WithBarnabas} says, else one broker
- * for the class.
+ * Resolves parameters of type {@link TestCluster}: as {@link WithBarnabas} or {@link
+ * EmbeddedBarnabas} says, else one broker for the class.
  */
 public final class BarnabasExtension implements ParameterResolver {
   private static final ExtensionContext.Namespace NAMESPACE =
@@ -36,30 +38,30 @@ public final class BarnabasExtension implements ParameterResolver {
     return clusterOf(context).cluster();
   }
 
-  /** Closes it when that test or class ends. */
-  static void closeWith(ExtensionContext context, AutoCloseable resource) {
-    context.getStore(NAMESPACE).put(resource, new Open(resource));
+  /** Restores them when that test or class ends. */
+  static void closeWith(ExtensionContext context, SystemProperties properties) {
+    context.getStore(NAMESPACE).put(properties, new Open<>(properties, SystemProperties::close));
   }
 
   static DeclaredCluster clusterOf(ExtensionContext context) {
     ExtensionContext owner = owner(context);
-    Optional<WithBarnabas> wanted = annotation(owner);
+    Optional<Annotation> wanted = annotation(owner);
     if (wanted.isPresent() && owner.getTestMethod().isEmpty() && usesSpring(context)) {
       return SpringWiring.clusterOf(context);
     }
-    Open open =
+    Open<?> open =
         owner
             .getStore(NAMESPACE)
             .getOrComputeIfAbsent(
                 owner.getUniqueId(),
-                id ->
-                    new Open(
-                        DeclaredCluster.start(
-                            wanted.orElse(DeclaredCluster.DEFAULT),
-                            TestCluster.builder(),
-                            text -> text)),
+                id -> start(wanted.orElse(DeclaredCluster.DEFAULT)),
                 Open.class);
     return (DeclaredCluster) open.resource();
+  }
+
+  private static Open<DeclaredCluster> start(Annotation wanted) {
+    return new Open<>(
+        DeclaredCluster.start(wanted, TestCluster.builder(), text -> text), DeclaredCluster::close);
   }
 
   /** The nearest context with the annotation, else the outermost class. */
@@ -73,8 +75,13 @@ public final class BarnabasExtension implements ParameterResolver {
     return context.getParent().filter(parent -> parent.getTestClass().isPresent());
   }
 
-  private static Optional<WithBarnabas> annotation(ExtensionContext context) {
-    return AnnotationSupport.findAnnotation(context.getElement(), WithBarnabas.class);
+  private static Optional<Annotation> annotation(ExtensionContext context) {
+    return DeclaredCluster.onlyOne(
+        context.getDisplayName(),
+        DeclaredCluster.ANNOTATIONS.stream()
+            .<Annotation>flatMap(
+                type -> AnnotationSupport.findAnnotation(context.getElement(), type).stream())
+            .toList());
   }
 
   static boolean usesSpring(ExtensionContext context) {
@@ -86,11 +93,11 @@ public final class BarnabasExtension implements ParameterResolver {
   }
 
   @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
-  private record Open(AutoCloseable resource)
+  private record Open<T>(T resource, Consumer<T> closer)
       implements AutoCloseable, ExtensionContext.Store.CloseableResource {
     @Override
-    public void close() throws Exception {
-      resource.close();
+    public void close() {
+      closer.accept(resource);
     }
   }
 }

@@ -3,24 +3,29 @@ package io.barnabas.test;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
+import java.lang.annotation.Annotation;
 import java.net.URI;
 import java.net.URL;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.UnaryOperator;
 
 /**
- * A cluster that runs as a {@link WithBarnabas} says.
+ * A cluster that runs as a {@link WithBarnabas} or an {@link EmbeddedBarnabas} says.
  *
  * @param topics the annotation's, and those that were added through Spring's interface
  */
-record DeclaredCluster(WithBarnabas wanted, TestCluster cluster, Set<String> topics)
+record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topics, int partitions)
     implements AutoCloseable {
-  static final WithBarnabas DEFAULT = Plain.class.getAnnotation(WithBarnabas.class);
+  static final List<Class<? extends Annotation>> ANNOTATIONS =
+      List.of(WithBarnabas.class, EmbeddedBarnabas.class);
+  static final Annotation DEFAULT = Plain.class.getAnnotation(WithBarnabas.class);
 
   /** By name, since an application need not have spring-kafka-test. */
   static final String SPRING_BROKER = "org.springframework.kafka.test.EmbeddedKafkaBroker";
@@ -35,26 +40,47 @@ record DeclaredCluster(WithBarnabas wanted, TestCluster cluster, Set<String> top
    * @param placeholders resolves those in a text
    */
   static DeclaredCluster start(
-      WithBarnabas wanted, TestCluster.Builder builder, UnaryOperator<String> placeholders) {
-    if (wanted.nodes() != 1 && wanted.count() != 1 && wanted.nodes() != wanted.count()) {
-      throw new IllegalArgumentException("nodes and count mean the same: give only one");
+      Annotation wanted, TestCluster.Builder builder, UnaryOperator<String> placeholders) {
+    String[] names;
+    int partitions;
+    if (wanted instanceof EmbeddedBarnabas embedded) {
+      names = embedded.topics();
+      partitions = embedded.partitions();
+      builder.nodes(embedded.count()).schemaRegistry().setting("num.partitions", "" + partitions);
+      settings(embedded, placeholders)
+          .forEach((name, value) -> builder.setting((String) name, ((String) value).strip()));
+      if (embedded.httpProxy()) {
+        builder.httpProxy();
+      }
+    } else {
+      WithBarnabas with = (WithBarnabas) wanted;
+      names = with.topics();
+      partitions = with.partitions();
+      builder.nodes(with.nodes());
+      for (String setting : with.settings()) {
+        String[] parts = placeholders.apply(setting).split("=", 2);
+        if (parts.length < 2) {
+          throw new IllegalArgumentException("write the setting '" + setting + "' as name=value");
+        }
+        builder.setting(parts[0].strip(), parts[1].strip());
+      }
     }
-    builder.nodes(wanted.nodes() == 1 ? wanted.count() : wanted.nodes());
     Set<String> topics = new CopyOnWriteArraySet<>();
-    Arrays.stream(wanted.topics()).map(placeholders).forEach(topics::add);
-    topics.forEach(topic -> builder.topic(topic, wanted.partitions()));
-    settings(wanted, placeholders).forEach(builder::setting);
-    if (wanted.schemaRegistry() || !wanted.schemaRegistryProperty().isEmpty()) {
-      builder.schemaRegistry();
-    }
-    if (wanted.httpProxy()) {
-      builder.httpProxy();
-    }
-    return new DeclaredCluster(wanted, builder.start(), topics);
+    Arrays.stream(names).map(placeholders).forEach(topics::add);
+    topics.forEach(topic -> builder.topic(topic, partitions));
+    return new DeclaredCluster(wanted, builder.start(), topics, partitions);
   }
 
-  private static Map<String, String> settings(
-      WithBarnabas wanted, UnaryOperator<String> placeholders) {
+  /** The one annotation among those that a test has. */
+  static Optional<Annotation> onlyOne(Object test, List<Annotation> found) {
+    if (found.size() > 1) {
+      throw new IllegalStateException(
+          test + " has or inherits both @WithBarnabas and @EmbeddedBarnabas: remove one");
+    }
+    return found.stream().findFirst();
+  }
+
+  private static Properties settings(EmbeddedBarnabas wanted, UnaryOperator<String> placeholders) {
     Properties properties = new Properties();
     String location = placeholders.apply(wanted.brokerPropertiesLocation());
     try {
@@ -71,16 +97,7 @@ record DeclaredCluster(WithBarnabas wanted, TestCluster cluster, Set<String> top
       throw new IllegalArgumentException(
           "brokerPropertiesLocation " + location + " can't be read: " + e.getMessage(), e);
     }
-    Map<String, String> settings = new LinkedHashMap<>();
-    properties.forEach((name, value) -> settings.put((String) name, ((String) value).strip()));
-    for (String setting : wanted.settings()) {
-      String[] parts = placeholders.apply(setting).split("=", 2);
-      if (parts.length < 2) {
-        throw new IllegalArgumentException("write the setting '" + setting + "' as name=value");
-      }
-      settings.put(parts[0].strip(), parts[1].strip());
-    }
-    return settings;
+    return properties;
   }
 
   private static URL resource(String location) throws IOException {
@@ -102,7 +119,6 @@ record DeclaredCluster(WithBarnabas wanted, TestCluster cluster, Set<String> top
     Map<String, String> properties = new LinkedHashMap<>();
     properties.put("spring.kafka.bootstrap-servers", cluster.bootstrapServers());
     properties.put("spring.embedded.kafka.brokers", cluster.bootstrapServers());
-    properties.put(wanted.bootstrapServersProperty(), cluster.bootstrapServers());
     if (cluster.hasSchemaRegistry()) {
       String urls = cluster.schemaRegistryUrl();
       properties.put("spring.kafka.properties.schema.registry.url", urls);
@@ -111,10 +127,14 @@ record DeclaredCluster(WithBarnabas wanted, TestCluster cluster, Set<String> top
       properties.put("spring.cloud.schema-registry-client.endpoint", first);
       properties.put("spring.cloud.stream.schema-registry-client.endpoint", first);
       properties.put("barnabas.schema-registry.url", first);
-      properties.put(wanted.schemaRegistryProperty(), first);
     }
-    if (wanted.httpProxy()) {
-      properties.put("barnabas.http-proxy.url", cluster.httpProxyUrl());
+    if (wanted instanceof EmbeddedBarnabas embedded) {
+      properties.put(embedded.bootstrapServersProperty(), cluster.bootstrapServers());
+      properties.put(
+          embedded.schemaRegistryProperty(), cluster.schemaRegistryUrl().split(",", 2)[0]);
+      if (embedded.httpProxy()) {
+        properties.put("barnabas.http-proxy.url", cluster.httpProxyUrl());
+      }
     }
     properties.remove("");
     return properties;

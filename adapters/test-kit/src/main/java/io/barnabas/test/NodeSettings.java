@@ -54,7 +54,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     if (RESERVED.contains(name)) {
       String remedy =
           switch (name) {
-            case REGISTRY_PORT -> "ask for schemaRegistry instead";
+            case REGISTRY_PORT -> "use schemaRegistry() or @EmbeddedBarnabas instead";
             case PROXY_PORT -> "ask for httpProxy instead";
             default -> "remove the setting";
           };

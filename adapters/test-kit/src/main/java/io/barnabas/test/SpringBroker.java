@@ -47,7 +47,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
 
   @Override
   public int getPartitionsPerTopic() {
-    return declared.wanted().partitions();
+    return declared.partitions();
   }
 
   @Override
@@ -185,6 +185,6 @@ final class SpringBroker implements EmbeddedKafkaBroker {
   }
 
   private static IllegalStateException isRunning() {
-    return new IllegalStateException("the cluster runs already: configure it in @WithBarnabas");
+    return new IllegalStateException("the cluster runs already: configure it in the annotation");
   }
 }

@@ -1,14 +1,16 @@
 package io.barnabas.test;
 
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.springframework.beans.factory.support.DefaultListableBeanFactory;
 import org.springframework.context.ApplicationContext;
 import org.springframework.context.ConfigurableApplicationContext;
-import org.springframework.core.annotation.AnnotatedElementUtils;
 import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.annotation.MergedAnnotations.SearchStrategy;
 import org.springframework.test.context.ContextConfigurationAttributes;
@@ -19,7 +21,10 @@ import org.springframework.test.context.junit.jupiter.SpringExtension;
 import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
-/** Gives the application context of an annotated test its cluster. Named in spring.factories. */
+/**
+ * Gives the application context of an annotated test its cluster. Spring asks it about every test
+ * of a project, through spring.factories, so it calls nothing newer than Spring 5.3.
+ */
 final class SpringWiring implements ContextCustomizerFactory {
   private static final String BEAN = "barnabasDeclaredCluster";
   private static final String EMBEDDED_KAFKA =
@@ -28,27 +33,49 @@ final class SpringWiring implements ContextCustomizerFactory {
   @Override
   public @Nullable ContextCustomizer createContextCustomizer(
       Class<?> test, List<ContextConfigurationAttributes> attributes) {
-    // JUnit passes the annotation on to inner classes, whatever @NestedTestConfiguration says.
-    MergedAnnotations annotations =
-        MergedAnnotations.search(SearchStrategy.TYPE_HIERARCHY)
-            .withEnclosingClasses(ClassUtils::isInnerClass)
-            .from(test);
-    if (!annotations.isPresent(WithBarnabas.class)) {
+    boolean hasSpringsOwn =
+        MergedAnnotations.from(test, SearchStrategy.TYPE_HIERARCHY).isPresent(EMBEDDED_KAFKA);
+    Optional<Annotation> wanted = find(test);
+    if (wanted.isEmpty()) {
       // A method's cluster comes too late for the context, which must not use a real one instead.
-      return hasAnnotatedMethod(test) && !annotations.isPresent(EMBEDDED_KAFKA)
+      return !hasSpringsOwn && hasAnnotatedMethod(test)
           ? new Customizer(DeclaredCluster.DEFAULT)
           : null;
     }
-    if (annotations.isPresent(EMBEDDED_KAFKA)) {
+    if (hasSpringsOwn) {
       throw new IllegalStateException(
-          test.getName() + " has or inherits both @WithBarnabas and @EmbeddedKafka: remove one");
+          test
+              + " has or inherits both @EmbeddedKafka and @"
+              + wanted.get().annotationType().getSimpleName()
+              + ": remove one");
     }
-    return new Customizer(annotations.get(WithBarnabas.class).synthesize());
+    return new Customizer(wanted.get());
+  }
+
+  /** JUnit passes an annotation on to inner classes, whatever Spring is told about nesting. */
+  private static Optional<Annotation> find(Class<?> test) {
+    Optional<Annotation> own = DeclaredCluster.onlyOne(test, annotationsOf(test));
+    return own.isEmpty() && ClassUtils.isInnerClass(test) ? find(test.getEnclosingClass()) : own;
+  }
+
+  private static List<Annotation> annotationsOf(AnnotatedElement element) {
+    MergedAnnotations all = MergedAnnotations.from(element, SearchStrategy.TYPE_HIERARCHY);
+    return DeclaredCluster.ANNOTATIONS.stream()
+        .filter(all::isPresent)
+        .<Annotation>map(type -> all.get(type).synthesize())
+        .toList();
+  }
+
+  /** Before spring-kafka-test 3.1 it is a class. */
+  private static boolean hasBrokerInterface() {
+    ClassLoader loader = SpringWiring.class.getClassLoader();
+    return ClassUtils.isPresent(DeclaredCluster.SPRING_BROKER, loader)
+        && ClassUtils.resolveClassName(DeclaredCluster.SPRING_BROKER, loader).isInterface();
   }
 
   private static boolean hasAnnotatedMethod(Class<?> test) {
     return Arrays.stream(ReflectionUtils.getAllDeclaredMethods(test))
-        .anyMatch(method -> AnnotatedElementUtils.hasAnnotation(method, WithBarnabas.class));
+        .anyMatch(method -> !annotationsOf(method).isEmpty());
   }
 
   static DeclaredCluster clusterOf(ExtensionContext test) {
@@ -60,7 +87,7 @@ final class SpringWiring implements ContextCustomizerFactory {
   }
 
   /** Part of the key in Spring's cache, so tests with equal annotations share a context. */
-  private record Customizer(WithBarnabas wanted) implements ContextCustomizer {
+  private record Customizer(Annotation wanted) implements ContextCustomizer {
     @Override
     public void customizeContext(
         ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
@@ -78,10 +105,7 @@ final class SpringWiring implements ContextCustomizerFactory {
     private DeclaredCluster startFor(ConfigurableApplicationContext context) {
       DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
       TestCluster.Builder defaults =
-          TestCluster.builder()
-              .schemaRegistry()
-              .setting("num.partitions", "" + wanted.partitions())
-              .beforeExit(context::close);
+          TestCluster.builder().schemaRegistry().beforeExit(context::close);
       DeclaredCluster declared =
           DeclaredCluster.start(
               wanted, defaults, context.getEnvironment()::resolveRequiredPlaceholders);
@@ -89,8 +113,7 @@ final class SpringWiring implements ContextCustomizerFactory {
       beans.registerDisposableBean(BEAN, declared::close);
       beans.registerSingleton(BEAN, declared);
       beans.registerSingleton("barnabasTestCluster", declared.cluster());
-      ClassLoader loader = SpringWiring.class.getClassLoader();
-      if (ClassUtils.isPresent(DeclaredCluster.SPRING_BROKER, loader)) {
+      if (hasBrokerInterface()) {
         beans.registerSingleton("embeddedKafka", SpringBroker.of(declared));
       }
       return declared;

@@ -11,9 +11,9 @@ import org.junit.jupiter.api.extension.ExtendWith;
  * Gives a JUnit test class, or one test, a cluster of its own. Constructors and methods get it as a
  * parameter of type {@link TestCluster}. Nested classes share the outer one's.
  *
- * <p>On a Spring test it replaces {@code @EmbeddedKafka}. The cluster then belongs to the
- * application context, is cached with it, and has a schema registry. Spring's properties point to
- * both, and placeholders in topics and settings are resolved.
+ * <p>On a Spring test the cluster belongs to the application context, is cached with it, and has a
+ * schema registry. Spring's properties point to both, and placeholders in topics and settings are
+ * resolved. {@link EmbeddedBarnabas} has more attributes.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -31,27 +31,4 @@ public @interface WithBarnabas {
 
   /** Broker settings, each as {@code name=value}. */
   String[] settings() default {};
-
-  /** Starts the schema registry. A Spring context always has it. */
-  boolean schemaRegistry() default false;
-
-  /** Starts the HTTP proxy. */
-  boolean httpProxy() default false;
-
-  /** One more property that is set to the brokers' addresses. */
-  String bootstrapServersProperty() default "";
-
-  /** One more property that is set to the URL of the schema registry, which is started for it. */
-  String schemaRegistryProperty() default "";
-
-  /** The name that {@code @EmbeddedKafka} has for {@link #nodes}. */
-  int count() default 1;
-
-  /** Broker settings as lines of a properties file. {@link #settings} win over them. */
-  String[] brokerProperties() default {};
-
-  /**
-   * A file with broker settings, at {@code classpath:} or {@code file:}. All others win over them.
-   */
-  String brokerPropertiesLocation() default "";
 }

@@ -7,13 +7,13 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DeclarationTest {
-  @WithBarnabas(brokerProperties = "listeners=PLAINTEXT://localhost:1")
+  @EmbeddedBarnabas(brokerProperties = "listeners=PLAINTEXT://localhost:1")
   interface FixedPort {}
 
-  @WithBarnabas(nodes = 2, count = 3)
-  interface TwoSizes {}
+  @WithBarnabas(settings = "num.partitions")
+  interface NoValue {}
 
-  @WithBarnabas(brokerPropertiesLocation = "nowhere.properties")
+  @EmbeddedBarnabas(brokerPropertiesLocation = "nowhere.properties")
   interface NoFile {}
 
   @WithBarnabas(settings = "schema.registry.port=1")
@@ -23,12 +23,12 @@ class DeclarationTest {
   void mistakes_are_named_before_anything_starts() {
     Map.of(
             FixedPort.class, "listeners is chosen by the test kit: remove",
-            TwoSizes.class, "give only one",
+            NoValue.class, "as name=value",
             NoFile.class, "nowhere.properties can't be read",
-            RegistryPort.class, "ask for schemaRegistry")
+            RegistryPort.class, "use schemaRegistry()")
         .forEach(
             (type, message) -> {
-              WithBarnabas wanted = type.getAnnotation(WithBarnabas.class);
+              var wanted = type.getAnnotations()[0];
               assertThatThrownBy(
                       () -> DeclaredCluster.start(wanted, TestCluster.builder(), it -> it))
                   .hasMessageContaining(message);

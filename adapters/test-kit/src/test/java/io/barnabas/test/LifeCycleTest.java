@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -66,8 +67,7 @@ class LifeCycleTest {
     assertNothingLeft(folder, before);
 
     node.launch();
-    while (openFiles().stream()
-        .noneMatch(it -> it.startsWith(folder) && it.toString().endsWith(".log"))) {
+    while (!controllerListens(first)) {
       pause();
     }
     node.stop();
@@ -103,6 +103,16 @@ class LifeCycleTest {
       if (thread.getName().matches("(shard|disk|cold|commit|http|schema|barnabas)-.*")) {
         thread.join();
       }
+    }
+  }
+
+  @SuppressWarnings("AddressSelection") // the host is a literal
+  private static boolean controllerListens(NodeSettings node) {
+    int port = Integer.parseInt(node.values().get("listeners").replaceAll(".*:", ""));
+    try (Socket socket = new Socket(NodeSettings.HOST, port)) {
+      return socket.isConnected();
+    } catch (IOException refused) {
+      return false;
     }
   }
 

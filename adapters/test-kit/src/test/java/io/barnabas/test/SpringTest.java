@@ -31,6 +31,7 @@ import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.context.EmbeddedKafka;
+import org.springframework.test.annotation.DirtiesContext.HierarchyMode;
 import org.springframework.test.context.ContextConfiguration;
 import org.springframework.test.context.ContextHierarchy;
 import org.springframework.test.context.DynamicPropertyRegistry;
@@ -54,9 +55,8 @@ class SpringTest {
         "shop.alias=${spring.embedded.kafka.brokers}",
         "unreachable.bootstrap-servers=nowhere.invalid:1"
       })
-  @WithBarnabas(
+  @EmbeddedBarnabas(
       topics = "${shop.topic}",
-      partitions = 2,
       brokerProperties = "message.max.bytes: ${shop.limit:2000}",
       brokerPropertiesLocation = "classpath:/broker.properties",
       bootstrapServersProperty = "shop.kafka",
@@ -226,7 +226,7 @@ class SpringTest {
         .isEqualTo("own.invalid:1");
     assertThat(context.getEnvironment().getProperty("shop.broker-address"))
         .isEqualTo(own.bootstrapServers());
-    test.markApplicationContextDirty(null);
+    test.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
     assertThat(Closing.lastWords).isEqualTo("[]");
     assertThat(own.folder()).doesNotExist();
   }
@@ -246,6 +246,9 @@ class SpringTest {
   @EmbeddedKafka
   static class Halfway extends Base {}
 
+  @WithBarnabas
+  static class Twice extends Base {}
+
   @Test
   void no_context_of_an_annotated_test_is_left_out() {
     SpringWiring wiring = new SpringWiring();
@@ -255,6 +258,8 @@ class SpringTest {
         .isNotEqualTo(wiring.createContextCustomizer(Base.class, List.of()));
     assertThat(wiring.createContextCustomizer(Shop.class, List.of())).isNull();
     assertThatThrownBy(() -> wiring.createContextCustomizer(Halfway.class, List.of()))
+        .hasMessageContaining("remove one");
+    assertThatThrownBy(() -> wiring.createContextCustomizer(Twice.class, List.of()))
         .hasMessageContaining("remove one");
   }
 }

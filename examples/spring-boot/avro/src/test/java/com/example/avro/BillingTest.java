@@ -2,7 +2,7 @@ package com.example.avro;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.test.WithBarnabas;
+import io.barnabas.test.EmbeddedBarnabas;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.generic.GenericRecord;
@@ -18,7 +18,7 @@ import org.springframework.kafka.test.utils.KafkaTestUtils;
 
 /** But for the annotation's name, a test for Spring's embedded Kafka. */
 @SpringBootTest
-@WithBarnabas(
+@EmbeddedBarnabas(
     topics = {"${shop.orders}", "invoices"},
     partitions = 3,
     brokerProperties = "auto.create.topics.enable=false")

@@ -46,8 +46,8 @@ class OutsideProjectTest {
       """
       cp -R checkout/examples/spring-boot/avro before
       sed -i /barnabas-test/d before/pom.xml
-      sed -i -e s/io.barnabas.test.WithBarnabas/org.springframework.kafka.test.context.EmbeddedKafka/ \\
-        -e s/@WithBarnabas/@EmbeddedKafka/ before/src/test/java/com/example/avro/*.java
+      sed -i -e s/io.barnabas.test.EmbeddedBarnabas/org.springframework.kafka.test.context.EmbeddedKafka/ \\
+        -e s/@EmbeddedBarnabas/@EmbeddedKafka/ before/src/test/java/com/example/avro/*.java
       """;
 
   private static final String JDK = System.getProperty("java.home");

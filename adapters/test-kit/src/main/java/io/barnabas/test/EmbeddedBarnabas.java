@@ -1,0 +1,42 @@
+package io.barnabas.test;
+
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Inherited;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Replaces Spring's {@code @EmbeddedKafka}, whose attributes and defaults it has. It works as
+ * {@link WithBarnabas} does, also without Spring, and its cluster always has a schema registry.
+ */
+@Target({ElementType.TYPE, ElementType.METHOD})
+@Retention(RetentionPolicy.RUNTIME)
+@Inherited
+@ExtendWith({BarnabasExtension.class, EmbeddedKafkaHabits.class})
+public @interface EmbeddedBarnabas {
+  /** How many nodes; three survive the loss of one. */
+  int count() default 1;
+
+  /** Topics that are there from the start. */
+  String[] topics() default {};
+
+  /** Of each of those topics, and of those that are created on first use. */
+  int partitions() default 2;
+
+  /** Broker settings, as lines of a properties file. */
+  String[] brokerProperties() default {};
+
+  /** A file with more of them, at {@code classpath:} or {@code file:}. The lines win over it. */
+  String brokerPropertiesLocation() default "";
+
+  /** One more property that is set to the brokers' addresses. */
+  String bootstrapServersProperty() default "";
+
+  /** One more property that is set to the URL of the schema registry. */
+  String schemaRegistryProperty() default "";
+
+  /** Starts the HTTP proxy. */
+  boolean httpProxy() default false;
+}
