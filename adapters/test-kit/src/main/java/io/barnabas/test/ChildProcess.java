@@ -96,19 +96,10 @@ record ChildProcess(List<String> command, Map<String, String> variables) impleme
       builder.environment().put("LOG_DIR", node.folder().resolve("logs").toString());
       Process process = builder.start();
       Launch launch = new Launch(process);
-      var unused = launch.stop().thenRun(() -> endInput(process));
       TestNode.inBackground(() -> follow(process, node.log(), launch));
       return launch;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
-    }
-  }
-
-  private static void endInput(Process process) {
-    try {
-      process.getOutputStream().close();
-    } catch (IOException gone) {
-      // It has ended already.
     }
   }
 
@@ -126,7 +117,7 @@ record ChildProcess(List<String> command, Map<String, String> variables) impleme
     } catch (IOException e) {
       last = e.toString();
     }
-    endInput(process);
+    launch.askToStop();
     process.onExit().join();
     launch.end(new IOException(last));
   }

@@ -1,12 +1,13 @@
 package io.barnabas.test;
 
+import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
  * One run of a node.
  *
- * @param stop is completed to ask for a clean shutdown, also during the start
+ * @param stop completes when it is asked to stop
  * @param ended completes when the node holds no port and no file any more
  * @param process null in this JVM
  */
@@ -41,6 +42,18 @@ record Launch(
   /** Whether it served clients and is gone, as a child process that was killed. */
   boolean hasDied() {
     return wasReady() && (ended.isDone() || (process != null && !process.toHandle().isAlive()));
+  }
+
+  /** Asks for a clean shutdown, also during the start. */
+  void askToStop() {
+    stop.complete(null);
+    try {
+      if (process != null) {
+        process.getOutputStream().close();
+      }
+    } catch (IOException gone) {
+      // It has ended already.
+    }
   }
 
   /** Threads can't be killed. */

@@ -3,13 +3,13 @@ package io.barnabas.test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node, through its starts and stops. */
@@ -50,27 +50,20 @@ final class TestNode {
 
   /** Fails with the first that fails, for which the others may be waiting. */
   static void awaitStart(List<TestNode> nodes) {
-    CompletableFuture<?>[] all =
-        nodes.stream().map(TestNode::ready).toArray(CompletableFuture[]::new);
-    CompletableFuture<Void> started = CompletableFuture.allOf(all);
-    for (CompletableFuture<?> ready : all) {
-      var unused =
-          ready.whenComplete(
-              (none, failure) -> {
-                if (failure != null) {
-                  started.completeExceptionally(failure);
-                }
-              });
-    }
+    List<TestNode> waiting = new ArrayList<>(nodes);
     try {
-      started.get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      while (!waiting.isEmpty()) {
+        CompletableFuture.anyOf(
+                waiting.stream().map(TestNode::ready).toArray(CompletableFuture[]::new))
+            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        waiting.removeIf(node -> Objects.requireNonNull(node.launch).wasReady());
+      }
     } catch (ExecutionException | TimeoutException e) {
       TestNode failed =
-          Stream.concat(
-                  nodes.stream().filter(node -> node.ready().isCompletedExceptionally()),
-                  nodes.stream().filter(node -> !node.ready().isDone()))
+          waiting.stream()
+              .filter(node -> node.ready().isCompletedExceptionally())
               .findFirst()
-              .orElse(nodes.get(0));
+              .orElse(waiting.get(0));
       throw failed.giveUp(Objects.requireNonNullElse(e.getCause(), e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
@@ -102,7 +95,7 @@ final class TestNode {
     if (launch != null) {
       Launch ending = launch;
       launch = null;
-      ending.stop().complete(null);
+      ending.askToStop();
       if (!endsInTime(ending)) {
         ending.kill();
         if (!endsInTime(ending)) {
