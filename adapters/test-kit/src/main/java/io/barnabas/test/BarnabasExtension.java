@@ -1,71 +1,103 @@
 package io.barnabas.test;
 
+import java.lang.annotation.Annotation;
+import java.util.Arrays;
 import java.util.Optional;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Resolves parameters of type {@link TestCluster}: as {@link WithBarnabas} says, else one broker
- * for the class.
+ * Resolves parameters of type {@link TestCluster}: as {@link WithBarnabas} or {@link
+ * EmbeddedBarnabas} says, else one broker for the class.
  */
 public final class BarnabasExtension implements ParameterResolver {
+  private static final ExtensionContext.Namespace NAMESPACE =
+      ExtensionContext.Namespace.create(BarnabasExtension.class);
+
+  /** By name, since an application need not have Spring. */
+  private static final String SPRING =
+      "org.springframework.test.context.junit.jupiter.SpringExtension";
+
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
-    return parameter.getParameter().getType() == TestCluster.class;
+    return parameter.getParameter().getType() == TestCluster.class
+        && !isAutowired(parameter, context);
+  }
+
+  /** JUnit refuses a parameter that two extensions offer. */
+  static boolean isAutowired(ParameterContext parameter, ExtensionContext context) {
+    return usesSpring(context) && SpringWiring.autowires(parameter, context);
   }
 
   @Override
   public TestCluster resolveParameter(ParameterContext parameter, ExtensionContext context) {
+    return clusterOf(context).cluster();
+  }
+
+  /** Restores them when that test or class ends. */
+  static void closeWith(ExtensionContext context, SystemProperties properties) {
+    context.getStore(NAMESPACE).put(properties, new Open<>(properties, SystemProperties::close));
+  }
+
+  static DeclaredCluster clusterOf(ExtensionContext context) {
     ExtensionContext owner = owner(context);
-    return owner
-        .getStore(ExtensionContext.Namespace.create(BarnabasExtension.class))
-        .getOrComputeIfAbsent(
-            owner.getUniqueId(),
-            id ->
-                new Running(
-                    annotation(owner).map(BarnabasExtension::start).orElseGet(TestCluster::start)),
-            Running.class)
-        .cluster();
+    Optional<Annotation> wanted = annotation(owner);
+    if (wanted.isPresent() && owner.getTestMethod().isEmpty() && usesSpring(context)) {
+      return SpringWiring.clusterOf(context);
+    }
+    Open<?> open =
+        owner
+            .getStore(NAMESPACE)
+            .getOrComputeIfAbsent(
+                owner.getUniqueId(),
+                id -> start(wanted.orElse(DeclaredCluster.DEFAULT)),
+                Open.class);
+    return (DeclaredCluster) open.resource();
+  }
+
+  private static Open<DeclaredCluster> start(Annotation wanted) {
+    return new Open<>(
+        DeclaredCluster.start(wanted, TestCluster.builder(), text -> text), DeclaredCluster::close);
   }
 
   /** The nearest context with the annotation, else the outermost class. */
   private static ExtensionContext owner(ExtensionContext context) {
     return annotation(context).isPresent()
         ? context
-        : context
-            .getParent()
-            .filter(parent -> parent.getTestClass().isPresent())
-            .map(BarnabasExtension::owner)
-            .orElse(context);
+        : enclosing(context).map(BarnabasExtension::owner).orElse(context);
   }
 
-  private static Optional<WithBarnabas> annotation(ExtensionContext context) {
-    return AnnotationSupport.findAnnotation(context.getElement(), WithBarnabas.class);
+  private static Optional<ExtensionContext> enclosing(ExtensionContext context) {
+    return context.getParent().filter(parent -> parent.getTestClass().isPresent());
   }
 
-  private static TestCluster start(WithBarnabas wanted) {
-    TestCluster.Builder builder = TestCluster.builder().nodes(wanted.nodes());
-    for (String topic : wanted.topics()) {
-      builder.topic(topic, wanted.partitions());
-    }
-    for (String setting : wanted.settings()) {
-      String[] parts = setting.split("=", 2);
-      if (parts.length < 2) {
-        throw new IllegalArgumentException("write the setting '" + setting + "' as name=value");
-      }
-      builder.setting(parts[0].strip(), parts[1].strip());
-    }
-    return builder.start();
+  private static Optional<Annotation> annotation(ExtensionContext context) {
+    return DeclaredCluster.onlyOne(
+        context.getDisplayName(),
+        DeclaredCluster.ANNOTATIONS.stream()
+            .<Annotation>flatMap(
+                type -> AnnotationSupport.findAnnotation(context.getElement(), type).stream())
+            .toList());
+  }
+
+  static boolean usesSpring(ExtensionContext context) {
+    return AnnotationSupport.findRepeatableAnnotations(context.getTestClass(), ExtendWith.class)
+            .stream()
+            .flatMap(it -> Arrays.stream(it.value()))
+            .anyMatch(it -> it.getName().equals(SPRING))
+        || enclosing(context).filter(BarnabasExtension::usesSpring).isPresent();
   }
 
   @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource
-  private record Running(TestCluster cluster)
+  private record Open<T>(T resource, Consumer<T> closer)
       implements AutoCloseable, ExtensionContext.Store.CloseableResource {
     @Override
     public void close() {
-      cluster.close();
+      closer.accept(resource);
     }
   }
 }

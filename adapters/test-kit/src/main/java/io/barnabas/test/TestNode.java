@@ -3,8 +3,10 @@ package io.barnabas.test;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -16,7 +18,7 @@ final class TestNode {
 
   private final NodeSettings settings;
   private final Launcher launcher;
-  private Launcher.@Nullable Launch launch;
+  private @Nullable Launch launch;
 
   TestNode(NodeSettings settings, Launcher launcher) {
     this.settings = settings;
@@ -32,27 +34,51 @@ final class TestNode {
   }
 
   boolean isLaunched() {
-    return launch != null;
+    return launch != null && !launch.hasDied();
+  }
+
+  boolean isServing() {
+    return launch != null && launch.wasReady() && !launch.hasDied();
   }
 
   void launch() {
-    if (launch == null) {
+    if (!isLaunched()) {
+      stop();
       launch = launcher.launch(settings);
     }
   }
 
-  void awaitStart() {
+  /** Fails with the first that fails, for which the others may be waiting. */
+  static void awaitStart(List<TestNode> nodes) {
+    List<TestNode> waiting = new ArrayList<>(nodes);
     try {
-      Objects.requireNonNull(launch).ready().get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+      while (!waiting.isEmpty()) {
+        CompletableFuture.anyOf(
+                waiting.stream().map(TestNode::ready).toArray(CompletableFuture[]::new))
+            .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
+        waiting.removeIf(node -> Objects.requireNonNull(node.launch).wasReady());
+      }
     } catch (ExecutionException | TimeoutException e) {
-      stop();
-      Throwable cause = Objects.requireNonNullElse(e.getCause(), e);
-      throw new IllegalStateException(
-          "node " + settings.id() + " did not start: " + cause + endOfLog(), cause);
+      TestNode failed =
+          waiting.stream()
+              .filter(node -> node.ready().isCompletedExceptionally())
+              .findFirst()
+              .orElse(waiting.get(0));
+      throw failed.giveUp(Objects.requireNonNullElse(e.getCause(), e));
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException("interrupted while a node starts", e);
     }
+  }
+
+  private CompletableFuture<Void> ready() {
+    return Objects.requireNonNull(launch).ready();
+  }
+
+  private IllegalStateException giveUp(Throwable cause) {
+    stop();
+    return new IllegalStateException(
+        "node " + settings.id() + " did not start: " + cause + endOfLog(), cause);
   }
 
   /** Of a child process. Its folder is deleted when a start fails. */
@@ -66,11 +92,26 @@ final class TestNode {
   }
 
   void stop() {
-    Launcher.Launch ending = launch;
-    launch = null;
-    if (ending != null) {
-      ending.stop().run();
+    if (launch != null) {
+      Launch ending = launch;
+      launch = null;
+      ending.askToStop();
+      if (!endsInTime(ending)) {
+        ending.kill();
+        if (!endsInTime(ending)) {
+          throw new IllegalStateException("node " + settings.id() + " does not stop");
+        }
+      }
     }
+  }
+
+  /** An interrupt does not end the wait: a test that has timed out must still clean up. */
+  private static boolean endsInTime(Launch ending) {
+    return ending
+        .ended()
+        .thenApply(none -> true)
+        .completeOnTimeout(false, PATIENCE.toSeconds(), TimeUnit.SECONDS)
+        .join();
   }
 
   /** Nodes wait for each other, so each needs a thread. */

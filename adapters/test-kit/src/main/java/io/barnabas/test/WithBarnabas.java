@@ -10,11 +10,15 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /**
  * Gives a JUnit test class, or one test, a cluster of its own. Constructors and methods get it as a
  * parameter of type {@link TestCluster}. Nested classes share the outer one's.
+ *
+ * <p>On a Spring test the cluster belongs to the application context, is cached with it, and has a
+ * schema registry. Spring's properties point to both, and placeholders in topics and settings are
+ * resolved. {@link EmbeddedBarnabas} has more attributes.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
-@ExtendWith(BarnabasExtension.class)
+@ExtendWith({BarnabasExtension.class, EmbeddedKafkaHabits.class})
 public @interface WithBarnabas {
   /** How many nodes; three survive the loss of one. */
   int nodes() default 1;
