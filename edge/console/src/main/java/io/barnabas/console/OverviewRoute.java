@@ -1,6 +1,5 @@
 package io.barnabas.console;
 
-import org.jspecify.annotations.Nullable;
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.alert.Watch;
@@ -18,10 +17,10 @@ import io.barnabas.metadata.placement.RackGoal;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Answers the first page in time, also in an outage, and says what it could not read. */
 final class OverviewRoute implements Routes.Handler {
@@ -77,8 +76,7 @@ final class OverviewRoute implements Routes.Handler {
             sight.alerts(watch.problems()),
             traffic,
             Status.of(health, state, lags));
-    return Answer.json(
-        new Page(overview, misplaced(state.orElse(NOTHING), goal.join())));
+    return Answer.json(new Page(overview, misplaced(state.orElse(NOTHING), goal.join())));
   }
 
   static @Nullable Misplaced misplaced(ClusterState cluster, Optional<RackGoal> goal) {

@@ -1,10 +1,9 @@
 package io.barnabas.console;
 
-import io.barnabas.client.network.BrokerAddress;
-import io.barnabas.client.metadata.Node;
-import java.util.Optional;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.client.metadata.Node;
+import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.cluster.TopicState;
@@ -12,6 +11,7 @@ import io.barnabas.metadata.placement.RackGoal;
 import io.barnabas.metadata.placement.ReplicaSpread.Place;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;

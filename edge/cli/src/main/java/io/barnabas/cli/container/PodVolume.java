@@ -1,6 +1,5 @@
 package io.barnabas.cli.container;
 
-import java.util.List;
 import io.barnabas.broker.backup.ClusterRestore;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.client.ClientException;
@@ -8,7 +7,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.LogDirAdmin;
 import io.barnabas.client.metadata.ClusterView;
-import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.BrokerConnection;
 import io.barnabas.environment.ObjectStore;
@@ -22,6 +20,7 @@ import io.barnabas.protocol.message.DescribeClusterResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
