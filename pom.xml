@@ -65,22 +65,22 @@
     <zstd.version>1.5.7-28</zstd.version>
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
-    <hash4j.version>0.22.0</hash4j.version>
+    <hash4j.version>0.31.0</hash4j.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <jose4j.version>0.9.7</jose4j.version>
-    <re2j.version>1.8</re2j.version>
+    <re2j.version>1.9</re2j.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
     <slf4j.version>2.0.20</slf4j.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
     <tinylog.version>2.7.0</tinylog.version>
-    <jackson.version>2.22.4</jackson.version>
+    <jackson.version>2.23.1</jackson.version>
     <zookeeper.version>3.9.6</zookeeper.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
-    <azure-identity.version>1.18.4</azure-identity.version>
-    <google-auth.version>1.58.0</google-auth.version>
+    <aws-sdk.version>2.61.5</aws-sdk.version>
+    <azure-identity.version>1.19.0</azure-identity.version>
+    <google-auth.version>1.61.0</google-auth.version>
     <avro.version>1.12.2</avro.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
     <wire.version>7.2.2</wire.version>
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <angus-mail.version>2.0.5</angus-mail.version>
@@ -95,9 +95,9 @@
     <jmh.version>1.37</jmh.version>
 
     <error-prone.version>2.49.0</error-prone.version>
-    <nullaway.version>0.14.3</nullaway.version>
+    <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>1.36.1</google-java-format.version>
-    <spotless.version>3.11.0</spotless.version>
+    <spotless.version>3.12.0</spotless.version>
     <test.jvm.arguments/>
     <!-- Options for the memory of test JVMs, which .ci/run sets. -->
     <test.memory/>
