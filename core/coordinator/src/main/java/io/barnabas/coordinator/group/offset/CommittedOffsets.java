@@ -82,6 +82,11 @@ final class CommittedOffsets {
     return byGroup.get(groupId);
   }
 
+  @Nullable CommittedOffset find(OffsetPlace place) {
+    GroupOffsets group = byGroup.get(place.groupId());
+    return group == null ? null : group.find(place.topic(), place.partition());
+  }
+
   void put(String groupId, String topic, int partition, CommittedOffset offset) {
     CommittedOffset before = putNow(groupId, topic, partition, offset);
     if (undoLog.isNoting()) {

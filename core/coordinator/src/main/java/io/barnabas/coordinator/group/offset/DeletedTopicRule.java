@@ -2,8 +2,9 @@ package io.barnabas.coordinator.group.offset;
 
 import io.barnabas.protocol.primitive.Uuid;
 
-/** Removes what groups committed for a topic that has been deleted. */
-record DeletedTopicRule(CommittedOffsets offsets, String topic, Uuid topicId)
+/** Removes what groups committed for a topic that has been deleted, also in open transactions. */
+record DeletedTopicRule(
+    CommittedOffsets offsets, PendingOffsets pending, String topic, Uuid topicId)
     implements Sweeps.Rule {
 
   @Override
@@ -11,14 +12,23 @@ record DeletedTopicRule(CommittedOffsets offsets, String topic, Uuid topicId)
     piece.examined(1);
     GroupOffsets found = offsets.find(groupId);
     PartitionOffsets partitions = found == null ? null : found.find(topic);
-    if (partitions == null) {
-      return;
+    for (int at = 0; partitions != null && at < partitions.size() && !piece.isFull(); at++) {
+      collect(new OffsetPlace(groupId, topic, partitions.partitionAt(at)), piece);
     }
-    piece.examined(partitions.size());
-    for (int place = 0; place < partitions.size() && !piece.isFull(); place++) {
-      if (partitions.offsetAt(place).mayBeOf(topicId)) {
-        piece.add(groupId, topic, partitions.partitionAt(place));
+    for (OffsetPlace place : pending.ofGroup(groupId)) {
+      if (place.topic().equals(topic) && offsets.find(place) == null && !piece.isFull()) {
+        collect(place, piece);
       }
+    }
+  }
+
+  /** A tombstone removes all offsets of its place, so it spares one with a new topic's. */
+  private void collect(OffsetPlace place, TombstoneBatch piece) {
+    piece.examined(1);
+    CommittedOffset committed = offsets.find(place);
+    if ((committed == null || committed.mayBeOf(topicId))
+        && pending.at(place).stream().allMatch(it -> it.mayBeOf(topicId))) {
+      piece.add(place.groupId(), topic, place.partition());
     }
   }
 }

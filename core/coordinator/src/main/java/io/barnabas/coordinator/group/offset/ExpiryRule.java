@@ -26,7 +26,7 @@ record ExpiryRule(
         && collectExpired(group, piece)
         && group.isEmpty()
         && group.expires()
-        && pending.ofGroup(groupId).isEmpty()) {
+        && !pending.hasGroup(groupId)) {
       piece.addAll(group.tombstones());
     }
   }

@@ -76,14 +76,23 @@ public final class GroupAdministration {
     Group group = groups.require(groupId);
     group.validateDelete();
     TombstoneBatch piece = new TombstoneBatch();
-    boolean complete = collectAll(groupId, piece);
+    boolean complete = collectAll(groupId, piece) && collectPending(groupId, piece);
     if (complete) {
-      for (OffsetPlace place : pending.ofGroup(groupId)) {
-        piece.add(groupId, place.topic(), place.partition());
-      }
       piece.addAll(group.tombstones());
     }
     return Decision.of(piece.records(), complete);
+  }
+
+  private boolean collectPending(String groupId, TombstoneBatch piece) {
+    for (OffsetPlace place : pending.ofGroup(groupId)) {
+      if (offsets.find(place) == null) {
+        if (piece.isFull()) {
+          return false;
+        }
+        piece.add(groupId, place.topic(), place.partition());
+      }
+    }
+    return true;
   }
 
   private boolean collectAll(String groupId, TombstoneBatch piece) {

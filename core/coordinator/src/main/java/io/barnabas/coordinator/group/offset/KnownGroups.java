@@ -9,13 +9,25 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** All groups that clients can see: those of a protocol, and those known only by their offsets. */
-record KnownGroups(Groups groups, CommittedOffsets offsets) {
+record KnownGroups(Groups groups, CommittedOffsets offsets, PendingOffsets pending) {
   @Nullable Group find(String groupId) {
     Group group = groups.find(groupId);
     if (group != null) {
       return group;
     }
-    return offsets.contains(groupId) ? new OffsetsOnlyGroup(groupId) : null;
+    return hasOffsets(groupId) ? new OffsetsOnlyGroup(groupId) : null;
+  }
+
+  /** Those of open transactions count too. */
+  boolean hasOffsets(String groupId) {
+    return offsets.contains(groupId) || pending.hasGroup(groupId);
+  }
+
+  /** A copy of the ids of the groups that have offsets, each once. */
+  List<String> idsWithOffsets() {
+    List<String> ids = new ArrayList<>(offsets.groupIds());
+    pending.groupIds().stream().filter(it -> !offsets.contains(it)).forEach(ids::add);
+    return ids;
   }
 
   /**
@@ -34,7 +46,7 @@ record KnownGroups(Groups groups, CommittedOffsets offsets) {
   /** A copy, each group once. */
   List<Group> all() {
     List<Group> all = new ArrayList<>(groups.all());
-    for (String groupId : offsets.groupIds()) {
+    for (String groupId : idsWithOffsets()) {
       if (groups.find(groupId) == null) {
         all.add(new OffsetsOnlyGroup(groupId));
       }

@@ -20,7 +20,10 @@ import org.jspecify.annotations.Nullable;
 
 /** Deletes single offsets of a group (KIP-496). */
 record OffsetDeletions(
-    CommittedOffsets offsets, KnownGroups groups, Supplier<TopicCatalog> topics) {
+    CommittedOffsets offsets,
+    PendingOffsets pending,
+    KnownGroups groups,
+    Supplier<TopicCatalog> topics) {
   /**
    * Deletes what is there; the rest is not an error.
    *
@@ -46,7 +49,8 @@ record OffsetDeletions(
     for (OffsetDeleteRequestPartition asking : asked.partitions()) {
       int partition = asking.partitionIndex();
       ErrorCode error = error(topic, partition, inUse);
-      if (error == ErrorCode.NONE && isCommitted(group.groupId(), asked.name(), partition)) {
+      if (error == ErrorCode.NONE
+          && hasOffset(new OffsetPlace(group.groupId(), asked.name(), partition))) {
         records.add(OffsetRecords.tombstone(group.groupId(), asked.name(), partition));
       }
       answers.add(
@@ -62,8 +66,7 @@ record OffsetDeletions(
     return inUse ? ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC : ErrorCode.NONE;
   }
 
-  private boolean isCommitted(String groupId, String topic, int partition) {
-    GroupOffsets found = offsets.find(groupId);
-    return found != null && found.find(topic, partition) != null;
+  private boolean hasOffset(OffsetPlace place) {
+    return offsets.find(place) != null || pending.contains(place);
   }
 }

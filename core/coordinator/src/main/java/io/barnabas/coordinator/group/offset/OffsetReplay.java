@@ -40,11 +40,6 @@ record OffsetReplay(CommittedOffsets offsets, PendingOffsets pending) {
   }
 
   void replayTransactionEnd(long producerId, boolean committed) {
-    var ended = pending.end(producerId);
-    if (committed) {
-      ended.forEach(
-          (place, offset) ->
-              offsets.put(place.groupId(), place.topic(), place.partition(), offset));
-    }
+    pending.end(producerId, committed, offsets);
   }
 }

@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Offsets {
   private final CommittedOffsets offsets;
+  private final KnownGroups groups;
   private final OffsetReplay replay;
   private final OffsetCommits commits;
   private final Function<String, OffsetCopies> copies;
@@ -55,17 +56,16 @@ public final class Offsets {
     this.offsets = new CommittedOffsets(context.undoLog(), context.heap());
     PendingOffsets pending = new PendingOffsets(context.undoLog(), context.heap());
     this.replay = new OffsetReplay(offsets, pending);
-    KnownGroups groups = new KnownGroups(protocolGroups, offsets);
+    this.groups = new KnownGroups(protocolGroups, offsets, pending);
     this.commits = new OffsetCommits(context, offsets, groups, topics, config);
     this.copies = link -> new OffsetCopies(offsets, groups, commits, topics.get(), link);
     this.clock = context.clock();
     this.metrics = metrics;
     this.fetches = new OffsetFetches(offsets, pending, groups, topics);
-    this.deletions = new OffsetDeletions(offsets, groups, topics);
+    this.deletions = new OffsetDeletions(offsets, pending, groups, topics);
     this.sweeps =
         new Sweeps(
             context,
-            offsets,
             groups,
             new ExpiryRule(offsets, pending, groups, topics, context.clock(), config.retentionMs()),
             config.checkIntervalMs());
@@ -76,9 +76,9 @@ public final class Offsets {
     return administration;
   }
 
-  /** Whether the group has an offset; one without a protocol's state is a group by that alone. */
+  /** Whether the group has an offset, pending or not; that alone makes it a group. */
   public boolean hasOffsets(String groupId) {
-    return offsets.contains(groupId);
+    return groups.hasOffsets(groupId);
   }
 
   /**

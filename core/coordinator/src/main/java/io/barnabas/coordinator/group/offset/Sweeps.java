@@ -31,20 +31,13 @@ final class Sweeps {
 
   private final CoordinatorContext context;
   private final Tasks tasks;
-  private final CommittedOffsets offsets;
   private final KnownGroups groups;
   private final ExpiryRule expiry;
   private final long checkIntervalMs;
 
-  Sweeps(
-      CoordinatorContext context,
-      CommittedOffsets offsets,
-      KnownGroups groups,
-      ExpiryRule expiry,
-      long checkIntervalMs) {
+  Sweeps(CoordinatorContext context, KnownGroups groups, ExpiryRule expiry, long checkIntervalMs) {
     this.context = context;
     this.tasks = context.tasks();
-    this.offsets = offsets;
     this.groups = groups;
     this.expiry = expiry;
     this.checkIntervalMs = checkIntervalMs;
@@ -62,8 +55,8 @@ final class Sweeps {
 
   /** A topic is gone, and with it what was committed for it. */
   void onTopicDeleted(String topic, Uuid topicId) {
-    Rule rule = new DeletedTopicRule(offsets, topic, topicId);
-    Sweep sweep = new Sweep(() -> List.copyOf(offsets.groupIds()), rule);
+    Rule rule = new DeletedTopicRule(groups.offsets(), groups.pending(), topic, topicId);
+    Sweep sweep = new Sweep(groups::idsWithOffsets, rule);
     tasks.loop("offsets of deleted topics", RETRY, () -> sweep.step(Task.IDLE)).runNow();
   }
 

@@ -2,18 +2,28 @@ package io.barnabas.coordinator.group.offset;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.RecordOrigin;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.coordinator.GroupMetadataKey;
 import io.barnabas.protocol.coordinator.OffsetCommitKey;
 import io.barnabas.protocol.coordinator.OffsetCommitValue;
+import io.barnabas.protocol.message.ListGroupsRequest;
+import io.barnabas.protocol.message.ListGroupsResponse;
+import io.barnabas.protocol.message.OffsetDeleteRequest;
+import io.barnabas.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestPartition;
+import io.barnabas.protocol.message.OffsetDeleteRequest.OffsetDeleteRequestTopic;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestGroup;
 import io.barnabas.protocol.message.OffsetFetchRequest.OffsetFetchRequestTopics;
 import io.barnabas.protocol.message.OffsetFetchResponse.OffsetFetchResponsePartitions;
+import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Offsets in a log that a broker with transactions wrote. */
 class TransactionOffsetsTest {
@@ -21,6 +31,7 @@ class TransactionOffsetsTest {
   private static final long PRODUCER = 15;
 
   private final OffsetsOnStage stage = new OffsetsOnStage();
+  private boolean storesTopicIds;
 
   @BeforeEach
   void topics() {
@@ -30,6 +41,7 @@ class TransactionOffsetsTest {
   private void replay(long producerId, int partition, long offset) {
     OffsetCommitKey key = new OffsetCommitKey().group("g").topic("orders").partition(partition);
     OffsetCommitValue value = new OffsetCommitValue().offset(offset).commitTimestamp(stage.nowMs());
+    value.topicId(storesTopicIds ? stage.catalog().idOf("orders") : Uuid.ZERO);
     stage.machine().replay(CoordinatorRecord.of(key, value), new RecordOrigin(0, 0, producerId));
   }
 
@@ -156,5 +168,101 @@ class TransactionOffsetsTest {
     end(true);
 
     assertThat(stage.fetchAll("g")).isEmpty();
+  }
+
+  private void recreateTopic() {
+    TopicCatalog.Topic old = stage.catalog().remove("orders");
+    stage.catalog().add("orders", 2);
+    stage.machine().offsets().onTopicDeleted(old.name(), old.id());
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aPendingOffsetGoesWithItsTopic(boolean withIds) {
+    storesTopicIds = withIds;
+    replay(PRODUCER, 0, 5);
+
+    recreateTopic();
+    stage.pass(1);
+    end(true);
+
+    assertThat(offset(0)).isEqualTo(-1);
+    assertThat(stage.machine().offsets().hasOffsets("g")).isFalse();
+    assertThat(stage.records()).as("for the next load").hasSize(1);
+  }
+
+  @Test
+  void theSweepOfAnOldTopicSparesAPendingOffsetOfTheNewOne() {
+    storesTopicIds = true;
+    replay(NO_PRODUCER, 0, 5);
+    TopicCatalog.Topic old = stage.catalog().remove("orders");
+    stage.catalog().add("orders", 2);
+    replay(PRODUCER, 0, 2);
+
+    stage.machine().offsets().onTopicDeleted(old.name(), old.id());
+    stage.pass(1);
+    end(true);
+
+    assertThat(offset(0)).isEqualTo(2);
+  }
+
+  @Test
+  void aGroupWithOnlyPendingOffsetsIsListedAndCanBeDeletedInPieces() {
+    IntStream.range(0, 1_500).forEach(partition -> replay(PRODUCER, partition, 7));
+    assertThat(
+            stage.<List<ListGroupsResponse.ListedGroup>>await(
+                it -> it.administration().list(new ListGroupsRequest())))
+        .hasSize(1);
+    assertThat(stage.machine().describeClassicGroup("g")).isNotNull();
+
+    assertThat(stage.<Boolean>await(it -> it.administration().delete("g"))).isFalse();
+    assertThat(stage.<Boolean>await(it -> it.administration().delete("g"))).isTrue();
+    end(true);
+
+    assertThat(stage.machine().offsets().hasOffsets("g")).isFalse();
+  }
+
+  @Test
+  void aPendingOffsetCanBeDeleted() {
+    replay(PRODUCER, 0, 7);
+    replay(PRODUCER, 1, 7);
+    var first = new OffsetDeleteRequestPartition().partitionIndex(0);
+    var topic = new OffsetDeleteRequestTopic().name("orders").partitions(List.of(first));
+
+    stage.await(
+        it -> it.offsets().delete(new OffsetDeleteRequest().groupId("g").topics(List.of(topic))));
+    end(true);
+
+    assertThat(offset(0)).isEqualTo(-1);
+    assertThat(offset(1)).isEqualTo(7);
+  }
+
+  @Test
+  void aGroupWithOnlyPendingOffsetsOutlastsExpiryAndGoesWithTheAbort() {
+    replay(PRODUCER, 0, 7);
+
+    stage.pass(2 * OffsetsOnStage.RETENTION_MS);
+    assertThat(stage.machine().offsets().hasOffsets("g")).isTrue();
+
+    end(false);
+    assertThat(
+            stage.<List<ListGroupsResponse.ListedGroup>>await(
+                it -> it.administration().list(new ListGroupsRequest())))
+        .isEmpty();
+  }
+
+  /** Compaction keeps the later record, so a load must come to the same. */
+  @Test
+  void ofTwoTransactionsTheLaterRecordCountsWhicheverEndsLast() {
+    replay(PRODUCER, 0, 5);
+    replay(PRODUCER + 1, 0, 7);
+    replay(PRODUCER + 1, 1, 5);
+    replay(PRODUCER, 1, 7);
+
+    stage.machine().replayTransactionEnd(PRODUCER + 1, (short) 0, true);
+    end(true);
+
+    assertThat(offset(0)).isEqualTo(7);
+    assertThat(offset(1)).isEqualTo(7);
   }
 }
