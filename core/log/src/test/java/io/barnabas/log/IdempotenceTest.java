@@ -50,18 +50,33 @@ class IdempotenceTest {
   }
 
   @Test
+  void aNewPartitionRefusesABatchThatOvertookTheFirst() {
+    assertThatThrownBy(() -> append(0, 1, "b")).isInstanceOf(LogException.OutOfOrderSequence.class);
+
+    assertThat(append(0, 0, "a").baseOffset()).isZero();
+    assertThat(append(0, 1, "b").baseOffset()).isEqualTo(1);
+  }
+
+  /** Only a log that has had records can have forgotten a producer. */
+  private void appendOfAnother() {
+    fixture.append(log, produced(PRODUCER + 1, 0, 0, "other"));
+  }
+
+  @Test
   void sequencesGoOnWithZeroAfterTheLargest() {
+    appendOfAnother();
     append(0, Integer.MAX_VALUE - 1, "a", "b");
     append(0, 0, "c");
     assertThat(append(0, Integer.MAX_VALUE - 1, "a", "b").duplicate()).isTrue();
-    assertThat(append(0, 1, "d").baseOffset()).isEqualTo(3);
+    assertThat(append(0, 1, "d").baseOffset()).isEqualTo(4);
   }
 
   @Test
   void aBatchMayItselfWrapAround() {
+    appendOfAnother();
     append(0, Integer.MAX_VALUE, "a", "b", "c");
     assertThat(append(0, Integer.MAX_VALUE, "a", "b", "c").duplicate()).isTrue();
-    assertThat(append(0, 2, "d").baseOffset()).isEqualTo(3);
+    assertThat(append(0, 2, "d").baseOffset()).isEqualTo(4);
   }
 
   @Test
@@ -80,8 +95,9 @@ class IdempotenceTest {
   }
 
   @Test
-  void anUnknownProducerMayBeginAnywhere() {
-    assertThat(append(0, 17, "a").baseOffset()).isZero();
+  void anUnknownProducerMayBeginAnywhereInALogWithRecords() {
+    appendOfAnother();
+    assertThat(append(0, 17, "a").baseOffset()).isEqualTo(1);
   }
 
   @Test

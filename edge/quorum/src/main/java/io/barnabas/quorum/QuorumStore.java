@@ -1,5 +1,6 @@
 package io.barnabas.quorum;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
@@ -208,6 +209,12 @@ public final class QuorumStore implements SharedStore {
   @Override
   public short kraftVersion() {
     return node.kraftVersion();
+  }
+
+  @Internal
+  @Override
+  public boolean isVoter(int nodeId) {
+    return node.isVoter(nodeId);
   }
 
   @Override

@@ -344,6 +344,11 @@ final class RaftNode implements RaftThread.Pollable {
     return kraftVersion;
   }
 
+  /** Any thread: the library guards its history of voters with a lock. */
+  boolean isVoter(int nodeId) {
+    return client().voterNode(nodeId, listener()).isPresent();
+  }
+
   void upgradeKraftVersion(int epoch, boolean validateOnly) {
     try {
       client().upgradeKRaftVersion(epoch, KRaftVersion.KRAFT_VERSION_1, validateOnly);

@@ -79,7 +79,7 @@ final class Completions {
    */
   <T> Decision<T> decide(Registration ending, T response) {
     // After a failure, who waits is not decided again: one that aborts would fail without end.
-    return Decision.of(List.of(RegistrationRecords.of(ending)), response)
+    return Decision.of(List.of(registrations.recordOf(ending)), response)
         .withOutcome(
             Decision.Outcome.of(
                 () -> begin(ending),
@@ -153,7 +153,7 @@ final class Completions {
     }
     Registration ended = registration.ended(ending, context.clock().wallMs());
     release(transactionalId);
-    return Decision.unasked(List.of(RegistrationRecords.of(ended)))
+    return Decision.unasked(List.of(registrations.recordOf(ended)))
         .withOutcome(Decision.Outcome.of(() -> unmarked.remove(transactionalId), _ -> {}));
   }
 

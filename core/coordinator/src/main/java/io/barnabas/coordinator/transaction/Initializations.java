@@ -71,8 +71,8 @@ record Initializations(
     if (current.producer().isExhausted() && !spareIds.hasOne()) {
       return spareIds.whenThere(() -> initialize(request));
     }
-    Decision<ProducerIdentity> aborted = ends.abort(current);
     noteRaised(request);
+    Decision<ProducerIdentity> aborted = ends.abort(current);
     Decision<ProducerIdentity> then =
         completions.afterEnd(current.transactionalId(), () -> initialize(request));
     return new Decision<>(aborted.records(), then.response(), aborted.outcome());
@@ -95,14 +95,16 @@ record Initializations(
   private Decision<ProducerIdentity> decide(
       InitializationRequest request, ProducerIdentity producer, @Nullable Registration previous) {
     noteRaised(request);
+    ProducerIdentity before =
+        request.known() != null || previous == null ? request.known() : previous.producer();
     Registration idle =
         Registration.idle(
             request.transactionalId(),
             producer,
-            previous == null ? Registration.NO_PRODUCER_ID : previous.producer().id(),
+            before == null ? Registration.NO_PRODUCER_ID : before.id(),
             request.timeoutMs(),
             context.clock().wallMs());
-    return Decision.of(List.of(RegistrationRecords.of(idle)), producer)
+    return Decision.of(List.of(registrations.recordOf(idle)), producer)
         .withOutcome(
             Decision.Outcome.of(
                 () -> {},

@@ -39,7 +39,7 @@ record Participation(
             Registrations.bytesOf(added),
             ErrorCode.CONCURRENT_TRANSACTIONS);
         Registration ongoing = current.with(added, generation, context.clock().wallMs());
-        yield Decision.of(List.of(RegistrationRecords.of(ongoing)), added);
+        yield Decision.of(List.of(registrations.recordOf(ongoing)), added);
       }
     };
   }

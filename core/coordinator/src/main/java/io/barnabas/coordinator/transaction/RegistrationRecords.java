@@ -10,9 +10,12 @@ import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.coordinator.TransactionLogKey;
 import io.barnabas.protocol.coordinator.TransactionLogValue;
 import io.barnabas.protocol.coordinator.TransactionLogValue.PartitionsSchema;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Writes registrations as records of {@code __transaction_state}, as Kafka 4 does, and reads them.
@@ -25,12 +28,39 @@ final class RegistrationRecords {
   private static final byte COMPLETE_COMMIT = 4;
   private static final byte COMPLETE_ABORT = 5;
 
+  /** LastProducerEpoch, which is newer than our schemas (KAFKA-20357). */
+  private static final int LAST_EPOCH_TAG = 4;
+
   private RegistrationRecords() {}
 
-  static CoordinatorRecord of(Registration registration) {
+  /**
+   * @param raisedFrom the identity under which the producer may ask again for its present one
+   */
+  static CoordinatorRecord of(Registration registration, @Nullable ProducerIdentity raisedFrom) {
+    TransactionLogValue value = value(registration);
+    if (raisedFrom != null && raisedFrom.id() == idOfLastEpoch(value)) {
+      ByteBuffer epoch = ByteBuffer.allocate(Short.BYTES).putShort(0, raisedFrom.epoch());
+      value.unknownTaggedFields(List.of(new RawTaggedField(LAST_EPOCH_TAG, epoch)));
+    }
     return CoordinatorRecord.of(
-        new TransactionLogKey().transactionalId(registration.transactionalId()),
-        value(registration));
+        new TransactionLogKey().transactionalId(registration.transactionalId()), value);
+  }
+
+  static @Nullable ProducerIdentity raisedFrom(TransactionLogValue value) {
+    for (RawTaggedField field : value.unknownTaggedFields()) {
+      if (field.tag() == LAST_EPOCH_TAG && field.bytes().remaining() == Short.BYTES) {
+        return new ProducerIdentity(idOfLastEpoch(value), field.bytes().duplicate().getShort());
+      }
+    }
+    return null;
+  }
+
+  /** A new id begins only after the markers are written. */
+  private static long idOfLastEpoch(TransactionLogValue value) {
+    return value.transactionStatus() == PREPARE_ABORT
+            || value.previousProducerId() == Registration.NO_PRODUCER_ID
+        ? value.producerId()
+        : value.previousProducerId();
   }
 
   static CoordinatorRecord tombstone(String transactionalId) {

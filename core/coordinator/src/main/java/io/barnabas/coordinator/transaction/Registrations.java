@@ -1,6 +1,7 @@
 package io.barnabas.coordinator.transaction;
 
 import io.barnabas.coordinator.ProducerIdentity;
+import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.HeapAccount;
 import io.barnabas.coordinator.runtime.TrackedMap;
 import io.barnabas.coordinator.runtime.UndoLog;
@@ -23,12 +24,13 @@ final class Registrations {
   private final TrackedMap<String, Registration> byId;
 
   /**
-   * What producers had before their identity was raised for themselves. No record says so; after a
-   * load a producer that asks again is refused, as Kafka refuses it. An entry goes with its id.
+   * What producers had before their identity was raised for themselves. Only a load takes it from
+   * the records, which lack it in a cluster with ZooKeeper. An entry goes with its id.
    */
   private final Map<String, ProducerIdentity> raisedFrom = new HashMap<>();
 
   private final TrackedMap.Observer<String, ProducerIdentity> raisedHeap;
+  private boolean isLoaded;
 
   Registrations(UndoLog undoLog, HeapAccount heap) {
     this.raisedHeap = heap.weighing((id, _) -> RAISED_BYTES + HeapAccount.bytesOf(id));
@@ -101,6 +103,17 @@ final class Registrations {
       byId.remove(key.transactionalId());
     } else {
       byId.put(key.transactionalId(), RegistrationRecords.registration(key, value));
+      if (!isLoaded) {
+        noteRaisedFrom(key.transactionalId(), RegistrationRecords.raisedFrom(value));
+      }
     }
+  }
+
+  void onLoaded() {
+    isLoaded = true;
+  }
+
+  CoordinatorRecord recordOf(Registration registration) {
+    return RegistrationRecords.of(registration, raisedFrom(registration.transactionalId()));
   }
 }

@@ -97,6 +97,7 @@ public final class TransactionCoordinator implements StateMachine {
 
   @Override
   public void onLoaded() {
+    registrations.onLoaded();
     completions.resume();
     expirations.start();
   }

@@ -131,7 +131,7 @@ record TransactionEnds(
     Registration ending = current.ending(commit, marked, nextId, generation, nowMs);
     if (ending.state() instanceof Ending state && state.participants().isEmpty()) {
       Registration ended = ending.ended(state, nowMs);
-      return Decision.of(List.of(RegistrationRecords.of(ended)), ended.producer());
+      return Decision.of(List.of(registrations.recordOf(ended)), ended.producer());
     }
     return completions.decide(ending, ending.successor());
   }

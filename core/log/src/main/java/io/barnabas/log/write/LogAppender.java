@@ -100,6 +100,13 @@ public final class LogAppender {
       if (duplicate != null) {
         return answerDuplicate(duplicate);
       }
+      // An empty log has forgotten no producer, so this batch has overtaken one that is being
+      // retried, and would shut it out (KAFKA-15591).
+      if (state.logEndOffset() == 0 && first.baseSequence() != 0) {
+        throw new LogException.OutOfOrderSequence(
+            "Producer %d begins a new partition with sequence number %d where 0 is expected"
+                .formatted(first.producerId(), first.baseSequence()));
+      }
     }
     boolean stamps = state.config().messages().timestampType() == TimestampType.LOG_APPEND_TIME;
     return appendAsLeader(

@@ -54,6 +54,7 @@ import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.protocol.primitive.MessageWriter;
 import java.util.List;
 import java.util.Map;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 
 /** Decides every command; has no state of its own and changes none. */
@@ -62,12 +63,20 @@ record CommandHandler(
     Randomness randomness,
     Clock clock,
     ResourceBudget budget,
-    StateMemory memory) {
+    StateMemory memory,
+    IntPredicate isVoter) {
 
   /** The result has the type of the command's response, which the compiler can't see. */
   @SuppressWarnings("unchecked")
   <R> ControllerResult<R> decide(ClusterImage image, Command<R> command, PolicyReview review) {
     return (ControllerResult<R>) decideAny(image, command, review);
+  }
+
+  /** A voter would come back to features that were raised without it (KAFKA-20865). */
+  private ControllerResult<?> unregister(ClusterImage image, UnregisterController command) {
+    int id = command.request().controllerId();
+    boolean isNeeded = broker.cluster().isAlone() ? id == broker.nodeId() : isVoter.test(id);
+    return ControllerRegistry.unregister(image, isNeeded ? id : -1, command.request());
   }
 
   private ControllerResult<?> decideAny(
@@ -102,9 +111,7 @@ record CommandHandler(
       case BrokerHeartbeat c -> brokers(image).heartbeat(c.request());
       case UnregisterBroker c -> brokers(image).unregister(c.request());
       case RegisterController c -> ControllerRegistry.register(c.request());
-      case UnregisterController c ->
-          ControllerRegistry.unregister(
-              image, broker.cluster().isAlone() ? broker.nodeId() : -1, c.request());
+      case UnregisterController c -> unregister(image, c);
       case UpdateFeatures c -> new FeatureUpdate(image, broker.nodeId()).decide(c.request());
       case AssignReplicasToDirs c ->
           new ReplicaDirectories(elections(image), image).assign(c.request());

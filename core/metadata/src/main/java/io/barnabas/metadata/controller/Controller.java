@@ -94,7 +94,12 @@ public final class Controller implements ControllerLink {
     this.store = store;
     this.handler =
         new CommandHandler(
-            broker, shard.randomness(), shard.clock(), shard.budget(), shard.stateMemory());
+            broker,
+            shard.randomness(),
+            shard.clock(),
+            shard.budget(),
+            shard.stateMemory(),
+            store::isVoter);
     this.nodeId = broker.nodeId();
     this.snapshotBytes = broker.storage().metadataSnapshotBytes();
     this.image = ClusterImage.empty(clusterId);
@@ -301,7 +306,7 @@ public final class Controller implements ControllerLink {
     List<Message> records = new ArrayList<>();
     for (Waiting<?> asked : group) {
       long startNs = shard.clock().monotonicNs();
-      List<Message> own = asked.decide(handler, seen);
+      List<Message> own = asked.decide(handler, seen, startNs);
       observer.onDecided(startNs - asked.queuedNs, shard.clock().monotonicNs() - startNs);
       noteIfError(asked.fault);
       if (!own.isEmpty()) {
@@ -441,9 +446,10 @@ public final class Controller implements ControllerLink {
     }
 
     /** A fault of the controller's own ends this command only. */
-    List<Message> decide(CommandHandler handler, ClusterImage seen) {
+    List<Message> decide(CommandHandler handler, ClusterImage seen, long nowNs) {
       fault = null;
       try {
+        CommandTimeout.check(command, nowNs - queuedNs);
         ControllerResult<R> result = handler.decide(seen, command, review);
         decided = result.response();
         return review.isOpen() ? List.of() : result.records();

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.store;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -48,6 +49,12 @@ public interface MetadataStore {
   /** The level of the feature {@code kraft.version}: 1 where the log names the voters. */
   default short kraftVersion() {
     return 0;
+  }
+
+  /** Whether a node is among the quorum's voters, also by a change that is not committed yet. */
+  @Internal
+  default boolean isVoter(int nodeId) {
+    return false;
   }
 
   /**

@@ -2,6 +2,7 @@ package io.barnabas.metadata.controller;
 
 import static io.barnabas.metadata.controller.ControllerFixture.topic;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -347,5 +348,18 @@ class TopicCommandsTest {
             "Attempted to add 2 additional partition(s), but 1 assignment(s) were specified.");
     assertThat(grow("t", Integer.MAX_VALUE, null).errorCode())
         .isEqualTo(ErrorCode.POLICY_VIOLATION.code());
+  }
+
+  @Test
+  void aDeletionWhoseClientHasGivenUpIsNotCarriedOut() {
+    fixture.create(topic("kept", 1, 1));
+    fixture.simulation.volume.slowSyncsBy(2_000_000_000L);
+    var _ = fixture.submit(ControllerFixture.creation(topic("slow", 1, 1)));
+    fixture.simulation.world.runFor(10_000_000);
+    var request = new DeleteTopicsRequest().topicNames(List.of("kept"));
+
+    assertThatThrownBy(() -> fixture.run(new Command.DeleteTopics(request.timeoutMs(1_000))))
+        .hasMessageContaining("has changed nothing");
+    assertThat(fixture.controller.image().topics().find("kept")).isNotNull();
   }
 }

@@ -86,7 +86,8 @@ public final class ShareCoordinator implements StateMachine {
     if (stored == null) {
       context.requireHeap(
           StateBudget.Demand.NEW, bytesOf(key, progress), ErrorCode.POLICY_VIOLATION);
-    } else if (stateEpoch == stored.state().stateEpoch() && startOffset == -1) {
+    } else if (stateEpoch == stored.state().stateEpoch()
+        && (startOffset == -1 || startOffset == stored.state().progress().startOffset())) {
       // A retry must not erase the progress made since the first attempt.
       return Decision.unasked(List.of());
     }

@@ -166,4 +166,17 @@ class ShareCoordinatorTest {
 
     assertThat(scene.ask(it -> it.summarize(KEY)).startOffset()).isEqualTo(7);
   }
+
+  @Test
+  void aRepeatedResetKeepsWhatWasAcknowledgedSince() {
+    Scene scene = new Scene();
+    scene.ask(it -> it.initialize(KEY, 1, 5));
+    scene.ask(it -> it.write(KEY, write(5, new StateBatch(7, 9, (byte) 2, (short) 1, 0))));
+
+    scene.ask(it -> it.initialize(KEY, 1, 5));
+    assertThat(scene.ask(it -> it.read(KEY, 0)).progress().batches()).hasSize(1);
+
+    scene.ask(it -> it.initialize(KEY, 2, 5));
+    assertThat(scene.ask(it -> it.read(KEY, 0)).progress().batches()).isEmpty();
+  }
 }

@@ -48,16 +48,22 @@ public final class ControllerRegistry {
         .maxSupportedVersion(feature.maxSupportedVersion());
   }
 
-  /** Forgets a controller, so that it holds no feature back any more. */
+  /**
+   * Forgets a controller, so that it holds no feature back any more.
+   *
+   * @param voter a controller that has to stay, or -1
+   */
   public static ControllerResult<UnregisterControllerResponse> unregister(
-      ClusterImage image, int activeController, UnregisterControllerRequest request) {
+      ClusterImage image, int voter, UnregisterControllerRequest request) {
     int id = request.controllerId();
     if (!MetadataVersion.V4_4_IV2.isReachedBy(image)) {
       return refusal(
           ErrorCode.UNSUPPORTED_VERSION, "It needs metadata.version " + MetadataVersion.V4_4_IV2);
     }
-    if (id == activeController) {
-      return refusal(ErrorCode.INVALID_REQUEST, "Controller " + id + " is the active one");
+    if (id == voter) {
+      return refusal(
+          ErrorCode.INVALID_REQUEST,
+          "Controller " + id + " is a voter: remove it from the quorum first");
     }
     if (!image.controllers().containsKey(id)) {
       return refusal(
