@@ -1,6 +1,11 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.NodeIdentity;
+import io.barnabas.protocol.channel.RequestChannel;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +29,20 @@ public interface Brokers {
 
   /** The rack or zone a broker is in, null where none is known. */
   @Nullable String rackOf(int brokerId);
+
+  /** Null where connections are not checked. */
+  @Internal
+  default @Nullable NodeIdentity identityOf(int brokerId) {
+    return null;
+  }
+
+  /** A channel that reaches this broker of this cluster, or nobody. */
+  @Internal
+  default RequestChannel channelTo(
+      int brokerId, InetSocketAddress address, Shard shard, Transport transport) {
+    ChannelSettings settings = ChannelSettings.of("broker-" + self());
+    return new RequestChannel(shard, transport, address, settings, () -> identityOf(brokerId));
+  }
 
   /** A name is looked up when a connection is made. */
   @Internal

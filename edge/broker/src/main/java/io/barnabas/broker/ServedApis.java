@@ -97,6 +97,7 @@ import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
 import io.barnabas.protocol.message.UnregisterControllerResponse;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
@@ -104,9 +105,7 @@ import java.util.stream.Stream;
 public final class ServedApis {
   private static final List<ApiRow<?>> ROWS =
       List.of(
-          both(
-              ApiKey.API_VERSIONS,
-              it -> new ApiVersionsHandler(it.image(), it.quorum().map(all -> all::kraftVersion))),
+          both(ApiKey.API_VERSIONS, ServedApis::apiVersions),
 
           // Records
           broker(
@@ -394,6 +393,13 @@ public final class ServedApis {
                           call.asker(), call.request(), it.image().get(), call.shard()));
             })
         .when(it -> it.access().plugins().telemetry().isPresent());
+  }
+
+  private static ApiHandler<?> apiVersions(NodeParts it) {
+    return new ApiVersionsHandler(
+        it.image(),
+        it.quorum().map(all -> all::kraftVersion),
+        it instanceof BrokerParts ? OptionalInt.of(it.config().nodeId()) : OptionalInt.empty());
   }
 
   private static ApiHandler<?> describeQuorum(BrokerParts it) {

@@ -16,7 +16,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * A cluster, as an application uses it: Barnabas, Apache Kafka, or whatever speaks its protocol.
@@ -73,6 +75,7 @@ public final class Barnabas implements AutoCloseable {
     this.formats = formats;
     this.settings = settings;
     this.cluster = new Cluster(ClientConfig.forApplication(settings));
+    cluster.brokers().connections().configure(settings);
   }
 
   /**
@@ -150,6 +153,9 @@ public final class Barnabas implements AutoCloseable {
    * the oldest one, and later where the group has stopped: a message is done when its handler
    * returns. Returns when this is closed, or the thread is interrupted.
    *
+   * <p>Deletions (tombstones) are skipped, and the first one is logged. To receive them, pass
+   * {@link Deletions}.
+   *
    * @param group the name of what is done with the messages, as {@code "billing"}
    * @param type what they are read as: text, bytes, or a class for JSON
    * @throws ClientException if a message failed for good, and there is no {@link
@@ -157,21 +163,54 @@ public final class Barnabas implements AutoCloseable {
    */
   public <T> void consume(
       String topic, String group, Class<T> type, Handler<? super T> handler, Handling how) {
-    consumeRecords(topic, group, decoding(type, handler), how);
+    consumeRecords(topic, group, decoding(type, handler, skipping(topic)), how);
   }
 
+  /**
+   * Consumes messages and deletions. A deletion is ordered, retried and put aside like a message.
+   * With {@link Handling#inKeyOrder} it comes between its key's earlier and later messages. It has
+   * no id, so {@link Handling#once} never leaves it out.
+   *
+   * @throws ClientException if either failed for good, and there is no {@link Handling#deadLetter}
+   */
+  public <T> void consume(
+      String topic,
+      String group,
+      Class<T> type,
+      Handler<? super T> handler,
+      Deletions<?> deletions,
+      Handling how) {
+    consumeRecords(topic, group, decoding(type, handler, deletions.ofKeys(formats)), how);
+  }
+
+  /** A record with neither key nor value deletes nothing. */
   private <T> Handler<ConsumerRecord<ByteBuffer, ByteBuffer>> decoding(
-      Class<T> type, Handler<? super T> handler) {
+      Class<T> type, Handler<? super T> handler, Handler<ByteBuffer> deletedKeys) {
     Deserializer<T> reader = formats.reader(type);
     return record -> {
+      ByteBuffer key = record.key();
       ByteBuffer value = record.value();
       if (value != null) {
         handler.handle(reader.deserialize(value.duplicate()));
+      } else if (key != null) {
+        deletedKeys.handle(key.duplicate());
       }
     };
   }
 
-  /** The same for handlers that want to see keys, headers and offsets, as bytes. */
+  private static Handler<ByteBuffer> skipping(String topic) {
+    AtomicBoolean isTold = new AtomicBoolean();
+    return key -> {
+      if (!isTold.getAndSet(true)) {
+        LoggerFactory.getLogger(Barnabas.class)
+            .warn("Skipping the deletions in {}: pass Deletions.of(...) to receive them", topic);
+      }
+    };
+  }
+
+  /**
+   * Consumes whole records as bytes, with keys, headers and offsets. A deletion's value is null.
+   */
   public void consumeRecords(
       String topic,
       String group,
@@ -206,12 +245,31 @@ public final class Barnabas implements AutoCloseable {
    * barnabas.queue("orders", "billing", Order.class, this::charge, 16);
    * }</pre>
    *
+   * <p>Deletions (tombstones) are accepted without a call, and the first one is logged. To receive
+   * them, pass {@link Deletions}.
+   *
    * @param atOnce how many handlers run at the same time, at most
    * @throws ClientException if the brokers refuse for good, or have no share groups
    */
   public <T> void queue(
       String topic, String group, Class<T> type, Handler<? super T> handler, int atOnce) {
-    run(topic, new QueueLoop(cluster, group, decoding(type, handler), atOnce));
+    run(topic, new QueueLoop(cluster, group, decoding(type, handler, skipping(topic)), atOnce));
+  }
+
+  /**
+   * Works on a queue's messages and deletions. A deletion is accepted or released like a message.
+   *
+   * @throws ClientException if the brokers refuse for good, or have no share groups
+   */
+  public <T> void queue(
+      String topic,
+      String group,
+      Class<T> type,
+      Handler<? super T> handler,
+      Deletions<?> deletions,
+      int atOnce) {
+    var records = decoding(type, handler, deletions.ofKeys(formats));
+    run(topic, new QueueLoop(cluster, group, records, atOnce));
   }
 
   private void run(String topic, HandlerLoop messages) {

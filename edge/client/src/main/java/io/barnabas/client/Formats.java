@@ -31,6 +31,13 @@ final class Formats {
     };
   }
 
+  /** Reads what {@link #writeKey} wrote. A number's text is JSON, and an id's is not. */
+  <K> Deserializer<K> keyReader(Class<K> type) {
+    return type == java.util.UUID.class
+        ? bytes -> type.cast(java.util.UUID.fromString(Deserializer.string().deserialize(bytes)))
+        : reader(type);
+  }
+
   <T> Deserializer<T> reader(Class<T> type) {
     if (type == String.class) {
       return bytes -> type.cast(Deserializer.string().deserialize(bytes));

@@ -71,7 +71,7 @@ final class KnownSettings {
   private static final Pattern WITHOUT_EFFECT =
       Pattern.compile(
           "(send|receive)\\.buffer\\.bytes|reconnect\\..*|socket\\..*|connections\\.max\\.idle\\.ms|client\\.dns\\.lookup"
-              + "|check\\.crcs|exclude\\.internal\\.topics|metadata\\.(recovery|cluster|max\\.idle).*|metrics\\..*"
+              + "|check\\.crcs|exclude\\.internal\\.topics|metadata\\.(recovery|max\\.idle).*|metrics\\..*"
               + "|partitioner\\.(adaptive|availability|rack).*|transaction\\.two\\.phase.*");
 
   private KnownSettings() {}

@@ -43,6 +43,7 @@ public final class ZooKeeperStore implements SharedStore {
 
   private final Shard home;
   private final Transport transport;
+  private final String clusterId;
   private final int nodeId;
   private final Presence presence;
   private final SessionThread thread;
@@ -61,6 +62,7 @@ public final class ZooKeeperStore implements SharedStore {
   public ZooKeeperStore(Shard home, Transport transport, Candidate self) {
     this.home = home;
     this.transport = transport;
+    this.clusterId = self.clusterId();
     this.nodeId = self.id();
     this.presence = new Presence(self);
     this.thread =
@@ -188,7 +190,9 @@ public final class ZooKeeperStore implements SharedStore {
     if (feed != null || !leader.equals(followed())) {
       endRole();
       reader =
-          leader.map(it -> FeedReader.start(home, transport, nodeId, it, new Fed())).orElse(null);
+          leader
+              .map(it -> FeedReader.start(home, transport, clusterId, nodeId, it, new Fed()))
+              .orElse(null);
       tellOfLeader(NO_LEADER);
     }
   }

@@ -8,10 +8,13 @@ import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.InetSocketAddress;
@@ -19,6 +22,7 @@ import java.net.ProtocolException;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,12 +37,15 @@ public final class RequestChannel {
   /** Every node has it, and it says all that is needed. */
   private static final short API_VERSIONS_VERSION = 0;
 
+  private static final short API_VERSIONS_WITH_IDENTITY = 5;
+  private static final short METADATA_WITH_CLUSTER_ID = 2;
   private static final long NS_PER_MS = 1_000_000;
 
   private final Shard shard;
   private final Transport transport;
   private final InetSocketAddress address;
   private final ChannelSettings settings;
+  private final Supplier<@Nullable NodeIdentity> expected;
   private final ArrayDeque<PendingRequest<?>> waiting = new ArrayDeque<>();
   private final DeadlineTimer deadlines;
   private final Tasks tasks;
@@ -51,6 +58,23 @@ public final class RequestChannel {
   /** A channel to the node that listens at an address. */
   public RequestChannel(
       Shard shard, Transport transport, InetSocketAddress address, ChannelSettings settings) {
+    this(shard, transport, address, settings, () -> null);
+  }
+
+  /**
+   * A channel that sends nothing to another node that the address may lead to. Requests then fail
+   * with a {@link MisroutedException}.
+   *
+   * @param expected asked for each connection; gives null to accept any node
+   */
+  @Internal
+  public RequestChannel(
+      Shard shard,
+      Transport transport,
+      InetSocketAddress address,
+      ChannelSettings settings,
+      Supplier<@Nullable NodeIdentity> expected) {
+    this.expected = expected;
     this.shard = shard;
     this.transport = transport;
     this.address = address;
@@ -151,13 +175,15 @@ public final class RequestChannel {
         new Conversation(transport, shard, address, settings.clientId(), this::onEnd);
     conversation = opened;
     PendingRequest<ApiVersionsResponse> question =
-        PendingRequest.copied(
-            new ApiVersionsRequest(),
-            ApiVersionsResponse.class,
-            deadlines.after(settings.setupTimeoutMs()));
-    deadlines.watch(question.deadlineNs());
+        setupQuestion(new ApiVersionsRequest(), ApiVersionsResponse.class);
     opened.ask(question, API_VERSIONS_VERSION);
     Stages.onSuccess(question.answer(), answer -> onVersions(opened, answer.message()));
+  }
+
+  private <R extends Message> PendingRequest<R> setupQuestion(Message request, Class<R> type) {
+    long deadlineNs = deadlines.after(settings.setupTimeoutMs());
+    deadlines.watch(deadlineNs);
+    return PendingRequest.copied(request, type, deadlineNs);
   }
 
   private void onVersions(Conversation opened, ApiVersionsResponse response) {
@@ -167,6 +193,58 @@ public final class RequestChannel {
       return;
     }
     ServedVersions served = ServedVersions.of(response);
+    NodeIdentity node = expected.get();
+    if (node != null
+        && node.nodeId() != NodeIdentity.ANY_NODE
+        && served.reaches(ApiKey.API_VERSIONS, API_VERSIONS_WITH_IDENTITY)) {
+      checkNode(opened, served, node);
+    } else if (node != null && served.reaches(ApiKey.METADATA, METADATA_WITH_CLUSTER_ID)) {
+      checkCluster(opened, served, node);
+    } else {
+      begin(opened, served);
+    }
+  }
+
+  /** The other side compares (KIP-1242). */
+  private void checkNode(Conversation opened, ServedVersions served, NodeIdentity node) {
+    PendingRequest<ApiVersionsResponse> question =
+        setupQuestion(
+            new ApiVersionsRequest()
+                .clientSoftwareName("barnabas")
+                .clientSoftwareVersion("1")
+                .clusterId(node.clusterId())
+                .nodeId(node.nodeId()),
+            ApiVersionsResponse.class);
+    opened.ask(question, API_VERSIONS_WITH_IDENTITY);
+    Stages.onSuccess(
+        question.answer(),
+        answer -> {
+          if (answer.message().errorCode() == ErrorCode.REBOOTSTRAP_REQUIRED.code()) {
+            opened.end(new MisroutedException(node, null));
+          } else {
+            begin(opened, served);
+          }
+        });
+  }
+
+  /** Brokers before Kafka 4.4 compare nothing, but they name their cluster. */
+  private void checkCluster(Conversation opened, ServedVersions served, NodeIdentity node) {
+    PendingRequest<MetadataResponse> question =
+        setupQuestion(new MetadataRequest().topics(List.of()), MetadataResponse.class);
+    converse(question, opened, served);
+    Stages.onSuccess(
+        question.answer(),
+        answer -> {
+          String found = answer.message().clusterId();
+          if (found != null && !found.equals(node.clusterId())) {
+            opened.end(new MisroutedException(node, found));
+          } else {
+            begin(opened, served);
+          }
+        });
+  }
+
+  private void begin(Conversation opened, ServedVersions served) {
     versions = served;
     failures = 0;
     takeWaiting().forEach(request -> converse(request, opened, served));

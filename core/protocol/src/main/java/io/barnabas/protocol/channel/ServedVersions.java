@@ -19,6 +19,11 @@ record ServedVersions(Map<Short, Range> ranges) {
     return new ServedVersions(ranges);
   }
 
+  boolean reaches(ApiKey api, short version) {
+    Range range = ranges.get(api.id());
+    return range != null && range.highest >= version;
+  }
+
   /** The highest version that both sides have, up to one. */
   short highestCommon(ApiKey api, short highestKnown) throws ProtocolException {
     Range range = ranges.get(api.id());

@@ -7,7 +7,6 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.ClientFetchSession;
 import io.barnabas.protocol.channel.LentAnswer;
 import io.barnabas.protocol.channel.RequestChannel;
@@ -148,9 +147,7 @@ final class LeaderFetcher {
     }
     if (channel == null && address != null) {
       session.replace();
-      channel =
-          new RequestChannel(
-              shard, transport, address, ChannelSettings.of("broker-" + brokers.self()));
+      channel = brokers.channelTo(leader, address, shard, transport);
     }
     return channel;
   }

@@ -4,7 +4,6 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
-import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.Fetches;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
@@ -72,9 +71,7 @@ final class PeerReader {
     }
     if (channel == null || !channel.address().equals(address)) {
       disconnect();
-      channel =
-          new RequestChannel(
-              shard, transport, address, ChannelSettings.of("broker-" + brokers.self()));
+      channel = brokers.channelTo(peer, address, shard, transport);
     }
     FetchRequest request =
         Fetches.of(wanted.key().topicId(), "", wanted.upTo(settings.partitionMaxBytes()).toWire())

@@ -7,6 +7,7 @@ import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.channel.MisroutedException;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
@@ -80,14 +81,7 @@ public final class SourceCluster {
     }
     if (!link.clusterId().isEmpty() && !link.clusterId().equals(response.clusterId())) {
       nextTurn();
-      throw new RefusedException(
-          ErrorCode.INCONSISTENT_CLUSTER_ID,
-          "the source has the cluster id %s, and the link was made for %s. If it was restored from that cluster's backup, use --alter --config %s=%s"
-              .formatted(
-                  response.clusterId(),
-                  link.clusterId(),
-                  LinkSettings.SOURCE_CLUSTER_ID,
-                  response.clusterId()));
+      throw otherCluster(response.clusterId());
     }
     brokers.clear();
     response
@@ -97,6 +91,13 @@ public final class SourceCluster {
         Stream.concat(link.bootstrap().stream(), brokers.values().stream()).distinct().toList();
     closeAllBut(candidates);
     return response;
+  }
+
+  private RefusedException otherCluster(@Nullable String found) {
+    return new RefusedException(
+        ErrorCode.INCONSISTENT_CLUSTER_ID,
+        "the source has the cluster id %s, and the link was made for %s. If it was restored from that cluster's backup, use --alter --config %s=%s"
+            .formatted(found, link.clusterId(), LinkSettings.SOURCE_CLUSTER_ID, found));
   }
 
   /** The highest that a broker serves; -1 for none. */
@@ -160,7 +161,10 @@ public final class SourceCluster {
                 recovery(
                     failure ->
                         CompletableFuture.failedStage(
-                            new IOException(SourceLink.describe(address, failure), failure))));
+                            failure instanceof MisroutedException other
+                                ? otherCluster(other.foundClusterId())
+                                : new IOException(
+                                    SourceLink.describe(address, failure), failure))));
   }
 
   private static <R> CompletionStage<R> failed(String why) {

@@ -4,6 +4,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.replication.CopyLimit;
 import java.net.InetSocketAddress;
@@ -26,7 +27,11 @@ public record SourceLink(
     long bytesPerSecond) {
   RequestChannel open(Shard shard, InetSocketAddress address) {
     return new RequestChannel(
-        shard, transport, address, ChannelSettings.of("barnabas-mirror-" + name));
+        shard,
+        transport,
+        address,
+        ChannelSettings.of("barnabas-mirror-" + name),
+        () -> clusterId.isEmpty() ? null : new NodeIdentity(clusterId, NodeIdentity.ANY_NODE));
   }
 
   /** For the operator. */

@@ -24,6 +24,7 @@ import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
+import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.EnvelopeResponse;
@@ -340,7 +341,11 @@ public final class ActiveController implements ControllerLink {
         request instanceof BrokerHeartbeatRequest ? Traffic.HEARTBEATS : Traffic.COMMANDS,
         _ ->
             new RequestChannel(
-                home, transport, address, ChannelSettings.of(SharedStore.CLIENT_ID)));
+                home,
+                transport,
+                address,
+                ChannelSettings.of(SharedStore.CLIENT_ID),
+                () -> new NodeIdentity(own.image().clusterId(), store.leaderId())));
   }
 
   @Override

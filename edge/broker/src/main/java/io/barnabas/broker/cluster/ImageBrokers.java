@@ -3,6 +3,7 @@ package io.barnabas.broker.cluster;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.replication.Brokers;
 import java.net.InetSocketAddress;
 import java.util.function.LongUnaryOperator;
@@ -46,5 +47,10 @@ record ImageBrokers(
   public @Nullable String rackOf(int brokerId) {
     BrokerRegistration broker = image.get().brokers().get(brokerId);
     return broker == null ? null : broker.rack();
+  }
+
+  @Override
+  public NodeIdentity identityOf(int brokerId) {
+    return new NodeIdentity(image.get().clusterId(), brokerId);
   }
 }

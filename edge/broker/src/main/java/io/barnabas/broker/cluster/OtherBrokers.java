@@ -12,7 +12,6 @@ import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.replication.Brokers;
 import java.net.InetSocketAddress;
@@ -101,9 +100,7 @@ public final class OtherBrokers {
       channel = null;
     }
     if (channel == null && address != null) {
-      channel =
-          new RequestChannel(
-              asker, transport, address, ChannelSettings.of("broker-" + brokers.self()));
+      channel = brokers.channelTo(broker, address, asker, transport);
       own.put(broker, channel);
     }
     return channel;

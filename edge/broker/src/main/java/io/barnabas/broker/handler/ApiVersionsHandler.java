@@ -2,6 +2,7 @@ package io.barnabas.broker.handler;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.KnownFeature;
@@ -13,6 +14,7 @@ import io.barnabas.protocol.message.ApiVersionsResponse.SupportedFeatureKey;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
@@ -21,6 +23,7 @@ import java.util.stream.Stream;
 /** Tells which APIs and versions are served: exactly those in the table. */
 public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> {
   private static final short FIRST_VERSION_WITH_SOFTWARE_NAME = 3;
+  private static final int NO_NODE = -1;
 
   /** Clients of earlier versions take 0 as the lowest level for an error. */
   private static final short FIRST_VERSION_WITH_LEVEL_0 = 4;
@@ -33,12 +36,23 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
 
   private final Supplier<ClusterImage> image;
   private final Optional<Supplier<Short>> kraftVersion;
+  private final OptionalInt brokerId;
 
   /**
    * @param kraftVersion how the controllers agree on each other (KIP-853); empty where there is no
    *     quorum
    */
   public ApiVersionsHandler(Supplier<ClusterImage> image, Optional<Supplier<Short>> kraftVersion) {
+    this(image, kraftVersion, OptionalInt.empty());
+  }
+
+  /**
+   * @param brokerId empty on a controller's listener, where Kafka takes any node id too
+   */
+  @Internal
+  public ApiVersionsHandler(
+      Supplier<ClusterImage> image, Optional<Supplier<Short>> kraftVersion, OptionalInt brokerId) {
+    this.brokerId = brokerId;
     this.image = image;
     this.kraftVersion = kraftVersion;
   }
@@ -53,6 +67,10 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
     call.clientSoftware(call.request().clientSoftwareName());
     call.clientSoftwareVersion(call.request().clientSoftwareVersion());
     ClusterImage current = image.get();
+    if (isMisrouted(call.request(), current)) {
+      call.answer(answer.errorCode(ErrorCode.REBOOTSTRAP_REQUIRED.code()));
+      return;
+    }
     call.answer(
         answer
             .apiKeys(call.apis().versions())
@@ -62,8 +80,16 @@ public final class ApiVersionsHandler implements ApiHandler<ApiVersionsRequest> 
   }
 
   private static boolean isValid(ApiVersionsRequest request) {
-    return SOFTWARE.matcher(request.clientSoftwareName()).matches()
+    return (request.clusterId() == null) == (request.nodeId() == NO_NODE)
+        && SOFTWARE.matcher(request.clientSoftwareName()).matches()
         && SOFTWARE.matcher(request.clientSoftwareVersion()).matches();
+  }
+
+  /** KIP-1242: a client that knows whom it wants to reach says so. */
+  private boolean isMisrouted(ApiVersionsRequest request, ClusterImage current) {
+    return request.clusterId() != null
+        && (!current.clusterId().equals(request.clusterId())
+            || request.nodeId() != brokerId.orElse(request.nodeId()));
   }
 
   private List<SupportedFeatureKey> supported(short version) {

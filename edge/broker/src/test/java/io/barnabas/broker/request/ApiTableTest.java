@@ -5,11 +5,15 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.ApiVersionsResponse.ApiVersion;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.MetadataResponse;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -74,5 +78,25 @@ class ApiTableTest {
               assertThat(fetch.minVersion()).isZero();
               assertThat(fetch.maxVersion()).isGreaterThanOrEqualTo((short) 13);
             });
+  }
+
+  @Test
+  void aBrokerRefusesAClientThatWantsAnotherClusterOrNode() {
+    WireClient client = SimulatedBroker.started(1).connect();
+    MetadataResponse own = client.ask(12, new MetadataRequest());
+    int node = own.brokers().getFirst().nodeId();
+
+    assertThat(greet(client, own.clusterId(), node)).isEqualTo(ErrorCode.NONE);
+    assertThat(greet(client, null, -1)).isEqualTo(ErrorCode.NONE);
+    assertThat(greet(client, "other", node)).isEqualTo(ErrorCode.REBOOTSTRAP_REQUIRED);
+    assertThat(greet(client, own.clusterId(), node + 1)).isEqualTo(ErrorCode.REBOOTSTRAP_REQUIRED);
+    assertThat(greet(client, own.clusterId(), -1)).isEqualTo(ErrorCode.INVALID_REQUEST);
+    assertThat(greet(client, null, node)).isEqualTo(ErrorCode.INVALID_REQUEST);
+  }
+
+  private static ErrorCode greet(WireClient client, String clusterId, int nodeId) {
+    var request = new ApiVersionsRequest().clientSoftwareName("test").clientSoftwareVersion("1");
+    ApiVersionsResponse answer = client.ask(5, request.clusterId(clusterId).nodeId(nodeId));
+    return ErrorCode.forCode(answer.errorCode());
   }
 }

@@ -12,6 +12,7 @@ import io.barnabas.client.network.Connections;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.channel.MisroutedException;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
@@ -26,6 +27,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reaches the brokers of a cluster: first those that the configuration names, then those that they
@@ -38,6 +40,7 @@ public final class Brokers {
   private final Connections connections;
   private Map<Integer, Node> nodes = Map.of();
   private @Nullable BrokerAddress lastAnswered;
+  private @Nullable BrokerAddress misroutedBootstrap;
 
   /**
    * @param connections for questions that are answered at once
@@ -58,13 +61,38 @@ public final class Brokers {
 
   /** Asks any broker about the cluster, and takes over which brokers there are now. */
   public CompletionStage<ClusterView> describe(MetadataRequest request) {
-    return askAny(request, MetadataResponse.class)
-        .thenApply(
-            response -> {
-              ClusterView view = MetadataReading.clusterOf(response);
-              nodes = view.nodes();
-              return view;
-            });
+    return askAny(request, MetadataResponse.class).thenApply(this::learn);
+  }
+
+  private ClusterView learn(MetadataResponse response) {
+    ClusterView view = MetadataReading.clusterOf(response);
+    nodes = view.nodes();
+    connections.expect(view);
+    return view;
+  }
+
+  /**
+   * When no known broker answers, the bootstrap servers say again which cluster is meant, as in
+   * Kafka's clients. That is how a cluster is replaced under its name.
+   */
+  private CompletionStage<?> bootstrapAgain() {
+    BrokerAddress server = misroutedBootstrap;
+    misroutedBootstrap = null;
+    if (server == null) {
+      return Stages.done();
+    }
+    Connections once = connections.unchecked();
+    MetadataRequest request = MetadataReading.of(List.of(), false);
+    return once.ask(server, request, MetadataResponse.class, config.requestTimeoutMs())
+        .whenComplete((response, failure) -> once.close())
+        .thenApply(this::learn)
+        .thenAccept(
+            view ->
+                LoggerFactory.getLogger(Brokers.class)
+                    .warn(
+                        "No known broker answers: going on with cluster {}, to which {} leads now",
+                        view.clusterId(),
+                        server));
   }
 
   /**
@@ -144,13 +172,21 @@ public final class Brokers {
         (message, failure) -> {
           if (failure == null) {
             lastAnswered = broker;
+            misroutedBootstrap = null;
             answer.complete(message);
             return;
           }
+          if (failure.getCause() instanceof MisroutedException
+              && config.bootstrapServers().contains(broker)) {
+            misroutedBootstrap = broker;
+          }
           ClientException first = firstFailure == null ? ClientException.of(failure) : firstFailure;
-          if (left.isEmpty() || !(failure instanceof ConnectionException)) {
+          if (!(failure instanceof ConnectionException)) {
             lastAnswered = null;
             answer.completeExceptionally(first);
+          } else if (left.isEmpty()) {
+            lastAnswered = null;
+            Stages.runAfter(bootstrapAgain(), () -> answer.completeExceptionally(first));
           } else {
             askNext(left, question, first, answer);
           }

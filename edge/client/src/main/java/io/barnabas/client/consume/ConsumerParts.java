@@ -37,6 +37,7 @@ record ConsumerParts(
    */
   static ConsumerParts of(
       Cluster cluster, ClientProperties settings, Reader.Mode mode, List<Assignor> assignors) {
+    cluster.brokers().connections().configure(settings);
     ConsumerConfig config = ConsumerConfig.from(settings);
     Shard shard = cluster.loop().shard();
     Topics topics =

@@ -1,6 +1,9 @@
 package io.barnabas.client.network;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.client.ClientProperties;
+import io.barnabas.client.metadata.ClusterView;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.protocol.ApiKey;
@@ -27,9 +30,16 @@ public final class Connections {
   private final Shard shard;
   private final Transport transport;
   private final ChannelSettings settings;
+  private final ExpectedNodes expected;
   private final Map<BrokerAddress, RequestChannel> channels = new HashMap<>();
 
   public Connections(Shard shard, Transport transport, ChannelSettings settings) {
+    this(shard, transport, settings, new ExpectedNodes());
+  }
+
+  private Connections(
+      Shard shard, Transport transport, ChannelSettings settings, ExpectedNodes expected) {
+    this.expected = expected;
     this.shard = shard;
     this.transport = transport;
     this.settings = settings;
@@ -37,7 +47,27 @@ public final class Connections {
 
   /** Others to the same brokers. */
   public Connections fresh() {
+    return new Connections(shard, transport, settings, expected);
+  }
+
+  /** Others, to whichever nodes the addresses lead to. */
+  @Internal
+  public Connections unchecked() {
     return new Connections(shard, transport, settings);
+  }
+
+  /** Has new connections, also the {@link #fresh} ones, reach only this cluster's brokers. */
+  @Internal
+  public void expect(ClusterView cluster) {
+    expected.learn(cluster);
+  }
+
+  /** Heeds {@code metadata.cluster.check.enable=false}. Any thread. */
+  @Internal
+  public void configure(ClientProperties properties) {
+    if (!properties.flag("metadata.cluster.check.enable", true)) {
+      expected.stopChecking();
+    }
   }
 
   /**
@@ -93,7 +123,8 @@ public final class Connections {
                 shard,
                 transport,
                 InetSocketAddress.createUnresolved(address.host(), address.port()),
-                settings));
+                settings,
+                () -> expected.at(address)));
   }
 
   /** Closes them all; what has no answer fails. */

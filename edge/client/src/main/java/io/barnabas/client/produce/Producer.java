@@ -63,6 +63,7 @@ public final class Producer<K, V> implements AutoCloseable {
       ClientProperties settings,
       Serializer<? super K> keys,
       Serializer<? super V> values) {
+    cluster.brokers().connections().configure(settings);
     ProducerConfig config = ProducerConfig.from(settings);
     Partitioner partitioner = Partitioner.configured(settings);
     if (config.delivery().mayReorder()) {

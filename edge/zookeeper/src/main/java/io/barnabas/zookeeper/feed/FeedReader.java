@@ -2,6 +2,7 @@ package io.barnabas.zookeeper.feed;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -15,6 +16,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.channel.Fetches;
+import io.barnabas.protocol.channel.NodeIdentity;
 import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
@@ -67,21 +69,49 @@ public final class FeedReader {
     void onDead(Leader leader);
   }
 
-  private FeedReader(Shard shard, Transport transport, int nodeId, Leader leader, Sink sink) {
+  private FeedReader(
+      Shard shard,
+      Transport transport,
+      @Nullable String clusterId,
+      int nodeId,
+      Leader leader,
+      Sink sink) {
     this.tasks = new Tasks(shard);
     this.complaint = tasks.timer("metadata feed warning", this::complain);
     this.channel =
         new RequestChannel(
-            shard, transport, leader.address(), ChannelSettings.of(SharedStore.CLIENT_ID));
+            shard,
+            transport,
+            leader.address(),
+            ChannelSettings.of(SharedStore.CLIENT_ID),
+            () -> clusterId == null ? null : new NodeIdentity(clusterId, leader.id()));
     this.nodeId = nodeId;
     this.leader = leader;
     this.sink = sink;
   }
 
-  /** Reads until it is closed. */
+  /**
+   * Reads from whichever node the leader's address leads to.
+   *
+   * @deprecated name the cluster
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static FeedReader start(
       Shard shard, Transport transport, int nodeId, Leader leader, Sink sink) {
-    FeedReader reader = new FeedReader(shard, transport, nodeId, leader, sink);
+    return start(shard, transport, null, nodeId, leader, sink);
+  }
+
+  /** Reads until it is closed, and only from a node of this cluster. */
+  @Internal
+  public static FeedReader start(
+      Shard shard,
+      Transport transport,
+      @Nullable String clusterId,
+      int nodeId,
+      Leader leader,
+      Sink sink) {
+    FeedReader reader = new FeedReader(shard, transport, clusterId, nodeId, leader, sink);
     reader.tasks.loop("metadata feed", Backoff.fixed(RETRY_MS), reader::fetch).runIn(0);
     return reader;
   }

@@ -24,7 +24,7 @@ public final class Line implements AutoCloseable {
   private static final int BUFFER_BYTES = 16 * 1024;
 
   private final ServerSocket entrance;
-  private final int exitPort;
+  private volatile int exitPort;
   private final Set<Socket> open = ConcurrentHashMap.newKeySet();
   private final AtomicLong responseBytes = new AtomicLong();
   private volatile boolean isCut;
@@ -61,6 +61,13 @@ public final class Line implements AutoCloseable {
 
   public long responseBytes() {
     return responseBytes.get();
+  }
+
+  /** Breaks off what runs through it, and leads to another port from now on. */
+  public void reroute(int port) throws IOException {
+    cut();
+    exitPort = port;
+    mend();
   }
 
   public void mend() {

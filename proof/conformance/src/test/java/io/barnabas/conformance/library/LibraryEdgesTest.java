@@ -6,7 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientProperties;
+import io.barnabas.client.Deletions;
 import io.barnabas.client.Deserializer;
+import io.barnabas.client.Handler;
 import io.barnabas.client.Serializer;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
@@ -24,7 +26,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -230,5 +234,36 @@ class LibraryEdgesTest {
             List.of("--topic=forbidden", "--bootstrap-server=" + cluster.bootstrapServers()));
     assertThat(tool.exitCode()).isNotZero();
     assertThat(tool.errors()).contains("forbidden", "denied");
+  }
+
+  @Test
+  void deletions_come_in_their_keys_order_and_only_to_who_asks() {
+    UUID key = new UUID(1, 2);
+    Barnabas sender = connect();
+    sender.send(topic, key, "first");
+    sender.send(topic, key, null);
+    sender.send(topic, null, null);
+    sender.send(topic, key, "last");
+    List<Object> heard = new CopyOnWriteArrayList<>();
+    Handler<String> untilLast =
+        message -> {
+          heard.add(message);
+          if (message.equals("last")) {
+            clients.getLast().close();
+          }
+        };
+    AtomicInteger tries = new AtomicInteger();
+    Deletions<UUID> failingOnce =
+        Deletions.of(
+            UUID.class,
+            deleted -> {
+              assertThat(tries.getAndIncrement()).isPositive();
+              heard.add(deleted);
+            });
+
+    connect().consume(topic, topic, String.class, untilLast, failingOnce, inKeyOrder().retries(1));
+    connect().consume(topic, topic + "-values", String.class, untilLast, inKeyOrder());
+
+    assertThat(heard).containsExactly("first", key, "last", "first", "last");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.Barnabas;
 import io.barnabas.client.ClientException;
+import io.barnabas.client.Deletions;
 import io.barnabas.client.Handler;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.conformance.broker.BrokerProcess;
@@ -56,6 +57,7 @@ class LibraryQueueTest {
     try (BrokerProcess process = BrokerProcess.start(settings())) {
       worksOff(process.broker().bootstrapServers());
       waitsForItsTopic(process.broker().bootstrapServers());
+      receivesDeletions(process.broker().bootstrapServers());
     }
   }
 
@@ -156,6 +158,23 @@ class LibraryQueueTest {
       assertThat(admin.describeShareGroups(List.of("jobs")).all().get().get("jobs").members())
           .isEmpty();
     }
+  }
+
+  private void receivesDeletions(String servers) throws Exception {
+    create(servers, "deletions", Map.of());
+    Queue<Long> keys = new ConcurrentLinkedQueue<>();
+    try (Barnabas barnabas = Barnabas.connect(servers)) {
+      barnabas.send("deletions", 42L, null);
+      Deletions<Long> once =
+          Deletions.of(
+              Long.class,
+              key -> {
+                keys.add(key);
+                barnabas.close();
+              });
+      barnabas.queue("deletions", "deletions", Integer.class, done::add, once, 1);
+    }
+    assertThat(keys).containsExactly(42L);
   }
 
   private void waitsForItsTopic(String servers) throws Exception {

@@ -18,11 +18,12 @@ import org.jspecify.annotations.Nullable;
 /** Tells coordinators who calls. */
 final class Requesters {
   /**
-   * Kafka's Java client, and our library, which gives no name. Both wait request.timeout.ms for a
-   * heartbeat's response. librdkafka waits one heartbeat interval, and each of its bindings has a
+   * Kafka's Java client, and our library, which may give no name. Both wait request.timeout.ms for
+   * a heartbeat's response. librdkafka waits one heartbeat interval, and each of its bindings has a
    * name of its own, so the list is of those known to be safe.
    */
-  private static final Set<String> TAKE_SHORT_INTERVALS = Set.of("apache-kafka-java", "");
+  private static final Set<String> TAKE_SHORT_INTERVALS =
+      Set.of("apache-kafka-java", "barnabas", "");
 
   private Requesters() {}
 
