@@ -41,6 +41,12 @@ record BrokerRegistry(Elections elections, ClusterImage image, int loneNodeId) {
           List.of(),
           new BrokerRegistrationResponse().errorCode(ErrorCode.INCONSISTENT_CLUSTER_ID.code()));
     }
+    if (request.isMigratingZkBroker()) {
+      // It would wait for LeaderAndIsr requests, and serve none of the partitions that it gets.
+      return new ControllerResult<>(
+          List.of(),
+          new BrokerRegistrationResponse().errorCode(ErrorCode.BROKER_ID_NOT_REGISTERED.code()));
+    }
     if (!hasAllFeatures(request)
         || !TieringRules.admits(image, request)
         || !LinkChange.admits(image, request)) {

@@ -38,15 +38,18 @@ final class InSyncAlteration {
     }
     List<AlterPartitionResponse.TopicData> topics = new ArrayList<>();
     for (AlterPartitionRequest.TopicData topic : request.topics()) {
+      // The versions before 2 name the topic.
+      TopicImage found =
+          topic.topicName().isEmpty()
+              ? image.topics().find(topic.topicId())
+              : image.topics().find(topic.topicName());
       topics.add(
           new AlterPartitionResponse.TopicData()
+              .topicName(topic.topicName())
               .topicId(topic.topicId())
               .partitions(
                   topic.partitions().stream()
-                      .map(
-                          wish ->
-                              decide(
-                                  request.brokerId(), image.topics().find(topic.topicId()), wish))
+                      .map(wish -> decide(request.brokerId(), found, wish))
                       .toList()));
     }
     return new ControllerResult<>(records, new AlterPartitionResponse().topics(topics));

@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.KnownFeature;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.AlterPartitionRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.message.ControllerRegistrationRequest;
 import io.barnabas.protocol.message.CreateAclsRequest;
@@ -157,5 +158,30 @@ class NodeCommandsTest {
         .isZero();
     fixture.registerBrokers(1, 2);
     assertThat(fixture.controller.image().topics().find("t").partition(0).leader()).isEqualTo(2);
+  }
+
+  @Test
+  void aBrokerThatMigratesFromZooKeeperIsNotRegistered() {
+    Command.RegisterBroker registration = ControllerFixture.registration(1);
+    registration.request().isMigratingZkBroker(true);
+
+    assertThat(fixture.run(registration).errorCode())
+        .isEqualTo(ErrorCode.BROKER_ID_NOT_REGISTERED.code());
+    assertThat(fixture.controller.image().brokers()).isEmpty();
+  }
+
+  @Test
+  void theFirstVersionsOfAlterPartitionNameTheTopic() {
+    fixture.registerBrokers(1);
+    fixture.create(ControllerFixture.topic("orders", 1, 1));
+    var wish = new AlterPartitionRequest.PartitionData().newIsr(List.of(1));
+    var topic = new AlterPartitionRequest.TopicData().topicName("orders").partitions(List.of(wish));
+    long epoch = fixture.controller.image().brokers().get(1).epoch();
+    var request = new AlterPartitionRequest().brokerId(1).brokerEpoch(epoch).topics(List.of(topic));
+
+    var answer = fixture.run(new Command.AlterPartition(request)).topics().getFirst();
+
+    assertThat(answer.topicName()).isEqualTo("orders");
+    assertThat(answer.partitions().getFirst().errorCode()).isZero();
   }
 }

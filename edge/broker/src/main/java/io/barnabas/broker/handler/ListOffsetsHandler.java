@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 
 /** Finds offsets by time, and where logs begin and end. */
 public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> {
+  private static final int CONSUMER = -1;
   private static final byte READ_COMMITTED = 1;
   private static final short FIRST_VERSION_WITH_EPOCH = 4;
   private static final short FIRST_VERSION_OF_NOT_AVAILABLE = 5;
@@ -82,8 +83,8 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
 
   private CompletionStage<List<TimestampedOffset>> offsets(
       Call<ListOffsetsRequest> call, String topic, ListOffsetsPartition asked) {
-    boolean readCommitted = call.request().isolationLevel() == READ_COMMITTED;
-    WantedOffset wanted = WantedOffset.of(asked.timestamp(), readCommitted);
+    WantedOffset.End end = endFor(call.request());
+    WantedOffset wanted = WantedOffset.of(asked.timestamp(), end);
     if (call.version() < wanted.firstVersion()) {
       return CompletableFuture.failedStage(
           new RefusedException(
@@ -93,7 +94,7 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
         leader ->
             leader
                 .inEpoch(asked.currentLeaderEpoch())
-                .thenCompose(current -> requireKnown(current, wanted, call.version()))
+                .thenCompose(current -> requireKnown(current, wanted, end, call.version()))
                 .thenCompose(current -> requireLeading(current, wanted))
                 .thenCompose(
                     current ->
@@ -108,8 +109,17 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
             topic,
             () ->
                 wanted instanceof WantedOffset.AtTime || wanted instanceof WantedOffset.MaxTimestamp
-                    ? leaders.askDisk(call.shard(), partition, question)
+                    ? leaders.askDisk(call.shard(), partition, call.request().timeoutMs(), question)
                     : leaders.ask(call.shard(), partition, question));
+  }
+
+  private static WantedOffset.End endFor(ListOffsetsRequest request) {
+    if (request.replicaId() != CONSUMER) {
+      return WantedOffset.End.LOG_END;
+    }
+    return request.isolationLevel() == READ_COMMITTED
+        ? WantedOffset.End.LAST_STABLE
+        : WantedOffset.End.HIGH_WATERMARK;
   }
 
   /** The end has the leader's epoch, also before that has a record. */
@@ -131,13 +141,16 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
    * first segment only the end.
    */
   private static CompletionStage<PartitionLeader> requireKnown(
-      PartitionLeader leader, WantedOffset wanted, short version) {
+      PartitionLeader leader, WantedOffset wanted, WantedOffset.End end, short version) {
     boolean isLocalStart = wanted == WantedOffset.Tiered.EARLIEST_LOCAL;
     boolean isStartKnown =
         wanted instanceof WantedOffset.Latest
             || (!leader.awaitsLostStart() && (isLocalStart || leader.whole().knowsStart()));
     boolean isEndKnown =
-        isLocalStart || wanted instanceof WantedOffset.Earliest || leader.knowsHighWatermark();
+        end == WantedOffset.End.LOG_END
+            || isLocalStart
+            || wanted instanceof WantedOffset.Earliest
+            || leader.knowsHighWatermark();
     if (isStartKnown && isEndKnown) {
       return CompletableFuture.completedStage(leader);
     }

@@ -4,6 +4,7 @@ import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.DiskWait;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
@@ -37,17 +38,37 @@ public final class TopicLeaders {
         : partitions.ask(asker, partition, question);
   }
 
-  /** Asks one leader what needs its disk; fails with KAFKA_STORAGE_ERROR while that is stalled. */
+  /**
+   * Asks one leader what needs its disk; fails with KAFKA_STORAGE_ERROR while that is stalled.
+   *
+   * @param remoteTimeoutMs after which a tiered partition answers REQUEST_TIMED_OUT, unless it is 0
+   */
   <R> CompletionStage<R> askDisk(
-      Shard asker, TopicPartition partition, PartitionQuestion<R> question) {
+      Shard asker, TopicPartition partition, int remoteTimeoutMs, PartitionQuestion<R> question) {
+    Shard owner = partitions.shardOf(partition);
     return ask(
         asker,
         partition,
         leader ->
-            new DiskWait(partitions.shardOf(partition), leader.log().identity().directory())
+            new DiskWait(owner, leader.log().identity().directory())
                 .orFail(
                     why -> new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, why),
-                    () -> question.ask(leader)));
+                    () ->
+                        remoteTimeoutMs > 0 && leader.whole().isTiered()
+                            ? within(owner, remoteTimeoutMs, question.ask(leader))
+                            : question.ask(leader)));
+  }
+
+  private static <R> CompletionStage<R> within(Shard shard, int ms, CompletionStage<R> work) {
+    CompletableFuture<R> result = new CompletableFuture<>();
+    Runnable giveUp =
+        () ->
+            result.completeExceptionally(
+                new RefusedException(ErrorCode.REQUEST_TIMED_OUT, "no answer in " + ms + " ms"));
+    Timers.Timer timer = shard.timers().schedule(ms, giveUp);
+    Stages.forward(work, result);
+    Stages.runAfter(result, timer::cancel);
+    return result;
   }
 
   /**

@@ -11,22 +11,34 @@ sealed interface WantedOffset {
   /** Nothing found. */
   TimestampedOffset NOTHING = new TimestampedOffset(-1, -1, -1);
 
+  /** How far the asker may read. */
+  enum End {
+    LAST_STABLE,
+    HIGH_WATERMARK,
+    /** For replicas. */
+    LOG_END;
+
+    long of(WholeLog log) {
+      return switch (this) {
+        case LAST_STABLE -> log.local().lastStableOffset();
+        case HIGH_WATERMARK -> log.local().highWatermark();
+        case LOG_END -> log.local().logEndOffset();
+      };
+    }
+  }
+
   /** The first version in which it may be asked for. */
   short firstVersion();
 
   CompletionStage<TimestampedOffset> findIn(WholeLog log);
 
-  /**
-   * Reads the field. What is unknown is as if it came in a version that is yet to be.
-   *
-   * @param readCommitted whether only finished transactions count
-   */
-  static WantedOffset of(long timestamp, boolean readCommitted) {
+  /** Reads the field. What is unknown is as if it came in a version that is yet to be. */
+  static WantedOffset of(long timestamp, End end) {
     return switch (Math.clamp(timestamp, Integer.MIN_VALUE, 0)) {
-      case 0 -> new AtTime(timestamp, readCommitted);
-      case -1 -> new Latest(readCommitted);
+      case 0 -> new AtTime(timestamp, end);
+      case -1 -> new Latest(end);
       case -2 -> new Earliest((short) 0);
-      case -3 -> new MaxTimestamp(readCommitted);
+      case -3 -> new MaxTimestamp(end);
       case -4 -> Tiered.EARLIEST_LOCAL;
       case -5 -> Tiered.LAST_TIERED;
       case -6 -> Tiered.EARLIEST_PENDING_UPLOAD;
@@ -35,7 +47,7 @@ sealed interface WantedOffset {
   }
 
   /** The first record that is not older. */
-  record AtTime(long timestampMs, boolean readCommitted) implements WantedOffset {
+  record AtTime(long timestampMs, End end) implements WantedOffset {
     @Override
     public short firstVersion() {
       return 0;
@@ -43,13 +55,12 @@ sealed interface WantedOffset {
 
     @Override
     public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
-      return log.offsetForTimestamp(timestampMs)
-          .thenApply(found -> readable(found, log, readCommitted));
+      return log.offsetForTimestamp(timestampMs).thenApply(found -> readable(found, log, end));
     }
   }
 
-  /** The end of what a consumer may read. */
-  record Latest(boolean readCommitted) implements WantedOffset {
+  /** The end of what the asker may read. */
+  record Latest(End end) implements WantedOffset {
     @Override
     public short firstVersion() {
       return 0;
@@ -59,8 +70,7 @@ sealed interface WantedOffset {
     public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
       TimestampedOffset latest = log.local().latestOffset();
       return CompletableFuture.completedStage(
-          new TimestampedOffset(
-              latest.timestampMs(), endOf(log, readCommitted), latest.leaderEpoch()));
+          new TimestampedOffset(latest.timestampMs(), end.of(log), latest.leaderEpoch()));
     }
   }
 
@@ -73,7 +83,7 @@ sealed interface WantedOffset {
   }
 
   /** The first record with the largest timestamp (KIP-734). */
-  record MaxTimestamp(boolean readCommitted) implements WantedOffset {
+  record MaxTimestamp(End end) implements WantedOffset {
     @Override
     public short firstVersion() {
       return 7;
@@ -81,7 +91,7 @@ sealed interface WantedOffset {
 
     @Override
     public CompletionStage<TimestampedOffset> findIn(WholeLog log) {
-      return log.offsetOfMaxTimestamp().thenApply(found -> readable(found, log, readCommitted));
+      return log.offsetOfMaxTimestamp().thenApply(found -> readable(found, log, end));
     }
   }
 
@@ -109,18 +119,17 @@ sealed interface WantedOffset {
             case LAST_TIERED -> end == 0 ? NOTHING : log.at(end - 1);
             case EARLIEST_PENDING_UPLOAD ->
                 log.isTiered()
-                    ? readable(Optional.of(log.at(Math.max(end, log.startOffset()))), log, false)
+                    ? readable(
+                        Optional.of(log.at(Math.max(end, log.startOffset()))),
+                        log,
+                        End.HIGH_WATERMARK)
                     : NOTHING;
           });
     }
   }
 
   private static TimestampedOffset readable(
-      Optional<TimestampedOffset> found, WholeLog log, boolean readCommitted) {
-    return found.filter(record -> record.offset() < endOf(log, readCommitted)).orElse(NOTHING);
-  }
-
-  private static long endOf(WholeLog log, boolean readCommitted) {
-    return readCommitted ? log.local().lastStableOffset() : log.local().highWatermark();
+      Optional<TimestampedOffset> found, WholeLog log, End end) {
+    return found.filter(record -> record.offset() < end.of(log)).orElse(NOTHING);
   }
 }

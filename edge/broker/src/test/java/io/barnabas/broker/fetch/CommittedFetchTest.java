@@ -61,13 +61,17 @@ class CommittedFetchTest {
   }
 
   private long offsetAt(long timestamp) {
+    return offsetAt(timestamp, -1);
+  }
+
+  private long offsetAt(long timestamp, int replicaId) {
     ListOffsetsPartition partition =
         new ListOffsetsPartition().partitionIndex(0).timestamp(timestamp).currentLeaderEpoch(-1);
     ListOffsetsResponse answer =
         client.ask(
             6,
             new ListOffsetsRequest()
-                .replicaId(-1)
+                .replicaId(replicaId)
                 .isolationLevel(READ_COMMITTED)
                 .topics(
                     List.of(new ListOffsetsTopic().name("orders").partitions(List.of(partition)))));
@@ -100,6 +104,7 @@ class CommittedFetchTest {
     assertThat(Fetching.sizeBytes(told)).isZero();
     assertThat(offsetAt(LATEST)).isZero();
     assertThat(offsetAt(FROM_THE_FIRST)).isEqualTo(-1);
+    assertThat(offsetAt(LATEST, 2)).as("a replica hears the log's end").isEqualTo(1);
 
     producer.end(true);
     told = fetchWhenEnded();

@@ -146,7 +146,10 @@ record Joins(CoordinatorContext context, ClassicConfig config, Rebalance rebalan
 
   /** What the client says of its reason (KIP-800). */
   static String reason(Joining joining) {
-    String reason = joining.request().reason();
+    return reason(joining.request().reason());
+  }
+
+  static String reason(@Nullable String reason) {
     return reason == null || reason.isEmpty() ? "" : " (" + reason + ')';
   }
 }

@@ -19,7 +19,7 @@ record Leaves(Rebalance rebalance) {
     for (MemberIdentity leaving : request.members()) {
       ErrorCode error = leave(group, leaving);
       if (error == ErrorCode.NONE) {
-        left.add(leaving.memberId());
+        left.add(leaving.memberId() + Joins.reason(leaving.reason()));
       }
       answers.add(answer(leaving, error));
     }
