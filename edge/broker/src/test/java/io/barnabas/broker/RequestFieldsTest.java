@@ -103,7 +103,7 @@ class RequestFieldsTest {
   private static Set<String> listed() throws IOException {
     try (var file = RequestFieldsTest.class.getResourceAsStream("/unread-fields.txt")) {
       String text = new String(file.readAllBytes(), UTF_8);
-      assertThat(text.split("\\R\\R")).allMatch(it -> it.startsWith("# "), "has a reason");
+      assertThat(text.split("\\R\\R", -1)).allMatch(it -> it.startsWith("# "), "has a reason");
       return text.lines()
           .filter(it -> !it.isBlank() && !it.startsWith("#"))
           .collect(toCollection(TreeSet::new));
