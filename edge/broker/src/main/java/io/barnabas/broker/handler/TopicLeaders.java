@@ -67,7 +67,7 @@ public final class TopicLeaders {
                 new RefusedException(ErrorCode.REQUEST_TIMED_OUT, "no answer in " + ms + " ms"));
     Timers.Timer timer = shard.timers().schedule(ms, giveUp);
     Stages.forward(work, result);
-    Stages.runAfter(result, timer::cancel);
+    Stages.whenDone(result, (_, _) -> timer.cancel());
     return result;
   }
 

@@ -186,7 +186,8 @@ public final class Brokers {
             answer.completeExceptionally(first);
           } else if (left.isEmpty()) {
             lastAnswered = null;
-            Stages.runAfter(bootstrapAgain(), () -> answer.completeExceptionally(first));
+            Stages.whenDone(
+                bootstrapAgain(), (done, failed) -> answer.completeExceptionally(first));
           } else {
             askNext(left, question, first, answer);
           }
