@@ -33,7 +33,7 @@ public final class ClientSettings {
   @Internal
   public static Cluster cluster(String bootstrapServers, @Nullable Path file) {
     ClientProperties settings = merged(file, List.of("bootstrap.servers=" + bootstrapServers));
-    return new Cluster(ClientConfig.from(settings, "barnabas-cli"));
+    return Cluster.of(settings, "barnabas-cli");
   }
 
   /** Sets what an option stands for, if it is given. */

@@ -66,7 +66,7 @@ public final class ConnectionOptions {
           "--bootstrap-server is missing, as --bootstrap-server localhost:9092");
     }
     ClientProperties located = merged.overriddenBy(Map.of("bootstrap.servers", addresses));
-    return new Cluster(ClientConfig.from(located, "barnabas-cli"));
+    return Cluster.of(located, "barnabas-cli");
   }
 
   /** As {@link #cluster()}; without a file it uses the {@link OwnLogin} where that fits. */

@@ -277,4 +277,17 @@ public final class Cluster implements AutoCloseable {
     ClientLoop.awaitEnd(closed, config.requestTimeoutMs());
     loop.close();
   }
+
+  /** A cluster with all that the properties say of connections. */
+  @Internal
+  public static Cluster of(ClientProperties properties, String defaultClientId) {
+    Cluster cluster = new Cluster(ClientConfig.from(properties, defaultClientId));
+    try {
+      cluster.brokers().connections().configure(properties);
+      return cluster;
+    } catch (ClientException e) {
+      cluster.close();
+      throw e;
+    }
+  }
 }

@@ -116,7 +116,7 @@ public final class ConsoleConsumerCommand implements Callable<Integer> {
     ClientProperties properties = properties();
     MessageFormatter formatter = format.formatter(console.out());
     try (OrderlyEnd end = new OrderlyEnd();
-        Cluster cluster = new Cluster(ClientConfig.from(properties, "console-consumer"))) {
+        Cluster cluster = Cluster.of(properties, "console-consumer")) {
       ClientProperties complete = GroupSettings.complete(properties, source);
       if (isForGroup(cluster, properties)) {
         readInGroup(cluster, complete, formatter, end);

@@ -198,7 +198,7 @@ public final class PodCommand {
                     "bootstrap.servers", bootstrapServer,
                     "request.timeout.ms", ANSWER_MS,
                     "default.api.timeout.ms", ANSWER_MS));
-    return new Cluster(ClientConfig.from(settings, "barnabas-cli"));
+    return Cluster.of(settings, "barnabas-cli");
   }
 
   /** Repeats a look until it throws nothing. */

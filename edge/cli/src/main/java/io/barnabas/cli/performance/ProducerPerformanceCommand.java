@@ -148,7 +148,7 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
     Latencies all = new Latencies(records, reportMs, "");
     Latencies steady =
         new Latencies(Math.max(1, records - warmUp), Long.MAX_VALUE, " steady state");
-    try (Cluster cluster = new Cluster(ClientConfig.from(properties, "perf-producer-client"));
+    try (Cluster cluster = Cluster.of(properties, "perf-producer-client");
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       boolean isTransactional = !properties.text("transactional.id", "").isEmpty();

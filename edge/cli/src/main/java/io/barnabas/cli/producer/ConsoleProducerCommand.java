@@ -101,7 +101,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
         ReaderConfig.from(ClientSettings.untrimmed(readerFile, readerProperties));
     ClientProperties properties =
         sending.properties().overriddenBy(Map.of("bootstrap.servers", bootstrapServer));
-    try (Cluster cluster = new Cluster(ClientConfig.from(properties, "console-producer"));
+    try (Cluster cluster = Cluster.of(properties, "console-producer");
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       sendLines(producer, new LineParser(topic, reading));

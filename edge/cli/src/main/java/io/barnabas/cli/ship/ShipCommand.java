@@ -114,7 +114,7 @@ public final class ShipCommand implements Callable<Integer> {
                     config, server == null ? List.of() : List.of("bootstrap.servers=" + server))
                 .values());
     try (OrderlyEnd end = new OrderlyEnd();
-        Cluster cluster = new Cluster(ClientConfig.from(settings, "barnabas-ship"))) {
+        Cluster cluster = Cluster.of(settings, "barnabas-ship")) {
       List<Shipper> shippers =
           logs.stream()
               .map(

@@ -124,7 +124,7 @@ public final class VerifiableConsumerCommand implements Callable<Integer>, Rebal
     ClientProperties properties = properties();
     events.tell(event("startup_complete"));
     try (OrderlyEnd end = new OrderlyEnd();
-        Cluster cluster = new Cluster(ClientConfig.from(properties, "verifiable-consumer"))) {
+        Cluster cluster = Cluster.of(properties, "verifiable-consumer")) {
       try (Consumer<String, String> consumer =
           Consumer.open(cluster, properties, Deserializer.string(), Deserializer.string())) {
         consumer.subscribe(Set.of(topic), this);

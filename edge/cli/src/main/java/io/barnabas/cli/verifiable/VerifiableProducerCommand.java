@@ -105,7 +105,7 @@ public final class VerifiableProducerCommand implements Callable<Integer> {
     long sent = 0;
     events.tell(event("startup_complete"));
     try (OrderlyEnd end = new OrderlyEnd();
-        Cluster cluster = new Cluster(ClientConfig.from(properties, "verifiable-producer"))) {
+        Cluster cluster = Cluster.of(properties, "verifiable-producer")) {
       try (Producer<String, String> producer =
           Producer.open(cluster, properties, Serializer.string(), Serializer.string())) {
         Pace pace = new Pace(throughput);

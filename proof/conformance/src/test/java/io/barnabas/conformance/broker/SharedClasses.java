@@ -16,6 +16,10 @@ final class SharedClasses {
    * @param make a name for the class path; a file that fits no more is made anew
    */
   static List<String> of(String make) {
+    // Under build/try the class path has folders, of which the JVM shares nothing.
+    if (ClassPath.ofBroker().contains("target/classes")) {
+      return List.of();
+    }
     Path file = Path.of("target", make + ".jsa").toAbsolutePath();
     return List.of(
         "-XX:+AutoCreateSharedArchive",
