@@ -1,6 +1,5 @@
 package io.barnabas.cli;
 
-import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;

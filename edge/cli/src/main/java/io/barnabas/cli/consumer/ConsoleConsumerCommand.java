@@ -6,7 +6,6 @@ import io.barnabas.cli.NeedsKafkaException;
 import io.barnabas.cli.OrderlyEnd;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.topics.TopicFilter;
-import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Deserializer;

@@ -7,7 +7,6 @@ import static io.barnabas.cli.OptionChecks.require;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.Tool;
-import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Serializer;

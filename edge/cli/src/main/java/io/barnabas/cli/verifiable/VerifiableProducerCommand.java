@@ -8,7 +8,6 @@ import io.barnabas.cli.Console;
 import io.barnabas.cli.OrderlyEnd;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.performance.Pace;
-import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
