@@ -36,11 +36,12 @@ record SourceFolder(Path module, Path root, Path classes) {
   /** The class files of the source's top-level type and of the types inside it. */
   List<Path> classFiles(Path source) throws IOException {
     Path stem = classes.resolve(path(source));
-    if (!Files.isDirectory(stem.getParent())) {
+    Path folder = stem.resolveSibling("");
+    if (!Files.isDirectory(folder)) {
       return List.of();
     }
     String name = stem.getFileName().toString();
-    try (Stream<Path> files = Files.list(stem.getParent())) {
+    try (Stream<Path> files = Files.list(folder)) {
       return files
           .filter(file -> file.getFileName().toString().split("[$.]", 2)[0].equals(name))
           .sorted()

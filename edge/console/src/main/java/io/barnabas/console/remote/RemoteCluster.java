@@ -56,10 +56,11 @@ public final class RemoteCluster implements ObservedCluster, AutoCloseable {
 
   @Override
   public Cluster connect() {
-    ClientConfig config =
-        ClientConfig.from(
-            IMPATIENT.overriddenBy(address.settings().get().values()), "barnabas-console");
-    return new Cluster(config, ClientLoop.start(config, ConsoleMemory.RESPONSE_BYTES));
+    ClientProperties settings = IMPATIENT.overriddenBy(address.settings().get().values());
+    ClientConfig config = ClientConfig.from(settings, "barnabas-console");
+    Cluster cluster = new Cluster(config, ClientLoop.start(config, ConsoleMemory.RESPONSE_BYTES));
+    cluster.brokers().connections().configure(settings);
+    return cluster;
   }
 
   @Override
