@@ -46,7 +46,10 @@ public final class BarnabasExtension implements ParameterResolver {
   static DeclaredCluster clusterOf(ExtensionContext context) {
     ExtensionContext owner = owner(context);
     Optional<Annotation> wanted = annotation(owner);
-    if (wanted.isPresent() && owner.getTestMethod().isEmpty() && usesSpring(context)) {
+    boolean isOfSpring =
+        wanted.isPresent() && owner.getTestMethod().isEmpty() && usesSpring(context);
+    Class<?> test = owner.getRequiredTestClass();
+    if (isOfSpring && !LentClusters.isLentBy(test, wanted.get())) {
       return SpringWiring.clusterOf(context);
     }
     Open<?> open =
@@ -54,7 +57,10 @@ public final class BarnabasExtension implements ParameterResolver {
             .getStore(NAMESPACE)
             .getOrComputeIfAbsent(
                 owner.getUniqueId(),
-                id -> start(wanted.orElse(DeclaredCluster.DEFAULT)),
+                id ->
+                    isOfSpring
+                        ? lend(test, wanted.get())
+                        : start(wanted.orElse(DeclaredCluster.DEFAULT)),
                 Open.class);
     return (DeclaredCluster) open.resource();
   }
@@ -62,6 +68,10 @@ public final class BarnabasExtension implements ParameterResolver {
   private static Open<DeclaredCluster> start(Annotation wanted) {
     return new Open<>(
         DeclaredCluster.start(wanted, TestCluster.builder(), text -> text), DeclaredCluster::close);
+  }
+
+  private static Open<DeclaredCluster> lend(Class<?> test, Annotation wanted) {
+    return new Open<>(LentClusters.of(test, wanted), cluster -> LentClusters.close(test));
   }
 
   /** The nearest context with the annotation, else the outermost class. */
@@ -85,11 +95,14 @@ public final class BarnabasExtension implements ParameterResolver {
   }
 
   static boolean usesSpring(ExtensionContext context) {
-    return AnnotationSupport.findRepeatableAnnotations(context.getTestClass(), ExtendWith.class)
-            .stream()
-            .flatMap(it -> Arrays.stream(it.value()))
-            .anyMatch(it -> it.getName().equals(SPRING))
+    return context.getTestClass().filter(BarnabasExtension::usesSpring).isPresent()
         || enclosing(context).filter(BarnabasExtension::usesSpring).isPresent();
+  }
+
+  static boolean usesSpring(Class<?> test) {
+    return AnnotationSupport.findRepeatableAnnotations(test, ExtendWith.class).stream()
+        .flatMap(it -> Arrays.stream(it.value()))
+        .anyMatch(it -> it.getName().equals(SPRING));
   }
 
   @SuppressWarnings("deprecation") // JUnit before 5.13 closes only a CloseableResource

@@ -15,6 +15,8 @@ import java.util.Properties;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.function.UnaryOperator;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /**
  * A cluster that runs as a {@link WithBarnabas} or an {@link EmbeddedBarnabas} says.
@@ -29,6 +31,12 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
 
   /** By name, since an application need not have spring-kafka-test. */
   static final String SPRING_BROKER = "org.springframework.kafka.test.EmbeddedKafkaBroker";
+
+  /** Spring's older way to name the property that gets the addresses. */
+  private static final String BROKER_LIST_PROPERTY = "spring.embedded.kafka.brokers.property";
+
+  private static final Pattern LOCAL_LISTENER =
+      Pattern.compile("PLAINTEXT://(?:localhost|127\\.0\\.0\\.1|0\\.0\\.0\\.0)?:(\\d{1,5})\\s*");
 
   @WithBarnabas
   private interface Plain {}
@@ -47,8 +55,10 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
       names = embedded.topics();
       partitions = embedded.partitions();
       builder.nodes(embedded.count()).schemaRegistry().setting("num.partitions", "" + partitions);
-      settings(embedded, placeholders)
-          .forEach((name, value) -> builder.setting((String) name, ((String) value).strip()));
+      Properties settings = settings(embedded, placeholders);
+      builder.ports(takePorts(embedded, settings));
+      settings.keySet().removeAll(Set.of("log.dir", "log.dirs"));
+      settings.forEach((name, value) -> builder.setting((String) name, ((String) value).strip()));
       if (embedded.httpProxy()) {
         builder.httpProxy();
       }
@@ -100,6 +110,26 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
     return properties;
   }
 
+  /**
+   * A fixed port is kept, not replaced: the application may have it in its code, and would then
+   * reach whatever else listens there. Removes the settings that name it.
+   */
+  private static int[] takePorts(EmbeddedBarnabas wanted, Properties settings) {
+    String older = settings.getProperty("port", "0");
+    settings.remove("port");
+    Matcher listener = LOCAL_LISTENER.matcher(settings.getProperty("listeners", ""));
+    String port = listener.matches() ? listener.group(1) : older.strip();
+    if (listener.matches()) {
+      settings.remove("advertised.listeners", settings.remove("listeners"));
+    }
+    int[] ports = port.equals("0") ? wanted.ports() : new int[] {Integer.parseInt(port)};
+    if (ports.length != wanted.count() && Arrays.stream(ports).anyMatch(it -> it != 0)) {
+      throw new IllegalArgumentException(
+          "give a port for each of the " + wanted.count() + " nodes in ports, or none");
+    }
+    return ports;
+  }
+
   private static URL resource(String location) throws IOException {
     if (location.startsWith("file:")) {
       return URI.create(location.replace('\\', '/').replace(" ", "%20")).toURL();
@@ -130,6 +160,7 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
     }
     if (wanted instanceof EmbeddedBarnabas embedded) {
       properties.put(embedded.bootstrapServersProperty(), cluster.bootstrapServers());
+      properties.put(System.getProperty(BROKER_LIST_PROPERTY, ""), cluster.bootstrapServers());
       properties.put(
           embedded.schemaRegistryProperty(), cluster.schemaRegistryUrl().split(",", 2)[0]);
       if (embedded.httpProxy()) {

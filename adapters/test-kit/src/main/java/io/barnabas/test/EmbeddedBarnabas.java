@@ -25,7 +25,19 @@ public @interface EmbeddedBarnabas {
   /** Of each of those topics, and of those that are created on first use. */
   int partitions() default 2;
 
-  /** Broker settings, as lines of a properties file. */
+  /** The port of each node, where 0 is any free one. The start fails if one is in use. */
+  int[] ports() default {0};
+
+  /** Without effect: nodes always shut down cleanly. */
+  boolean controlledShutdown() default false;
+
+  /** Without effect: there is no ZooKeeper. */
+  boolean kraft() default true;
+
+  /**
+   * Broker settings, as lines of a properties file. One local plaintext listener, or {@code port},
+   * gives a single node its port. The data is in a temporary folder, whatever {@code log.dir} says.
+   */
   String[] brokerProperties() default {};
 
   /** A file with more of them, at {@code classpath:} or {@code file:}. The lines win over it. */

@@ -65,16 +65,18 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
   /**
    * Also makes the nodes' folders.
    *
+   * @param ports one for each node; 0 is any free one
    * @param httpPorts the names of the settings that get a port
    */
   static List<NodeSettings> forCluster(
-      int count, Path root, Map<String, String> overrides, Set<String> httpPorts) {
+      int[] ports, Path root, Map<String, String> overrides, Set<String> httpPorts) {
+    int count = ports.length;
     int[] controllers = IntStream.generate(NodeSettings::freePort).limit(count).toArray();
     String clusterId = randomId();
     List<NodeSettings> nodes = new ArrayList<>();
     for (int id = 1; id <= count; id++) {
       NodeSettings node =
-          new NodeSettings(id, freePort(), root.resolve("node-" + id), defaults(count));
+          new NodeSettings(id, portFor(ports[id - 1]), root.resolve("node-" + id), defaults(count));
       node.values.putAll(overrides);
       httpPorts.forEach(name -> node.values.put(name, "" + freePort()));
       node.values.putAll(
@@ -155,7 +157,26 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     return Optional.ofNullable(values.get(portName)).map(it -> "http://" + HOST + ":" + it);
   }
 
+  private static int portFor(int wanted) {
+    if (wanted != 0 && !isFree(wanted)) {
+      throw new IllegalStateException(
+          "port "
+              + wanted
+              + " is in use, perhaps by a real broker or by the cached context of another test:"
+              + " remove it from the annotation to get a free one");
+    }
+    return wanted == 0 ? freePort() : wanted;
+  }
+
   @SuppressWarnings("AddressSelection") // the host is a literal
+  private static boolean isFree(int port) {
+    try (ServerSocket probe = new ServerSocket(port, 1, InetAddress.getByName(HOST))) {
+      return probe.isBound();
+    } catch (IOException taken) {
+      return false;
+    }
+  }
+
   private static int freePort() {
     String ports = System.getProperty("barnabas.test.ports", PORTS);
     Matcher range = RANGE.matcher(ports);
@@ -166,14 +187,9 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
           "barnabas.test.ports must be a range such as " + PORTS + ", not " + ports);
     }
     for (int tried = 0; tried < count; tried++) {
-      try (ServerSocket probe =
-          new ServerSocket(
-              first + Math.floorMod(NEXT_PORT.incrementAndGet(), count),
-              1,
-              InetAddress.getByName(HOST))) {
-        return probe.getLocalPort();
-      } catch (IOException taken) {
-        // The next one may be free.
+      int port = first + Math.floorMod(NEXT_PORT.incrementAndGet(), count);
+      if (isFree(port)) {
+        return port;
       }
     }
     throw new IllegalStateException("no loopback port of " + ports + " is free");

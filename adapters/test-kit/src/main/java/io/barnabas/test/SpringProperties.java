@@ -30,14 +30,17 @@ record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster dec
 
   /** These match a name without its punctuation and case. */
   private static final Pattern BROKERS =
-      Pattern.compile(".*(bootstrapservers|kafka.*binderbrokers)\\d*");
+      Pattern.compile(".*(bootstrapservers?|kafka.*(binderbrokers|bootstrapaddress(es)?))\\d*");
 
   private static final Pattern REGISTRY =
       Pattern.compile(".*schemaregistry(urls?|clientendpoint)\\d*");
 
   private static final String LOCAL = "(localhost|127\\.0\\.0\\.1|\\[::1])";
+
+  /** Compose files map Kafka's port to 19092 or 29092. */
   private static final Pattern USUAL_BROKER =
-      Pattern.compile("(?i)(PLAINTEXT://)?" + LOCAL + ":9092(,.*)?");
+      Pattern.compile("(?i)(PLAINTEXT://)?" + LOCAL + ":\\d?9092(,.*)?");
+
   private static final Pattern USUAL_REGISTRY = Pattern.compile("(?i)http://" + LOCAL + ":8081/?");
   private static final Pattern INDEXED = Pattern.compile(".*(\\[\\d+]|_\\d+_?)");
 
@@ -94,9 +97,12 @@ record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster dec
   private void redirect(String name, String value, Map<String, Object> into) {
     String plain = plain(name);
     String addresses;
-    if (BROKERS.matcher(plain).matches() || USUAL_BROKER.matcher(value).matches()) {
+    if (BROKERS.matcher(plain).matches()
+        || USUAL_BROKER.matcher(value).matches()
+        || (plain.endsWith("kafkabrokers") && value.matches(".*:\\d+}?"))) {
       addresses = declared.cluster().bootstrapServers();
     } else if (REGISTRY.matcher(plain).matches()
+        || (plain.endsWith("schemaregistry") && value.startsWith("http"))
         || (plain.contains("registry") && USUAL_REGISTRY.matcher(value).matches())) {
       addresses = declared.cluster().schemaRegistryUrl();
     } else {
@@ -112,7 +118,7 @@ record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster dec
   /** Other placeholders are left alone: they may lead to a supplier that is not ready. */
   private String resolved(String name, String text) {
     boolean mayMatter =
-        REGISTRY.matcher(plain(name)).matches() || text.contains(":9092") || text.contains(":8081");
+        REGISTRY.matcher(plain(name)).matches() || text.contains("9092") || text.contains(":8081");
     return (mayMatter ? environment.resolvePlaceholders(text) : text).strip();
   }
 

@@ -35,26 +35,28 @@ final class SpringWiring implements ContextCustomizerFactory {
       Class<?> test, List<ContextConfigurationAttributes> attributes) {
     boolean hasSpringsOwn =
         MergedAnnotations.from(test, SearchStrategy.TYPE_HIERARCHY).isPresent(EMBEDDED_KAFKA);
-    Optional<Annotation> wanted = find(test);
+    Optional<Customizer> wanted = find(test);
     if (wanted.isEmpty()) {
       // A method's cluster comes too late for the context, which must not use a real one instead.
       return !hasSpringsOwn && hasAnnotatedMethod(test)
-          ? new Customizer(DeclaredCluster.DEFAULT)
+          ? new Customizer(DeclaredCluster.DEFAULT, null)
           : null;
     }
     if (hasSpringsOwn) {
       throw new IllegalStateException(
           test
               + " has or inherits both @EmbeddedKafka and @"
-              + wanted.get().annotationType().getSimpleName()
+              + wanted.get().wanted().annotationType().getSimpleName()
               + ": remove one");
     }
-    return new Customizer(wanted.get());
+    return wanted.get();
   }
 
   /** JUnit passes an annotation on to inner classes, whatever Spring is told about nesting. */
-  private static Optional<Annotation> find(Class<?> test) {
-    Optional<Annotation> own = DeclaredCluster.onlyOne(test, annotationsOf(test));
+  private static Optional<Customizer> find(Class<?> test) {
+    Optional<Customizer> own =
+        DeclaredCluster.onlyOne(test, annotationsOf(test))
+            .map(it -> new Customizer(it, LentClusters.isLentBy(test, it) ? test : null));
     return own.isEmpty() && ClassUtils.isInnerClass(test) ? find(test.getEnclosingClass()) : own;
   }
 
@@ -86,8 +88,13 @@ final class SpringWiring implements ContextCustomizerFactory {
     return new SpringExtension().supportsParameter(parameter, test);
   }
 
-  /** Part of the key in Spring's cache, so tests with equal annotations share a context. */
-  private record Customizer(Annotation wanted) implements ContextCustomizer {
+  /**
+   * Part of the key in Spring's cache, so tests with equal annotations share a context.
+   *
+   * @param lender the class that owns the cluster; null if the context does
+   */
+  private record Customizer(Annotation wanted, @Nullable Class<?> lender)
+      implements ContextCustomizer {
     @Override
     public void customizeContext(
         ConfigurableApplicationContext context, MergedContextConfiguration configuration) {
@@ -104,13 +111,18 @@ final class SpringWiring implements ContextCustomizerFactory {
 
     private DeclaredCluster startFor(ConfigurableApplicationContext context) {
       DefaultListableBeanFactory beans = (DefaultListableBeanFactory) context.getBeanFactory();
-      TestCluster.Builder defaults =
-          TestCluster.builder().schemaRegistry().beforeExit(context::close);
-      DeclaredCluster declared =
-          DeclaredCluster.start(
-              wanted, defaults, context.getEnvironment()::resolveRequiredPlaceholders);
-      // The first to be registered is the last to be destroyed.
-      beans.registerDisposableBean(BEAN, declared::close);
+      DeclaredCluster declared;
+      if (lender != null) {
+        declared = LentClusters.of(lender, wanted);
+      } else {
+        TestCluster.Builder defaults =
+            TestCluster.builder().schemaRegistry().beforeExit(context::close);
+        declared =
+            DeclaredCluster.start(
+                wanted, defaults, context.getEnvironment()::resolveRequiredPlaceholders);
+        // The first to be registered is the last to be destroyed.
+        beans.registerDisposableBean(BEAN, declared::close);
+      }
       beans.registerSingleton(BEAN, declared);
       beans.registerSingleton("barnabasTestCluster", declared.cluster());
       if (hasBrokerInterface()) {

@@ -2,6 +2,7 @@ package io.barnabas.test;
 
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -57,6 +58,7 @@ public final class TestCluster implements AutoCloseable {
     private final Map<String, String> settings = new HashMap<>();
     private final Map<String, Integer> topics = new LinkedHashMap<>();
     private int nodeCount = 1;
+    private int[] ports = {};
     private final Set<String> httpPorts = new HashSet<>();
     private Supplier<Launcher> launchers = Launcher::ofThisMachine;
     private Runnable closeClients = () -> {};
@@ -114,6 +116,12 @@ public final class TestCluster implements AutoCloseable {
       return this;
     }
 
+    /** Of the first nodes; 0 is any free one. */
+    Builder ports(int... fixed) {
+      ports = fixed;
+      return this;
+    }
+
     /** Runs first when the JVM exits: clients that close without a broker wait for one. */
     Builder beforeExit(Runnable close) {
       closeClients = close;
@@ -129,7 +137,8 @@ public final class TestCluster implements AutoCloseable {
       Launcher launcher = launchers.get();
       TestCluster cluster = new TestCluster(TempFolders.create("cluster"), closeClients);
       try {
-        NodeSettings.forCluster(nodeCount, cluster.folder, settings, httpPorts)
+        NodeSettings.forCluster(
+                Arrays.copyOf(ports, nodeCount), cluster.folder, settings, httpPorts)
             .forEach(node -> cluster.nodes.add(new TestNode(node, launcher)));
         cluster.startAll();
         topics.forEach(cluster::createTopic);

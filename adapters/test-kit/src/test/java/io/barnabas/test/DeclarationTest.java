@@ -7,7 +7,15 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class DeclarationTest {
-  @EmbeddedBarnabas(brokerProperties = "listeners=PLAINTEXT://localhost:1")
+  @EmbeddedBarnabas(brokerProperties = "listeners=SSL://localhost:1")
+  interface OtherListener {}
+
+  @EmbeddedBarnabas(count = 3, ports = 1)
+  interface TooFewPorts {}
+
+  @EmbeddedBarnabas(
+      controlledShutdown = true,
+      brokerProperties = {"listeners=PLAINTEXT://localhost:PORT", "port=PORT", "log.dir=out"})
   interface FixedPort {}
 
   @WithBarnabas(settings = "num.partitions")
@@ -22,7 +30,8 @@ class DeclarationTest {
   @Test
   void mistakes_are_named_before_anything_starts() {
     Map.of(
-            FixedPort.class, "listeners is chosen by the test kit: remove",
+            OtherListener.class, "listeners is chosen by the test kit: remove",
+            TooFewPorts.class, "a port for each of the 3 nodes",
             NoValue.class, "as name=value",
             NoFile.class, "nowhere.properties can't be read",
             RegistryPort.class, "use schemaRegistry()")
@@ -33,6 +42,36 @@ class DeclarationTest {
                       () -> DeclaredCluster.start(wanted, TestCluster.builder(), it -> it))
                   .hasMessageContaining(message);
             });
+  }
+
+  private static DeclaredCluster startAt(String port) {
+    return DeclaredCluster.start(
+        FixedPort.class.getAnnotations()[0], TestCluster.builder(), it -> it.replace("PORT", port));
+  }
+
+  @Test
+  void a_fixed_port_is_taken_or_the_start_fails() {
+    String address;
+    String port;
+    try (DeclaredCluster any = startAt("0")) {
+      address = any.cluster().bootstrapServers();
+      port = address.split(":", 2)[1];
+      assertThatThrownBy(() -> startAt(port)).hasMessageContaining(port + " is in use");
+    }
+    try (DeclaredCluster fixed = startAt(port)) {
+      assertThat(fixed.cluster().bootstrapServers()).isEqualTo(address);
+    }
+  }
+
+  @Test
+  void springs_system_property_names_one_more_property() {
+    SystemProperties named =
+        new SystemProperties(Map.of("spring.embedded.kafka.brokers.property", "shop.queue"));
+    try (named;
+        DeclaredCluster declared = startAt("0")) {
+      assertThat(declared.properties())
+          .containsEntry("shop.queue", declared.cluster().bootstrapServers());
+    }
   }
 
   @Test

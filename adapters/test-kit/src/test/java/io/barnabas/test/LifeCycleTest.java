@@ -60,7 +60,7 @@ class LifeCycleTest {
   @Test
   void a_node_that_awaits_its_quorum_stops(@TempDir Path folder) throws Exception {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
-    NodeSettings first = NodeSettings.forCluster(3, folder, Map.of(), Set.of()).getFirst();
+    NodeSettings first = NodeSettings.forCluster(new int[3], folder, Map.of(), Set.of()).getFirst();
     TestNode node = new TestNode(first, new InProcess());
     node.launch();
     node.stop();
@@ -180,7 +180,8 @@ class LifeCycleTest {
     public static void main(String[] arguments) throws IOException {
       Mode.CHILD.builder().start();
       NodeSettings node =
-          NodeSettings.forCluster(1, TempFolders.create("fake"), Map.of(), Set.of()).get(0);
+          NodeSettings.forCluster(new int[1], TempFolders.create("fake"), Map.of(), Set.of())
+              .get(0);
       ChildProcess.installedAt(Path.of(arguments[0])).launch(node).ready().join();
       System.out.println("running");
       System.in.readAllBytes();

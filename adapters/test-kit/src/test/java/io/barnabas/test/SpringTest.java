@@ -103,6 +103,9 @@ class SpringTest {
                 "spring.kafka.admin.bootstrap-servers",
                 "spring.cloud.stream.kafka.binder.brokers",
                 "shop.broker-address",
+                "shop.composed",
+                "kafka.bootstrap-address",
+                "camel.component.kafka.brokers",
                 "shop.inlined",
                 "shop.alias",
                 "shop.kafka"))
@@ -122,7 +125,10 @@ class SpringTest {
     String url = cluster.schemaRegistryUrl();
     assertThat(bound("spring.kafka.properties")).containsEntry("schema.registry.url", url);
     assertThat(bound("spring.kafka.producer.properties")).containsEntry("schema.registry.url", url);
-    assertThat(bound("shop")).containsEntry("registry", url).containsEntry("schemas", url);
+    assertThat(bound("shop"))
+        .containsEntry("registry", url)
+        .containsEntry("schemas", url)
+        .containsEntry("schema-registry", url);
     assertThat(Clients.get(url + "/subjects")).isEqualTo("[]");
     assertThat(environment.getProperty("barnabas.http-proxy.url"))
         .isEqualTo(cluster.httpProxyUrl());
@@ -132,6 +138,7 @@ class SpringTest {
   void what_is_meant_otherwise_stays() {
     assertThat(environment.getProperty("unreachable.bootstrap-servers"))
         .isEqualTo("nowhere.invalid:1");
+    assertThat(environment.getProperty("sizing.kafka.brokers")).isEqualTo("3");
     assertThat(environment.getProperty("shop.payments")).isEqualTo("http://localhost:8081");
     assertThat(bound("spring.kafka.consumer.properties"))
         .containsEntry("schema.registry.url", "mock://shop");
