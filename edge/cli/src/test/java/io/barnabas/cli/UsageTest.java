@@ -187,7 +187,16 @@ class UsageTest {
         misuse(
             ConsoleConsumerCommand::new,
             SERVER + "--topic t --formatter-property key.deserializer=com.example.Mine",
-            "com.example.Mine can't be loaded"),
+            "com.example.Mine can't be loaded: correct its name"),
+        misuse(
+            ConsoleConsumerCommand::new,
+            SERVER
+                + "--topic t --key-deserializer org.apache.kafka.common.serialization.LongDeserialiser",
+            "correct its name"),
+        misuse(
+            ConsoleConsumerCommand::new,
+            SERVER + "--topic t --key-deserializer " + UsageTest.class.getName(),
+            "without Kafka's classes"),
         misuse(DumpLogCommand::new, "--deep-iteration", "--files"),
         misuse(
             DumpLogCommand::new,

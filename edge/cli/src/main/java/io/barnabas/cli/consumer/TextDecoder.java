@@ -24,8 +24,20 @@ interface TextDecoder {
       case "LongDeserializer" -> number("LONG", Long.BYTES, ByteBuffer::getLong);
       case "FloatDeserializer" -> number("FLOAT", Float.BYTES, ByteBuffer::getFloat);
       case "DoubleDeserializer" -> number("DOUBLE", Double.BYTES, ByteBuffer::getDouble);
-      default -> throw ConsoleConsumerCommand.notBuiltIn(className);
+      default ->
+          throw mayExist(className)
+              ? ConsoleConsumerCommand.notBuiltIn(className)
+              : new UsageException(
+                  className + " can't be loaded: correct its name, or put its jar into CLASSPATH");
     };
+  }
+
+  /** Without the class, Kafka's program would print the raw bytes and end with success. */
+  private static boolean mayExist(String className) {
+    return className.startsWith("org.apache.kafka.common.")
+        ? className.matches(".*\\.serialization\\.(Boolean|ByteBuffer|List|Void)Deserializer")
+        : className.startsWith("org.apache.kafka.")
+            || ClassLoader.getSystemResource(className.replace('.', '/') + ".class") != null;
   }
 
   /**
