@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.log.producer.ActiveProducer;
+import io.barnabas.protocol.RefusedException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
@@ -51,10 +52,35 @@ class IdempotenceTest {
 
   @Test
   void aNewPartitionRefusesABatchThatOvertookTheFirst() {
-    assertThatThrownBy(() -> append(0, 1, "b")).isInstanceOf(LogException.OutOfOrderSequence.class);
+    assertAskedToRetry(1);
+    assertAskedToRetry(2);
 
     assertThat(append(0, 0, "a").baseOffset()).isZero();
     assertThat(append(0, 1, "b").baseOffset()).isEqualTo(1);
+  }
+
+  @Test
+  void aProducerOfARecreatedTopicGoesOnWithItsOldestBatch() {
+    assertAskedToRetry(8);
+    assertAskedToRetry(9);
+
+    assertThat(append(0, 7, "a").baseOffset()).isZero();
+    assertThat(append(0, 8, "b").baseOffset()).isEqualTo(1);
+  }
+
+  @Test
+  void anEmptyLogRemembersFewProducers() {
+    for (int i = 1; i <= 64; i++) {
+      ByteBuffer batch = produced(PRODUCER + i, 0, 5, "a");
+      assertThatThrownBy(() -> fixture.append(log, batch)).isInstanceOf(RefusedException.class);
+    }
+    assertThat(append(0, 5, "a").baseOffset()).isZero();
+  }
+
+  private void assertAskedToRetry(int sequence) {
+    assertThatThrownBy(() -> append(0, sequence, "early"))
+        .isInstanceOfSatisfying(
+            RefusedException.class, it -> assertThat(it.error().isRetriable()).isTrue());
   }
 
   /** Only a log that has had records can have forgotten a producer. */

@@ -41,6 +41,9 @@ public final class LogAppender {
   private final Lane flushLane;
   private final Runnable onSealed;
 
+  /** Kept only while the log is empty. */
+  private @Nullable FirstBatches firstBatches;
+
   /**
    * @deprecated use {@link #LogAppender(LogState, WriteQueue, Lane, Lane, Runnable)}
    */
@@ -96,21 +99,24 @@ public final class LogAppender {
     ByteBuffer checked = new AppendCheck(state.config(), nowMs, maxGrowthBytes).check(batches);
     RecordBatch first = RecordBatch.at(checked, checked.position());
     if (first.hasProducerId()) {
+      if (state.logEndOffset() == 0 && !firstBatches().admits(first)) {
+        return CompletableFuture.failedFuture(FirstBatches.refusal(first));
+      }
       ProducerBatch duplicate = state.producers().check(first, verification, nowMs);
       if (duplicate != null) {
         return answerDuplicate(duplicate);
-      }
-      // An empty log has forgotten no producer, so this batch has overtaken one that is being
-      // retried, and would shut it out (KAFKA-15591).
-      if (state.logEndOffset() == 0 && first.baseSequence() != 0) {
-        throw new LogException.OutOfOrderSequence(
-            "Producer %d begins a new partition with sequence number %d where 0 is expected"
-                .formatted(first.producerId(), first.baseSequence()));
       }
     }
     boolean stamps = state.config().messages().timestampType() == TimestampType.LOG_APPEND_TIME;
     return appendAsLeader(
         checked, leaderEpoch, stamps ? nowMs : NO_APPEND_TIME, AppendOrigin.CLIENT);
+  }
+
+  private FirstBatches firstBatches() {
+    if (firstBatches == null) {
+      firstBatches = new FirstBatches();
+    }
+    return firstBatches;
   }
 
   /** Answered as the first append was, and not before that is written. */
@@ -168,6 +174,7 @@ public final class LogAppender {
 
   private CompletionStage<AppendResult> enqueue(
       ByteBuffer batches, AppendSummary summary, long appendTimeMs, AppendOrigin origin) {
+    firstBatches = null;
     LogConfig.Segments limits = state.config().segments();
     // A copy must take what was written under a larger segment.bytes. It gets a segment of its own.
     if (summary.sizeBytes() > limits.bytes() && origin != AppendOrigin.REPLICATION) {

@@ -1,0 +1,42 @@
+package io.barnabas.log.write;
+
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.record.RecordBatch;
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Finds the batch with which a producer begins in an empty log. One with a sequence above 0 may
+ * have overtaken a batch that came too early, and would shut it out (KAFKA-15591). Or its topic was
+ * created again. A retry tells which, since a producer repeats its oldest batch first.
+ */
+final class FirstBatches {
+  /** Further producers begin anywhere, as they do in a log with records. */
+  private static final int MAX_PRODUCERS = 64;
+
+  private final Map<Long, Integer> highestAdmitted = new HashMap<>();
+
+  /** Whether the batch has the sequence 0, is a retry, or follows one of these. */
+  boolean admits(RecordBatch batch) {
+    long producerId = batch.producerId();
+    if (highestAdmitted.size() >= MAX_PRODUCERS && !highestAdmitted.containsKey(producerId)) {
+      return true;
+    }
+    if (batch.baseSequence() > highestAdmitted.getOrDefault(producerId, 0)) {
+      highestAdmitted.putIfAbsent(producerId, batch.baseSequence());
+      return false;
+    }
+    // The log stays empty while a coordinator verifies the transaction.
+    highestAdmitted.put(producerId, Integer.MAX_VALUE);
+    return true;
+  }
+
+  /** Kafka 4.5 answers OUT_OF_ORDER_SEQUENCE_NUMBER, which librdkafka takes as fatal. */
+  static RefusedException refusal(RecordBatch batch) {
+    return new RefusedException(
+        ErrorCode.NOT_LEADER_OR_FOLLOWER,
+        "Producer %d begins an empty partition with sequence number %d: retry from the oldest batch"
+            .formatted(batch.producerId(), batch.baseSequence()));
+  }
+}
