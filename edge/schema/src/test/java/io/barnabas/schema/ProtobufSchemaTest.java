@@ -248,9 +248,11 @@ class ProtobufSchemaTest {
       int32 a = 1;                          | message N {}               | M.N: the reader lacks this message
       oneof o { int32 a = 1; int32 b = 2; } | int32 a = 1; int32 b = 2;  | MULTIPLE_FIELDS_MOVED_TO_ONEOF
       oneof o { int32 a = 1; }              | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
-      oneof o { int32 a = 1; } int32 b = 2; | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
-      oneof o { int32 a = 1; } oneof p { int32 b = 2; } | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
-      oneof renamed { int32 a = 1; }        | oneof o { int32 a = 1; int32 b = 2; } |
+      oneof o { int32 a = 1; } int32 b = 2; | oneof o { int32 a = 1; int32 b = 2; } |
+      oneof o { int32 a = 1; } oneof p { int32 b = 2; } | oneof o { int32 a = 1; int32 b = 2; } |
+      oneof renamed { int32 a = 1; }        | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
+      int32 a = 1;                          | oneof o { int32 a = 1; int32 b = 2; } | ONEOF_FIELD_REMOVED
+      int32 c = 3;                          | oneof o { int32 a = 1; int32 b = 2; } |
       oneof renamed { string a = 1; }       | oneof o { int32 a = 1; }   | FIELD_SCALAR_KIND_CHANGED
       repeated int32 a = 1;                 | int32 a = 1;               |
       repeated int32 a = 1;                 | optional int32 a = 1;      | FIELD_NUMERIC_LABEL_CHANGED

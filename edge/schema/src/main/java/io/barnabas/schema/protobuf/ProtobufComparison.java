@@ -18,12 +18,11 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Protobuf's rules for updating a message, and those that Confluent's registry adds: the package
- * and the names of messages stay, a oneof of one name keeps its fields, no required field goes, and
- * no required number becomes optional.
+ * and the names of messages stay, a oneof's fields go all together or not at all, no required field
+ * goes, and no required number becomes optional.
  */
 public final class ProtobufComparison {
   private record Pair(Descriptor reader, Descriptor writer) {}
@@ -108,18 +107,22 @@ public final class ProtobufComparison {
       if (field.isRequired() && reader.findFieldByNumber(field.getNumber()) == null) {
         refuse(field, "the writer requires it, and the reader lacks it (REQUIRED_FIELD_REMOVED)");
       }
-      OneofDescriptor oneof = field.getRealContainingOneof();
-      if (oneof != null
-          && oneofs.contains(oneof.getName())
-          && !isIn(oneof.getName(), reader.findFieldByNumber(field.getNumber()))) {
-        refuse(field, "the reader's oneof " + oneof.getName() + " lacks it (ONEOF_FIELD_REMOVED)");
+    }
+    for (OneofDescriptor oneof : writer.getRealOneofs()) {
+      List<FieldDescriptor> lost =
+          oneof.getFields().stream()
+              .filter(field -> reader.findFieldByNumber(field.getNumber()) == null)
+              .toList();
+      if (oneofs.contains(oneof.getName()) || lost.size() < oneof.getFieldCount()) {
+        for (FieldDescriptor field : lost) {
+          refuse(
+              field,
+              "the reader lacks this field of the oneof "
+                  + oneof.getName()
+                  + " (ONEOF_FIELD_REMOVED)");
+        }
       }
     }
-  }
-
-  private static boolean isIn(String oneof, @Nullable FieldDescriptor field) {
-    OneofDescriptor own = field == null ? null : field.getRealContainingOneof();
-    return own != null && own.getName().equals(oneof);
   }
 
   /** A reader keeps only the last field of a oneof, so the writer must never set two. */
