@@ -87,6 +87,16 @@ class ConfluentsWaysTest {
   }
 
   @Test
+  void aLevelIsNotClearedByANullUnderItsOtherName() {
+    String path = "/config/both";
+    api.put(path, "{'compatibility':'FULL','compatibilityLevel':null}").json();
+    api.put(path, "{'normalize':true,'compatibilityLevel':null}").json();
+    assertThat(api.get(path).text()).contains("FULL");
+    api.put(path, "{'compatibilityLevel':'NONE','compatibility':null}").json();
+    assertThat(api.get(path).text()).contains("NONE");
+  }
+
+  @Test
   void nullClearsAMode() {
     api.put("/mode/:.m:s", "{'mode':'READONLY'}").json();
     for (int attempt = 0; attempt < 2; attempt++) {

@@ -72,14 +72,7 @@ record ConfigRoutes(Registry registry) {
   /** A null clears its field. */
   private static void take(String name, JsonNode value, ObjectNode fields) {
     switch (name) {
-      case "compatibility", Settings.LEVEL ->
-          fields.put(
-              Settings.LEVEL,
-              value.isNull()
-                  ? null
-                  : Settings.named(CompatibilityLevel.values(), value.asText())
-                      .orElseThrow(ConfigRoutes::invalidLevel)
-                      .name());
+      case "compatibility", Settings.LEVEL -> takeLevel(name, value, fields);
       case "normalize" -> {
         require(value.asText("false").matches("true|false"), "normalize must be true or false");
         fields.put(name, value.isNull() ? null : value.asBoolean());
@@ -103,6 +96,19 @@ record ConfigRoutes(Registry registry) {
         fields.putNull(name);
       }
       default -> requireUnset(name, value);
+    }
+  }
+
+  /** Clients with one class for requests and responses send both names, and one is null. */
+  private static void takeLevel(String name, JsonNode value, ObjectNode fields) {
+    if (!value.isNull()) {
+      fields.put(
+          Settings.LEVEL,
+          Settings.named(CompatibilityLevel.values(), value.asText())
+              .orElseThrow(ConfigRoutes::invalidLevel)
+              .name());
+    } else if (!name.equals(Settings.LEVEL) && !fields.has(Settings.LEVEL)) {
+      fields.putNull(Settings.LEVEL);
     }
   }
 
