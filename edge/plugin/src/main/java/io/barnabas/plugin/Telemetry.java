@@ -232,10 +232,12 @@ public final class Telemetry {
         && !COMPRESSIONS.contains(push.compressionType())) {
       return Errors.UNSUPPORTED_COMPRESSION_TYPE;
     }
-    clients.put(push.clientInstanceId(), new LastPush(wanted.id(), nowNs, push.terminating()));
+    boolean fits = push.metrics().remaining() <= maxBytes;
+    clients.put(
+        push.clientInstanceId(), new LastPush(wanted.id(), nowNs, fits && push.terminating()));
     if (clients.size() > MAX_CLIENTS) {
       clients.pollFirstEntry();
     }
-    return push.metrics().remaining() > maxBytes ? Errors.TELEMETRY_TOO_LARGE : Errors.NONE;
+    return fits ? Errors.NONE : Errors.TELEMETRY_TOO_LARGE;
   }
 }

@@ -218,12 +218,14 @@ class PluginsTest {
                 .metrics(ByteBuffer.allocate(100));
           };
       PushTelemetryRequest good = fresh.get();
+      PushTelemetryRequest last = fresh.get().terminating(true).metrics(ByteBuffer.allocate(101));
       assertThat(
               Stream.of(
                       good,
                       good,
                       fresh.get().subscriptionId(0),
-                      fresh.get().metrics(ByteBuffer.allocate(101)),
+                      last,
+                      last,
                       fresh.get().compressionType((byte) 9),
                       fresh.get().compressionType((byte) 1),
                       new PushTelemetryRequest())
@@ -235,6 +237,7 @@ class PluginsTest {
               ErrorCode.NONE,
               ErrorCode.THROTTLING_QUOTA_EXCEEDED,
               ErrorCode.UNKNOWN_SUBSCRIPTION_ID,
+              ErrorCode.TELEMETRY_TOO_LARGE,
               ErrorCode.TELEMETRY_TOO_LARGE,
               ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
               ErrorCode.INVALID_RECORD,
