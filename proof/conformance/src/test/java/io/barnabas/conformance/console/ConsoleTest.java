@@ -110,8 +110,10 @@ class ConsoleTest {
     browser.type("name", "odd_na-me.1");
     browser.type("partitions", "2");
     browser.type("replicas", "1");
+    browser.type("retention", "3650\n");
+    browser.see("Give the retention a unit");
     browser.clickOn("//select[@name = 'policy']/option[. = 'Compact']");
-    browser.type("retention", "2 days");
+    browser.type("retention", SELECT_ALL + "2 days");
     browser.see("Retention has no effect under compaction alone");
     browser.await("//dialog//button[@disabled][. = 'Create']");
     browser.keep("create-topic.png");

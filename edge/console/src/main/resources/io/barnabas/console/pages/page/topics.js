@@ -29,7 +29,7 @@ const NewTopic = ({ onClose, onDone }) => {
   const isIdle = hasRetention && policy === 'compact';
   const create = async () => {
     const settings = {};
-    if (/^\s*\+?\d{1,3}\s*$/.test(retention.normalize('NFKC'))) {
+    if (/^\s*\+?\d{1,4}\s*$/.test(retention.normalize('NFKC'))) {
       throw new Error(t('Give the retention a unit: a number alone means milliseconds.'));
     }
     if (hasRetention) {
