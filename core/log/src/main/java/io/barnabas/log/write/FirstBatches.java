@@ -32,7 +32,7 @@ final class FirstBatches {
     return true;
   }
 
-  /** Kafka 4.5 answers OUT_OF_ORDER_SEQUENCE_NUMBER, which librdkafka takes as fatal. */
+  /** Kafka's fix answers OUT_OF_ORDER_SEQUENCE_NUMBER, which librdkafka takes as fatal. */
   static RefusedException refusal(RecordBatch batch) {
     return new RefusedException(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,

@@ -150,7 +150,7 @@ class ArchiveTest {
   @Test
   void aJarThatSomebodyHasReplacedCounts() throws IOException {
     Archive archive = Archive.unpack(made.getFirst(), folder);
-    Path jar = archive.home().resolve("libs/re2j-1.8.jar");
+    Path jar = archive.home().resolve("libs/re2j-1.9.jar");
     Files.setLastModifiedTime(jar, FileTime.from(Instant.now()));
 
     Command result = archive.run("", "kafka-topics.sh", "--version");
