@@ -130,6 +130,9 @@ class OutsideProjectTest {
         System.getProperty("localRepository", System.getProperty("user.home") + "/.m2/repository"));
     variables.put("JAVA_HOME", JDK);
     variables.put("PROJECT_JDK", System.getProperty("jdk21", JDK));
+    // Maven passes on the options of .mvn/jvm.config, which older JDKs refuse.
+    variables.computeIfPresent(
+        "MAVEN_OPTS", (_, options) -> options.replaceAll("(^|\\s)--\\S+", ""));
     variables.merge(
         "MAVEN_OPTS", " -Dmaven.repo.local=" + folder.resolve("repository"), String::concat);
     Process process = builder.redirectErrorStream(true).redirectOutput(output.toFile()).start();
