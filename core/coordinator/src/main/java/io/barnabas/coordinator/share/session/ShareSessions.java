@@ -42,6 +42,10 @@ public final class ShareSessions {
     final Set<Partition> partitions = new LinkedHashSet<>();
     long connectionId;
     int nextEpoch = 1;
+
+    /** Not the epoch: with an acknowledgement after each fetch, that would skip partitions. */
+    int fetches;
+
     long bytes;
   }
 
@@ -88,7 +92,7 @@ public final class ShareSessions {
     }
     charge(member, session);
     List<Partition> all = new ArrayList<>(session.partitions);
-    Collections.rotate(all, -epoch);
+    Collections.rotate(all, -session.fetches++);
     return new Fetched(all, added);
   }
 

@@ -60,4 +60,14 @@ class ShareSessionsTest {
                         sessions.fetch(A, epoch, 1, partitions(3), List.of()).all().getFirst()))
         .containsExactlyElementsOf(partitions(3));
   }
+
+  /** KAFKA-21344. */
+  @Test
+  void acknowledgementsBetweenFetchesStarveNoPartition() {
+    ShareSessions sessions = new ShareSessions(new AtomicInteger(1), StateMemory.fixed(2_000));
+    Partition first = sessions.fetch(A, 0, 1, partitions(2), List.of()).all().getFirst();
+    sessions.acknowledge(A, 1, 1);
+
+    assertThat(sessions.fetch(A, 2, 1, List.of(), List.of()).all().getFirst()).isNotEqualTo(first);
+  }
 }
