@@ -196,7 +196,11 @@ class UsageTest {
         misuse(
             ConsoleConsumerCommand::new,
             SERVER + "--topic t --key-deserializer " + UsageTest.class.getName(),
-            "without Kafka's classes"),
+            "without Kafka's classes"));
+  }
+
+  static Stream<Arguments> misusesOfLogs() {
+    return Stream.of(
         misuse(DumpLogCommand::new, "--deep-iteration", "--files"),
         misuse(
             DumpLogCommand::new,
@@ -285,7 +289,7 @@ class UsageTest {
   }
 
   @ParameterizedTest
-  @MethodSource({"misuses", "misusesOfRecords", "misusesOfGroups"})
+  @MethodSource({"misuses", "misusesOfRecords", "misusesOfLogs", "misusesOfGroups"})
   void what_makes_no_sense_is_refused(Tool.ToolFactory tool, String arguments, String message) {
     ToolRun run = ToolRun.of(tool, arguments.split(" "));
     assertThat(run.exitCode()).isEqualTo(1);

@@ -17,7 +17,7 @@ final class FirstBatches {
 
   private final Map<Long, Integer> highestAdmitted = new HashMap<>();
 
-  /** Whether the batch has the sequence 0, is a retry, or follows one of these. */
+  /** Whether the batch has the sequence 0, or is a retry. */
   boolean admits(RecordBatch batch) {
     long producerId = batch.producerId();
     if (highestAdmitted.size() >= MAX_PRODUCERS && !highestAdmitted.containsKey(producerId)) {
@@ -27,8 +27,6 @@ final class FirstBatches {
       highestAdmitted.putIfAbsent(producerId, batch.baseSequence());
       return false;
     }
-    // The log stays empty while a coordinator verifies the transaction.
-    highestAdmitted.put(producerId, Integer.MAX_VALUE);
     return true;
   }
 

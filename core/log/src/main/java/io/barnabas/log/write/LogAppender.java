@@ -99,12 +99,12 @@ public final class LogAppender {
     ByteBuffer checked = new AppendCheck(state.config(), nowMs, maxGrowthBytes).check(batches);
     RecordBatch first = RecordBatch.at(checked, checked.position());
     if (first.hasProducerId()) {
-      if (state.logEndOffset() == 0 && !firstBatches().admits(first)) {
-        return CompletableFuture.failedFuture(FirstBatches.refusal(first));
-      }
       ProducerBatch duplicate = state.producers().check(first, verification, nowMs);
       if (duplicate != null) {
         return answerDuplicate(duplicate);
+      }
+      if (state.logEndOffset() == 0 && !firstBatches().admits(first)) {
+        return CompletableFuture.failedFuture(FirstBatches.refusal(first));
       }
     }
     boolean stamps = state.config().messages().timestampType() == TimestampType.LOG_APPEND_TIME;
