@@ -62,7 +62,7 @@
 
     <!-- The newest release whose native jars (epoll for x86-64 and Arm) are published too. -->
     <netty.version>4.2.22.Final</netty.version>
-    <zstd.version>1.5.7-28</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
     <hash4j.version>0.31.0</hash4j.version>
@@ -75,13 +75,14 @@
     <logback.version>1.6.10</logback.version>
     <tinylog.version>2.7.0</tinylog.version>
     <jackson.version>2.23.1</jackson.version>
-    <zookeeper.version>3.9.6</zookeeper.version>
+    <zookeeper.version>3.10.0</zookeeper.version>
     <aws-sdk.version>2.61.5</aws-sdk.version>
     <azure-identity.version>1.19.0</azure-identity.version>
     <google-auth.version>1.61.0</google-auth.version>
     <avro.version>1.12.2</avro.version>
     <protobuf.version>4.37.1</protobuf.version>
     <wire.version>7.2.2</wire.version>
+    <!-- Version 3 would bring a second Jackson. -->
     <json-schema-validator.version>2.0.8</json-schema-validator.version>
     <angus-mail.version>2.0.5</angus-mail.version>
     <h2.version>2.6.260</h2.version>
@@ -89,12 +90,12 @@
     <spring-boot.version>4.2.1</spring-boot.version>
     <spring-kafka.version>4.2.1</spring-kafka.version>
 
-    <junit.version>5.14.4</junit.version>
+    <junit.version>6.1.3</junit.version>
     <assertj.version>3.27.7</assertj.version>
     <archunit.version>1.5.1</archunit.version>
     <jmh.version>1.37</jmh.version>
 
-    <error-prone.version>2.49.0</error-prone.version>
+    <error-prone.version>2.54.0</error-prone.version>
     <nullaway.version>0.14.4</nullaway.version>
     <google-java-format.version>1.36.1</google-java-format.version>
     <spotless.version>3.12.0</spotless.version>
@@ -216,14 +217,14 @@
     <pluginManagement>
       <plugins>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-dependency-plugin</artifactId><version>3.11.0</version></plugin>
-        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.3.1</version></plugin>
+        <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-resources-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-clean-plugin</artifactId><version>3.5.0</version></plugin>
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-jar-plugin</artifactId><version>3.5.1</version></plugin>
+        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
+        <!-- The newest that run on Maven 3.8, which is Debian 12's. -->
         <plugin><groupId>org.apache.maven.plugins</groupId><artifactId>maven-surefire-plugin</artifactId><version>3.6.1</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>exec-maven-plugin</artifactId><version>3.6.4</version></plugin>
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>build-helper-maven-plugin</artifactId><version>3.6.2</version></plugin>
-        <plugin><groupId>org.jacoco</groupId><artifactId>jacoco-maven-plugin</artifactId><version>0.8.16</version></plugin>
-        <!-- The newest that runs on Maven 3.8. -->
         <plugin><groupId>org.codehaus.mojo</groupId><artifactId>versions-maven-plugin</artifactId><version>2.23.0</version></plugin>
       </plugins>
     </pluginManagement>

@@ -15,7 +15,8 @@
     <main.release>17</main.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <server.folder>${project.build.outputDirectory}/io/barnabas/test/server</server.folder>
-    <!-- The oldest line that the kit serves. Spring 7's tests need JUnit 6. -->
+    <!-- The oldest lines that the kit serves. Spring 7's tests need JUnit 6. -->
+    <junit.version>5.14.4</junit.version>
     <oldest.spring.version>6.2.19</oldest.spring.version>
   </properties>
 

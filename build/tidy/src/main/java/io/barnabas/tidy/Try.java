@@ -92,7 +92,8 @@ final class Try {
   private static boolean run(Path module, List<String> options, List<String> selectors)
       throws IOException, InterruptedException {
     List<String> classPath = classPath(module);
-    classPath.add(ROOT.resolve("target/try/junit-platform-console-standalone.jar").toString());
+    // First, because the test kit has an older JUnit than this launcher.
+    classPath.addFirst(ROOT.resolve("target/try/junit-platform-console-standalone.jar").toString());
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(
