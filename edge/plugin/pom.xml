@@ -17,6 +17,8 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-security</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId></dependency>
+    <!-- kafka-clients reads the claims of a token with it, but does not declare it. -->
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><scope>runtime</scope></dependency>
     <dependency><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -93,11 +93,11 @@ public final class ClientLoginPlugins implements LoginPlugins {
     plugins.add(plugin);
     return plugin.start(
         () -> {
+          AuthenticateCallbackHandler handler = plugin.create(AuthenticateCallbackHandler.class);
           // Kafka's own settings come with their types and defaults.
           Map<String, Object> configs = new HashMap<>(settings);
           ConfigDef known = new ConfigDef().withClientSaslSupport().withClientSslSupport();
           configs.putAll(new AbstractConfig(known, settings, false).values());
-          AuthenticateCallbackHandler handler = plugin.create(AuthenticateCallbackHandler.class);
           handler.configure(configs, mechanism, List.of(jaas));
           return handler;
         });

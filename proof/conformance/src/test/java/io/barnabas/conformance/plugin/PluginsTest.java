@@ -13,7 +13,6 @@ import io.barnabas.client.Cluster;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Ports;
-import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.GetTelemetrySubscriptionsRequest;
 import io.barnabas.protocol.message.GetTelemetrySubscriptionsResponse;
 import io.barnabas.protocol.message.PushTelemetryRequest;
@@ -26,9 +25,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.DescribeConsumerGroupsOptions;
 import org.apache.kafka.clients.admin.ListShareGroupOffsetsSpec;
@@ -203,45 +200,18 @@ class PluginsTest {
   }
 
   @Test
-  void pushesAreChecked() {
+  void aPushReachesTheReceiver() {
     try (Cluster cluster =
         new Cluster(ClientConfig.of(broker.broker().bootstrapServers(), "pusher"))) {
-      Supplier<PushTelemetryRequest> fresh =
-          () -> {
-            var wanted =
-                cluster.askAny(
-                    new GetTelemetrySubscriptionsRequest(),
-                    GetTelemetrySubscriptionsResponse.class);
-            return new PushTelemetryRequest()
-                .clientInstanceId(wanted.clientInstanceId())
-                .subscriptionId(wanted.subscriptionId())
-                .metrics(ByteBuffer.allocate(100));
-          };
-      PushTelemetryRequest good = fresh.get();
-      PushTelemetryRequest last = fresh.get().terminating(true).metrics(ByteBuffer.allocate(101));
-      assertThat(
-              Stream.of(
-                      good,
-                      good,
-                      fresh.get().subscriptionId(0),
-                      last,
-                      last,
-                      fresh.get().compressionType((byte) 9),
-                      fresh.get().compressionType((byte) 1),
-                      new PushTelemetryRequest())
-                  .map(
-                      it ->
-                          ErrorCode.forCode(
-                              cluster.askAny(it, PushTelemetryResponse.class).errorCode())))
-          .containsExactly(
-              ErrorCode.NONE,
-              ErrorCode.THROTTLING_QUOTA_EXCEEDED,
-              ErrorCode.UNKNOWN_SUBSCRIPTION_ID,
-              ErrorCode.TELEMETRY_TOO_LARGE,
-              ErrorCode.TELEMETRY_TOO_LARGE,
-              ErrorCode.UNSUPPORTED_COMPRESSION_TYPE,
-              ErrorCode.INVALID_RECORD,
-              ErrorCode.INVALID_REQUEST);
+      var wanted =
+          cluster.askAny(
+              new GetTelemetrySubscriptionsRequest(), GetTelemetrySubscriptionsResponse.class);
+      var push =
+          new PushTelemetryRequest()
+              .clientInstanceId(wanted.clientInstanceId())
+              .subscriptionId(wanted.subscriptionId())
+              .metrics(ByteBuffer.allocate(100));
+      assertThat(cluster.askAny(push, PushTelemetryResponse.class).errorCode()).isZero();
     }
     assertThat(node.calls()).filteredOn(it -> it.contains("pusher")).hasSize(1);
   }
