@@ -157,7 +157,7 @@ public final class AdaptedConsumer<K, V> implements Consumer<K, V> {
 
   @Override
   public void subscribe(SubscriptionPattern pattern, @Nullable ConsumerRebalanceListener listener) {
-    String regex = pattern.pattern();
+    String regex = pattern == null ? null : pattern.pattern();
     inGroup().run(() -> subscriptions.subscribeRe2(regex, listener));
   }
 

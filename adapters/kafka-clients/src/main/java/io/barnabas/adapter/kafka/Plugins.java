@@ -69,10 +69,9 @@ final class Plugins implements AutoCloseable {
           case Collection<?> several -> several.stream();
           case Object one -> Stream.of(one);
         };
-    List<T> made =
-        named.map(one -> (T) (type.isInstance(one) ? one : make(setting, one, type))).toList();
-    open.addAll(made);
-    return made;
+    return named
+        .map(one -> own((T) (type.isInstance(one) ? one : make(setting, one, type))))
+        .toList();
   }
 
   Object make(String setting, Object name, Class<?> type) {
@@ -81,13 +80,22 @@ final class Plugins implements AutoCloseable {
     if (!type.isInstance(made)) {
       throw new ConfigException(setting, name, "it has to implement " + type.getName());
     }
+    try {
+      configure(made, setting);
+    } catch (RuntimeException e) {
+      Utils.maybeCloseQuietly(made, made.getClass().getName());
+      throw e;
+    }
+    return made;
+  }
+
+  private void configure(Object made, String setting) {
     switch (made) {
       case Serializer<?> one -> one.configure(configs, setting.startsWith("key"));
       case Deserializer<?> one -> one.configure(configs, setting.startsWith("key"));
       case Configurable one -> one.configure(configs);
       default -> {}
     }
-    return made;
   }
 
   /** Passes a value through interceptors. One that throws is passed over, as Kafka promises. */

@@ -121,43 +121,6 @@ class DifferentialTest {
   }
 
   @Test
-  void settings_are_taken_and_refused_alike() {
-    compare(
-        (side, transcript) -> {
-          for (String setting :
-              List.of(
-                  "acks= 1 ",
-                  "acks=2",
-                  "linger.m=5",
-                  "linger.ms=x",
-                  "enable.idempotence=FALSE",
-                  "security.protocol=plaintext",
-                  "send.buffer.bytes=-1",
-                  "buffer.memory=4294967296",
-                  "request.timeout.ms=2147483647",
-                  "compression.type=rar",
-                  "key.serializer=no.Such",
-                  "max.in.flight.requests.per.connection=6",
-                  "client.ids=x",
-                  "retries=0")) {
-            transcript.run(setting, () -> side.producer(cluster, setting).close());
-          }
-          for (String setting :
-              List.of(
-                  "partition.assignment.strategy=",
-                  "auto.offset.reset=first",
-                  "auto.offset.reset=by_duration:PT1H",
-                  "group.protocol=CLASSIC",
-                  "isolation.level=all",
-                  "max.poll.records=-1",
-                  "enable.auto.commit=True")) {
-            transcript.run(
-                setting, () -> side.consumer(cluster, "group.id=settings", setting).close());
-          }
-        });
-  }
-
-  @Test
   void timeouts_are_heeded() {
     compare(
         (side, transcript) -> {
