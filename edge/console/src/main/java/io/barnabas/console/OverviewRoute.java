@@ -81,10 +81,10 @@ final class OverviewRoute implements Routes.Handler {
 
   static @Nullable Misplaced misplaced(ClusterState cluster, Optional<RackGoal> goal) {
     boolean hasRacks = cluster.brokers().stream().anyMatch(it -> it.rack() != null);
-    return goal.map(it -> misplaced(cluster, it)).orElse(hasRacks ? null : new Misplaced(0, ""));
+    return goal.map(it -> inTooFewRacks(cluster, it)).orElse(hasRacks ? null : new Misplaced(0, ""));
   }
 
-  static Misplaced misplaced(ClusterState cluster, RackGoal goal) {
+  private static Misplaced inTooFewRacks(ClusterState cluster, RackGoal goal) {
     List<String> topics =
         cluster.topics().values().stream()
             .flatMap(

@@ -28,7 +28,7 @@ class OverviewRouteTest {
     var topics = new TreeMap<>(Map.of("t", new TopicState("t", false, partitions)));
     return OverviewRoute.misplaced(
         new ClusterState(null, 0, List.of(), topics, Map.of()),
-        new RackGoal(brokers, Set.of(draining)));
+        Optional.of(new RackGoal(brokers, Set.of(draining))));
   }
 
   @Test

@@ -15,16 +15,16 @@ final class FirstBatches {
   /** Further producers begin anywhere, as they do in a log with records. */
   private static final int MAX_PRODUCERS = 64;
 
-  private final Map<Long, Integer> highestAdmitted = new HashMap<>();
+  private final Map<Long, Integer> firstRefused = new HashMap<>();
 
   /** Whether the batch has the sequence 0, or is a retry. */
   boolean admits(RecordBatch batch) {
     long producerId = batch.producerId();
-    if (highestAdmitted.size() >= MAX_PRODUCERS && !highestAdmitted.containsKey(producerId)) {
+    if (firstRefused.size() >= MAX_PRODUCERS && !firstRefused.containsKey(producerId)) {
       return true;
     }
-    if (batch.baseSequence() > highestAdmitted.getOrDefault(producerId, 0)) {
-      highestAdmitted.putIfAbsent(producerId, batch.baseSequence());
+    if (batch.baseSequence() > firstRefused.getOrDefault(producerId, 0)) {
+      firstRefused.putIfAbsent(producerId, batch.baseSequence());
       return false;
     }
     return true;
