@@ -22,14 +22,18 @@ import java.util.function.Supplier;
  * Makes a partition in the bucket ready to be restored. It writes one catalog, as a leader of its
  * own epoch would, with the saved tail and the markers of open transactions. That fences earlier
  * leaders, and all replicas download the same complete log. One shard.
+ *
+ * @param idGaps see {@link #idGapsOf}
  */
 @Internal
-public record CatalogSeal(RemotePartition objects, long generation, Ending ending) {
+public record CatalogSeal(RemotePartition objects, long generation, Ending ending, int idGaps) {
   /** More elections than the bucket is taken to have missed. */
   public static final int EPOCH_GAP = 1_000;
 
   /** The upper half of a seal's attempt id. */
   private static final long MARK = 0x5ea1ed00L;
+
+  private static final int MAX_ID_GAPS = 100;
 
   /** What follows the saved records. */
   public enum Ending {
@@ -70,6 +74,16 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
     default List<ByteBuffer> amendments() {
       return List.of();
     }
+  }
+
+  /**
+   * How often the schema registry is to skip ahead, since records elsewhere may use the ids of lost
+   * schemas. Each earlier restore from the same point has given ids behind a gap of its own.
+   *
+   * @param restores of the whole cluster since the point, with this one
+   */
+  public static int idGapsOf(String topic, long restores) {
+    return topic.equals("_schemas") ? Math.clamp(restores, 1, MAX_ID_GAPS) : 0;
   }
 
   public static boolean isSealed(Catalog catalog) {
@@ -192,6 +206,7 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
     writer.endAt(saved.endOffset());
     if (ending != Ending.NOTHING && ending != Ending.DECIDED) {
       writer.amend(writer.markers(saved.committed()));
+      writer.amend(writer.failovers(idGaps));
     }
     writer.amend(ending == Ending.MARKERS_AND_RESET ? writer.reset() : List.of());
     writer.amend(observer.amendments());

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 
 /** Appends the batches of a restore to a catalog, as new remote segments. To be used once. */
 final class SegmentWriter implements SavedBatches.Sink {
@@ -152,6 +153,16 @@ final class SegmentWriter implements SavedBatches.Sink {
             timeMs ->
                 new EndTransactionMarker(false, 0)
                     .toBatch(RecordBatch.RESET_PRODUCER_ID, (short) 0, timeMs))
+        .toList();
+  }
+
+  /** The markers that tell readers of missing records. They make a log forget its producers too. */
+  List<ByteBuffer> failovers(int count) {
+    return Stream.generate(
+            () ->
+                EndTransactionMarker.ofFailover()
+                    .toBatch(RecordBatch.RESET_PRODUCER_ID, (short) 0, catalog.author().timeMs()))
+        .limit(count)
         .toList();
   }
 

@@ -75,13 +75,14 @@ public final class LogDownload {
         isMirror
             ? CatalogSeal.Ending.ofMirror(remote.host().termsOf(log.topicId()).isTiered())
             : CatalogSeal.Ending.MARKERS;
+    int idGaps = CatalogSeal.idGapsOf(log.topicPartition().topic(), 0);
     Function<SavedBatches, CompletionStage<Boolean>> seal =
         saved ->
             remote
                 .generation()
                 .thenCompose(
                     it ->
-                        new CatalogSeal(saved.objects(), it, ending)
+                        new CatalogSeal(saved.objects(), it, ending, idGaps)
                             .runAsLeader(saved, leaderEpoch))
                 .thenApply(_ -> true);
     return remote

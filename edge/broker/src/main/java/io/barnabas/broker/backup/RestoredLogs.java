@@ -4,6 +4,7 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.coordinator.group.offset.OffsetRewind;
 import io.barnabas.coordinator.runtime.Rewind;
 import io.barnabas.coordinator.share.state.ShareRewind;
+import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.Tiering;
@@ -137,7 +138,7 @@ final class RestoredLogs {
 
   private CompletionStage<String> rehearse(Part part, Consumer<String> out) {
     LogReport report = report(part, true, out);
-    var seal = new CatalogSeal(part.key().in(new Unwritten(store)), 0, endingOf(part.topic()));
+    var seal = sealOf(part, new Unwritten(store), 0);
     return open(part)
         .thenCompose(source -> seal.successor(Catalog.EMPTY, source, Integer.MAX_VALUE, report))
         .thenApply(
@@ -178,7 +179,7 @@ final class RestoredLogs {
   private CompletionStage<String> seal(
       Part source, Part target, long generation, Consumer<String> out) {
     SavedTopic topic = target.topic();
-    var seal = new CatalogSeal(target.key().in(store), generation, endingOf(topic));
+    var seal = sealOf(target, store, generation);
     return open(source)
         .thenCompose(
             it ->
@@ -189,6 +190,15 @@ final class RestoredLogs {
               epochs.merge(topic.id(), it.author().leaderEpoch(), Math::max);
               return note(source, CatalogSeal.recordsEnd(it), it.summary());
             });
+  }
+
+  private CatalogSeal sealOf(Part part, ObjectStore in, long generation) {
+    long restores = point.map(it -> generation - it.name().generation()).orElse(0L);
+    return new CatalogSeal(
+        part.key().in(in),
+        generation,
+        endingOf(part.topic()),
+        CatalogSeal.idGapsOf(part.topic().name(), restores));
   }
 
   private CatalogSeal.Ending endingOf(SavedTopic topic) {

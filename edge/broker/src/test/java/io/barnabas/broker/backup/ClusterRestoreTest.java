@@ -24,6 +24,9 @@ import io.barnabas.protocol.message.OffsetFetchResponse;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryRequest;
 import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.EndTransactionMarker;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -408,5 +411,34 @@ class ClusterRestoreTest {
 
     assertThat(node.restore().start().read("t", 7)).containsOnlyKeys(7L, 8L, 9L);
     assertThat(node.fetch("t", 6).errorCode()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE.code());
+  }
+
+  @Test
+  void eachRestoreSinceThePointHasTheRegistrySkipIds() throws IOException {
+    var node = new BackedUpNode().start();
+    for (String topic : List.of("_schemas", "other")) {
+      node.topics.create(topic, 1);
+      node.put(topic, "k", "v");
+    }
+    node.awaitBackup();
+    node.chooseNow();
+
+    assertThat(failoverMarkers(node.restore().start(), "_schemas")).isOne();
+    assertThat(failoverMarkers(node, "other")).isZero();
+    assertThat(failoverMarkers(node.restore().start(), "_schemas")).isEqualTo(2);
+  }
+
+  private static int failoverMarkers(BackedUpNode node, String topic) {
+    int markers = 0;
+    for (long offset = 0; offset < node.fetch(topic, 0).highWatermark(); ) {
+      for (var batch : RecordBatches.withPartialTail(node.fetch(topic, offset).records().bytes())) {
+        if (batch.producerId() == RecordBatch.RESET_PRODUCER_ID
+            && EndTransactionMarker.ofFailover().equals(EndTransactionMarker.in(batch))) {
+          markers++;
+        }
+        offset = batch.nextOffset();
+      }
+    }
+    return markers;
   }
 }

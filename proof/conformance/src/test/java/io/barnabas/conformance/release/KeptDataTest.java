@@ -148,7 +148,7 @@ class KeptDataTest {
       cluster.start(Make.barnabas());
 
       assertThat(cluster.read(PARTITION, "read_committed", CODECS.getLast())).isEqualTo(CODECS);
-      new KeptSchemas(cluster).writeOnAndCheck(1);
+      new KeptSchemas(cluster).writeOnAndCheckRestored();
       if (writtenIn != Mode.ZOOKEEPER) {
         new KeptShareGroup(cluster).writeOnAndCheck(1);
       }

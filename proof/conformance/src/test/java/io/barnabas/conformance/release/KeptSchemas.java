@@ -44,6 +44,15 @@ final class KeptSchemas {
 
   /** A producer's schema keeps its id, and no id is given twice. */
   void writeOnAndCheck(int round) throws IOException {
+    writeOnAndCheck(round, SCHEMAS.size() + 1 + round);
+  }
+
+  /** A restore skips the ids that lost schemas may have had. */
+  void writeOnAndCheckRestored() throws IOException {
+    writeOnAndCheck(1, SCHEMAS.size() + 2 + 100_000);
+  }
+
+  private void writeOnAndCheck(int round, int nextId) throws IOException {
     for (int id = 1; id <= SCHEMAS.size(); id++) {
       Schema schema = SCHEMAS.get(id - 1);
       assertThat(ask("GET", "/schemas/ids/" + id, "").path("schema").asText()).contains("item");
@@ -56,8 +65,7 @@ final class KeptSchemas {
     assertThat(ask("GET", "/subjects?deleted=true", ""))
         .map(JsonNode::asText)
         .contains(DELETED.subject());
-    assertThat(register(new Schema("new-" + round, "AVRO", avro("New" + round))))
-        .isEqualTo(SCHEMAS.size() + 1 + round);
+    assertThat(register(new Schema("new-" + round, "AVRO", avro("New" + round)))).isEqualTo(nextId);
   }
 
   private static String avro(String name) {
