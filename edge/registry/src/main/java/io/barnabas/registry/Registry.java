@@ -27,6 +27,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -50,9 +51,10 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
       Cluster cluster,
       StoreConfig config,
       StateMemory.Account memory,
-      ToLongFunction<String> mirroredEnds) {
+      ToLongFunction<String> mirroredEnds,
+      IntSupplier deletions) {
     this.cluster = cluster;
-    this.log = new SchemaLog(cluster, config, memory, mirroredEnds);
+    this.log = new SchemaLog(cluster, config, memory, mirroredEnds, deletions);
     this.schemas = new ParsedSchemas(config);
     Thread.Builder threads = Thread.ofPlatform().daemon().name("schema-registry");
     maintenance = new BlockingTask(threads, "schema registry", 0, MAINTENANCE_MS, this::maintain);
@@ -64,7 +66,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
    * @param cluster a client whose bootstrap server is this node; it is closed with the registry
    */
   public static Registry start(Cluster cluster, StoreConfig config) {
-    return start(cluster, config, config.ownMemory(), _ -> 0);
+    return start(cluster, config, config.ownMemory(), _ -> 0, () -> 0);
   }
 
   /** The same inside a broker, with whose state the schemas share the heap. */
@@ -73,8 +75,9 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
       Cluster cluster,
       StoreConfig config,
       StateMemory.Account memory,
-      ToLongFunction<String> mirroredEnds) {
-    return new Registry(cluster, config, memory, mirroredEnds);
+      ToLongFunction<String> mirroredEnds,
+      IntSupplier deletions) {
+    return new Registry(cluster, config, memory, mirroredEnds, deletions);
   }
 
   private void maintain() {

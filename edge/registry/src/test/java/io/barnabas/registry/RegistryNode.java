@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntSupplier;
 
 /** A broker in this process, on which registries can be started. Closing ends all of it. */
 public final class RegistryNode implements AutoCloseable {
@@ -64,10 +65,18 @@ public final class RegistryNode implements AutoCloseable {
     return broker.accessAt(endpoint.listener());
   }
 
-  /** Starts a registry that has read nothing yet, as on another node. */
+  /** Starts a registry that has read nothing yet, and ignores what earlier tests have deleted. */
   public RegistryCalls serve(StoreConfig store) {
+    return serve(store, () -> 0);
+  }
+
+  public RegistryCalls serveAfterDeletions(StoreConfig store) {
+    return serve(store, access()::schemaDeletions);
+  }
+
+  private RegistryCalls serve(StoreConfig store, IntSupplier deletions) {
     Registry registry =
-        Registry.start(connect(), store, store.ownMemory(), access()::mirroredEndOffset);
+        Registry.start(connect(), store, store.ownMemory(), access()::mirroredEndOffset, deletions);
     HttpFront front = new HttpFront("schema registry", endpoint, config);
     closers.add(front::close);
     closers.add(registry::close);

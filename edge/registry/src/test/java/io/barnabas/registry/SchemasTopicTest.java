@@ -307,4 +307,15 @@ class SchemasTopicTest {
     assertThat(api.delete("/subjects/s?permanent=true").json()).hasSize(160).isEqualTo(versions);
     assertThat(api.get("/subjects?deleted=true").json()).isEmpty();
   }
+
+  @Test
+  void noIdComesBackAfterADeletionThatNoRegistryHasSeen() {
+    int first = node.serve(DEFAULTS).register("s", "'int'").id();
+    node.stopRegistries();
+    topics.delete(List.of("_schemas"));
+
+    RegistryCalls api = node.serveAfterDeletions(DEFAULTS);
+    assertThat(api.register("s", "'long'").id()).isGreaterThan(first + 500_000);
+    assertThat(api.get("/schemas/ids/" + first).status()).isEqualTo(404);
+  }
 }

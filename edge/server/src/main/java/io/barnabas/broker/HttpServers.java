@@ -74,7 +74,8 @@ final class HttpServers {
                 config.coordinator().offsetsTopicReplicationFactor(),
                 Runtime.getRuntime().maxMemory()),
             memory.of(StateMemory.Kind.SCHEMAS),
-            access::mirroredEndOffset);
+            access::mirroredEndOffset,
+            access::schemaDeletions);
     closers.add(started::close);
     registry = Optional.of(started);
     front.start(RegistryApi.routes(started), RegistryApi.MEDIA_TYPE, access);

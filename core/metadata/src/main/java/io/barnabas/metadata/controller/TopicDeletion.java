@@ -1,5 +1,7 @@
 package io.barnabas.metadata.controller;
 
+import static io.barnabas.metadata.image.ClusterState.SCHEMA_DELETIONS;
+
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.DeletedMirrors;
@@ -45,6 +47,9 @@ record TopicDeletion(boolean isEnabled) {
         }
         TopicImage topic = find(image, state);
         records.addAll(mirrors.note(topic.name()));
+        if (topic.name().equals("_schemas")) {
+          records.add(SCHEMA_DELETIONS.record(SCHEMA_DELETIONS.get(image) + 1));
+        }
         records.add(new RemoveTopicRecord().topicId(topic.id()));
         result.name(topic.name()).topicId(topic.id());
       } catch (RefusedException e) {

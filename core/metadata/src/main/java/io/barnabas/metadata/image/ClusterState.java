@@ -50,6 +50,10 @@ public final class ClusterState {
   public static final StateKey<Long> SEQUENCE =
       new StateKey<>(BucketClaim.SEQUENCE, LONG.orElse(0L));
 
+  /** How often the topic {@code _schemas} was deleted. Records may still use the ids it had. */
+  public static final StateKey<Integer> SCHEMA_DELETIONS =
+      new StateKey<>(PREFIX + "schemas.deletions", INT.orElse(0));
+
   private static final Set<String> FOR_OPERATORS =
       Set.of(DRAINING.name(), BALANCED.name(), GENERATION.name());
 

@@ -19,6 +19,7 @@ import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.quota.QuotaKey;
@@ -115,6 +116,12 @@ public final class HttpAccess implements ListenerAccess {
     return MirrorTopic.of(member.image().get(), topic)
         .map(it -> it.isPromoted() ? it.partition(0).end().offset() : Long.MAX_VALUE)
         .orElse(0L);
+  }
+
+  @Override
+  @Internal
+  public int schemaDeletions() {
+    return ClusterState.SCHEMA_DELETIONS.get(member.image().get());
   }
 
   @Override

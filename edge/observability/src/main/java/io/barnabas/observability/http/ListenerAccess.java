@@ -40,6 +40,12 @@ public interface ListenerAccess {
     return 0;
   }
 
+  /** How often the topic {@code _schemas} was deleted. */
+  @Internal
+  default int schemaDeletions() {
+    return 0;
+  }
+
   /** Whether this is the user's password. It may take milliseconds. */
   boolean accepts(String user, String password);
 

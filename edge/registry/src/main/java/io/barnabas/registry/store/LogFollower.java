@@ -12,6 +12,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +25,7 @@ final class LogFollower {
   private final SchemasPartition partition;
   private final SchemasTopic topic;
   private final long limitBytes;
+  private final IntSupplier deletions;
   private final Consumer<ByteBuffer> onWriteId;
   private final ReentrantLock lock = new ReentrantLock();
   private final AtomicLong attempts = new AtomicLong();
@@ -42,10 +44,12 @@ final class LogFollower {
       SchemasPartition partition,
       SchemasTopic topic,
       long limitBytes,
+      IntSupplier deletions,
       Consumer<ByteBuffer> onWriteId) {
     this.partition = partition;
     this.topic = topic;
     this.limitBytes = limitBytes;
+    this.deletions = deletions;
     this.onWriteId = onWriteId;
   }
 
@@ -146,6 +150,7 @@ final class LogFollower {
             limitBytes,
             onWriteId,
             LogReader.Observer.NONE);
+    fresh.state().skipDeletedIds(deletions.getAsInt());
     last = null;
     reader = fresh;
     return fresh;

@@ -34,6 +34,7 @@ final class LogReader {
   private static final Logger log = LoggerFactory.getLogger(LogReader.class);
   private static final int MAX_EXPANDED_BYTES = 16 << 20;
   private static final int MAX_WARNINGS = 20;
+  private static final long RIVAL_MS = 900_000;
 
   private final Uuid topicId;
   private final RegistryState state;
@@ -46,6 +47,7 @@ final class LogReader {
   private long skipped;
   private volatile int nextSequence;
   private volatile long foreignEndOffset;
+  private volatile Deadline rivalUntil = Deadline.inMs(0);
   private volatile boolean isLoaded;
 
   /** Hears of each record whose key is JSON. */
@@ -102,6 +104,11 @@ final class LogReader {
   /** Behind another registry's last record; 0 if there is none. */
   long foreignEndOffset() {
     return foreignEndOffset;
+  }
+
+  /** Whether it has lately seen another registry's record arrive. */
+  boolean hasRival() {
+    return !rivalUntil.hasPassed();
   }
 
   /** Whether it has been at the end of the log. */
@@ -209,6 +216,7 @@ final class LogReader {
     }
     if (!isOurs && RecordFormat.isOfRegistry(key)) {
       foreignEndOffset = record.offset() + 1;
+      rivalUntil = Deadline.inMs(isLoaded ? RIVAL_MS : 0);
     }
 
     try {

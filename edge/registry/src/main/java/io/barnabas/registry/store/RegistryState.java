@@ -36,8 +36,14 @@ public final class RegistryState {
   private static final int CONTEXT_BYTES = 400;
   private static final int MARKS_PER_BATCH = 20;
 
-  /** More ids than a registry gives while its mirror is behind. */
+  /** More ids than a registry gives while its mirror or its backup is behind. */
   private static final int FAILOVER_GAP = 100_000;
+
+  /** More ids than a topic has given before its deletion, with the gaps of a few restores. */
+  private static final long DELETION_GAP = 1_000_000;
+
+  /** Leaves half of all ids to a topic that was deleted more often. */
+  private static final int MAX_DELETIONS = 1_000;
 
   private record SettingKey(Kind kind, @Nullable String subject) {}
 
@@ -346,10 +352,15 @@ public final class RegistryState {
     return known == null ? 0 : known.highest();
   }
 
-  /** The source of a mirror may have given ids that did not arrive, and records may use them. */
+  /** A failover or a restore may have lost schemas, and records may use their ids. */
   synchronized void skipIds() {
     ids.keySet().forEach(it -> skippedIds.put(it, lastUnusableId(it) + (long) FAILOVER_GAP));
     skippedElsewhere += FAILOVER_GAP;
+  }
+
+  /** Before the first record. Nothing is left to tell which ids the deleted topics had given. */
+  synchronized void skipDeletedIds(int deletions) {
+    skippedElsewhere = Math.min(deletions, MAX_DELETIONS) * DELETION_GAP;
   }
 
   /** A new schema gets the next one. */

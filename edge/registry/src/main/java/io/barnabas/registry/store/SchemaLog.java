@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
+import java.util.function.IntSupplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -53,7 +54,7 @@ public final class SchemaLog {
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public SchemaLog(Cluster cluster, StoreConfig config) {
-    this(cluster, config, config.ownMemory(), _ -> 0);
+    this(cluster, config, config.ownMemory(), _ -> 0, () -> 0);
   }
 
   /**
@@ -61,13 +62,15 @@ public final class SchemaLog {
    *
    * @param memory counts the stored schemas; above its limit, none is added
    * @param mirroredEnds see {@code ListenerAccess.mirroredEndOffset}
+   * @param deletions see {@code ListenerAccess.schemaDeletions}
    */
   @Internal
   public SchemaLog(
       Cluster cluster,
       StoreConfig config,
       StateMemory.Account memory,
-      ToLongFunction<String> mirroredEnds) {
+      ToLongFunction<String> mirroredEnds,
+      IntSupplier deletions) {
     this.mirroredEnds = mirroredEnds;
     this.config = config;
     this.memory = memory;
@@ -78,6 +81,7 @@ public final class SchemaLog {
             partition,
             topic,
             config.loadLimitBytes(),
+            deletions,
             id -> awaited.updateAndGet(own -> id.equals(own) ? null : own));
   }
 
@@ -277,6 +281,13 @@ public final class SchemaLog {
       write(
           state ->
               new Change<>(state.unstoredIds().isEmpty() ? List.of() : List.of(new Noop()), true));
+    }
+    if (mayWrite
+        && view.reader().hasRival()
+        && view.reader().foreignEndOffset() > mirroredEnds.applyAsLong(TOPIC)) {
+      throw RegistryError.STORE_ERROR.because(
+          "Another registry has written to %s in the last 15 minutes. Stop it, or both may give the same id"
+              .formatted(TOPIC));
     }
   }
 

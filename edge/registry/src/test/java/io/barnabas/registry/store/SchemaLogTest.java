@@ -2,6 +2,7 @@ package io.barnabas.registry.store;
 
 import static io.barnabas.registry.RegistryNode.DEFAULTS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
@@ -68,7 +69,7 @@ class SchemaLogTest {
 
   private SchemaLog open() {
     clients.add(node.connect());
-    return new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0);
+    return new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0, () -> 0);
   }
 
   private static Change<Integer> nextId(RegistryState state, String subject) {
@@ -156,7 +157,8 @@ class SchemaLogTest {
     Transport lossy = new LossyTransport(inner.loop().transport(), isRequestLost, losses);
     clients.add(
         new Cluster(inner.config(), new ClientLoop(inner.loop().shard(), lossy, inner::close)));
-    SchemaLog log = new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0);
+    SchemaLog log =
+        new SchemaLog(clients.getLast(), DEFAULTS, DEFAULTS.ownMemory(), _ -> 0, () -> 0);
 
     assertThat(List.of(add(log, "a"), add(log, "b"))).containsExactly(1, 2);
     assertThat(losses.get()).isNotPositive();
@@ -239,5 +241,20 @@ class SchemaLogTest {
       }
       return new Lossy();
     }
+  }
+
+  @Test
+  void anotherRegistryThatStillWritesIsReported() {
+    String[] foreign = {"{'keytype':'NOOP','magic':0}", null};
+    open().current();
+    node.produce(0, foreign);
+    clients.add(node.connect());
+    StoreConfig config = new StoreConfig(true, 3, 512 << 20);
+    SchemaLog log = new SchemaLog(clients.getLast(), config, config.ownMemory(), _ -> 0, () -> 0);
+    log.maintain();
+
+    node.produce(0, foreign);
+    assertThatThrownBy(log::maintain).hasMessageContaining("Another registry");
+    assertThat(log.<Integer>write(state -> nextId(state, "s"))).isOne();
   }
 }
