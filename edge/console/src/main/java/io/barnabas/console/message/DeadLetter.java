@@ -23,6 +23,9 @@ record DeadLetter(
   private static final String PREFIX = "__dlq.errors.";
   private static final String TOPIC_ID = "topic.id";
 
+  /** By how much a producer's clock may be ahead of the broker's. */
+  private static final long MAX_SKEW_MS = 60_000;
+
   /** Empty if the headers do not say where it is from. */
   static Optional<DeadLetter> of(ConsumerRecord<ByteBuffer, ByteBuffer> letter) {
     try {
@@ -79,5 +82,11 @@ record DeadLetter(
   boolean pointsElsewhereThan(Uuid topicId) {
     String named = header(letter, TOPIC_ID);
     return !hasCopy() && !named.isEmpty() && !named.equals(topicId.toString());
+  }
+
+  /** For Kafka's letters: the record that was given up is older than its letter. */
+  boolean predates(ConsumerRecord<ByteBuffer, ByteBuffer> found) {
+    return header(letter, TOPIC_ID).isEmpty()
+        && found.timestampMs() > letter.timestampMs() + MAX_SKEW_MS;
   }
 }

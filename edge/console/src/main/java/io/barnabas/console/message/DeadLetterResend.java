@@ -44,6 +44,7 @@ public final class DeadLetterResend {
   private final TopicView topic;
   private final long startNs = System.nanoTime();
   private final Set<String> recreated = new TreeSet<>();
+  private final Set<String> newer = new TreeSet<>();
   private int offsetsRead;
   private long sent;
   private long skipped;
@@ -133,10 +134,15 @@ public final class DeadLetterResend {
   }
 
   private String refusal() {
-    return recreated.isEmpty()
+    return refusal(recreated, "their records are gone: topic ", " was deleted and created again")
+        + refusal(newer, "the records at their offsets in ", " are newer than the letters");
+  }
+
+  private static String refusal(Set<String> topics, String before, String after) {
+    return topics.isEmpty()
         ? ""
-        : "Dead letters without a copy were skipped, because their records are gone: topic %s was deleted and created again. "
-            .formatted(String.join(", ", recreated));
+        : "Dead letters without a copy were skipped, because %s%s%s. "
+            .formatted(before, String.join(", ", topics), after);
   }
 
   private boolean hasTime() {
@@ -219,11 +225,16 @@ public final class DeadLetterResend {
       return Optional.empty();
     }
     Long end = new OffsetLookup(cluster).findAll(Set.of(source), OffsetSpec.LATEST).get(source);
-    return end == null || dead.sourceOffset() >= end
-        ? Optional.empty()
-        : read(source, dead.sourceOffset(), dead.sourceOffset() + 1).records.stream()
-            .findFirst()
-            .map(it -> copy(source, it, it.headers()));
+    Optional<ConsumerRecord<ByteBuffer, ByteBuffer>> found =
+        end == null || dead.sourceOffset() >= end
+            ? Optional.empty()
+            : read(source, dead.sourceOffset(), dead.sourceOffset() + 1).records.stream()
+                .findFirst();
+    if (found.filter(dead::predates).isPresent()) {
+      newer.add(target.name());
+      return Optional.empty();
+    }
+    return found.map(it -> copy(source, it, it.headers()));
   }
 
   private static ProducerRecord<ByteBuffer, ByteBuffer> copy(
