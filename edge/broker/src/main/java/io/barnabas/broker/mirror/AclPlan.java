@@ -77,6 +77,11 @@ final class AclPlan {
             .distinct()
             .toList();
     source.stream().filter(it -> !it.allows()).forEach(it -> deny(it, wide));
+    for (Acl acl : wanted) {
+      if (acl.allows() && acl.resource().type() == ResourceType.TOPIC && isAny(acl.resource())) {
+        notes.add(note(acl, "it is copied whole, so it also covers topics created here later"));
+      }
+    }
   }
 
   Set<Acl> wanted() {

@@ -55,6 +55,16 @@ class AclSyncTest {
   }
 
   @Test
+  void aGrantOnAllTopicsIsCopiedWithAWarning() {
+    start(CLOSED, CLOSED, "ALLOW User:a READ TOPIC *");
+    both.link("pay", ON);
+    both.settle();
+
+    assertAcls("ALLOW User:a READ TOPIC *");
+    both.assertListed("acl ALLOW User:a from * READ on TOPIC *: it is copied whole");
+  }
+
+  @Test
   void patternsDoNotReachWhatThisClusterHasOfItsOwn() {
     String[] patterns = {
       "ALLOW User:a READ TOPIC *",
