@@ -13,8 +13,6 @@ import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
-import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
-import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.Difference.Severity;
@@ -23,7 +21,6 @@ import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorAnswer.Origin;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -144,7 +141,7 @@ final class GroupComparison {
                     COORDINATORS_AT_ONCE,
                     it ->
                         isOpen.test(it.getKey())
-                            ? compareShareGroup(it.getKey(), it.getValue())
+                            ? compareShareGroup(groups, it.getKey(), it.getValue())
                             : Stages.done()))
         .thenCompose(_ -> conclude(groups, isOpen, deadlineMs));
   }
@@ -285,42 +282,21 @@ final class GroupComparison {
             && ours.offset() <= Math.max(theirs.getMax(), log.start());
   }
 
-  private static String shown(long offset) {
+  static String shown(long offset) {
     return offset < 0 ? "no offset" : "offset " + offset;
   }
 
   /** One that nobody has set up here would begin at the end, and skip what it had not worked. */
-  private CompletionStage<?> compareShareGroup(String group, int broker) {
+  private CompletionStage<?> compareShareGroup(SourceGroups groups, String group, int broker) {
     Note lacking =
         new Note(
             "share group",
             group,
             "the source does not tell its offsets and settings. Mend that" + EXCLUDE);
-    var asked =
-        new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup()
-            .groupId(group)
-            .topics(null);
-    return source
-        .ask(
-            broker,
-            ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
-            new DescribeShareGroupOffsetsRequest().groups(List.of(asked)),
-            DescribeShareGroupOffsetsResponse.class)
+    return groups
+        .shareStarts(group, broker)
         .thenCompose(
-            response -> {
-              Map<TopicPartition, DescribeShareGroupOffsetsResponsePartition> starts =
-                  new LinkedHashMap<>();
-              for (var its : response.groups()) {
-                Responses.check(its.errorCode(), "Reading the offsets of " + group);
-                for (var topic : its.topics()) {
-                  topic
-                      .partitions()
-                      .forEach(
-                          it ->
-                              starts.put(
-                                  new TopicPartition(topic.topicName(), it.partitionIndex()), it));
-                }
-              }
+            starts -> {
               starts.keySet().retainAll(logs.keySet());
               return Stages.each(
                       local.home(),
@@ -403,19 +379,12 @@ final class GroupComparison {
                     .as(Severity.LASTING, name.topic()));
           } else if (verdict.isToBeSet()) {
             shareStarts
-                .computeIfAbsent(
-                    group,
-                    _ ->
-                        new TreeMap<>(
-                            Comparator.comparing(TopicPartition::topic)
-                                .thenComparing(TopicPartition::partition)))
+                .computeIfAbsent(group, _ -> new TreeMap<>(ShareSync.BY_TOPIC))
                 .put(name, verdict.wanted());
-            add(group, OffsetSync.shareGroup(group).as(Severity.REMARK, ""));
+            String reason = "its start offsets here await the next copy";
+            add(group, new Note("share group", group, reason).as(Severity.REMARK, ""));
           } else if (!verdict.fault().isEmpty()) {
-            String reason =
-                "in %s it begins at %s at the source and at %s here, so %s%s"
-                    .formatted(
-                        name, shown(theirs.startOffset()), shown(ours), verdict.fault(), EXCLUDE);
+            String reason = verdict.faultIn(name) + EXCLUDE;
             add(group, new Note("share group", group, reason).as(Severity.LASTING, name.topic()));
           }
         });

@@ -59,6 +59,7 @@ final class OffsetSync {
   private final String link;
   private final Destination local;
   private final NameFilter filter;
+  private final ShareSync shares;
 
   /** The groups with offsets in mirrored topics, and the fingerprint of the last complete copy. */
   private final NavigableMap<String, Long> copied = new TreeMap<>();
@@ -81,6 +82,7 @@ final class OffsetSync {
     this.link = link.name();
     this.local = local;
     this.filter = link.groups();
+    this.shares = new ShareSync(link.name(), local);
   }
 
   Stream<Note> notCopied() {
@@ -203,12 +205,12 @@ final class OffsetSync {
                 return groups.read(all, topics::containsKey, isForCutover, this::copyGroup);
               })
           .thenCompose(_ -> deleted.isEmpty() ? Stages.done() : delete())
+          .thenCompose(_ -> isForCutover ? Stages.done() : shares.copy(groups, topics, skipped))
           .thenRun(
               () -> {
                 pauseMs += groups.requests() * PAUSE_MS_PER_REQUEST;
                 pending.addAll(groups.pending());
                 skipped.putAll(groups.denied());
-                groups.shareGroups().keySet().forEach(it -> skipped.put(it, shareGroup(it)));
               });
     }
 
@@ -403,13 +405,6 @@ final class OffsetSync {
         pending.add(new Note("group", group, reason));
       }
     }
-  }
-
-  static Note shareGroup(String group) {
-    return new Note(
-        "share group",
-        group,
-        "only a cutover copies its start offsets; after a failover, reset them here");
   }
 
   /** The finalizer of SplitMix64. */

@@ -1,5 +1,9 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.broker.mirror.GroupComparison.shown;
+
+import io.barnabas.log.TopicPartition;
+
 /**
  * Where a share group begins in one partition of both clusters. Each number is -1 for none.
  *
@@ -33,7 +37,12 @@ record ShareStart(Comparison.Logs log, long theirs, long lag, long ours) {
     return ours <= limit
         ? ""
         : isKnown()
-            ? "it may skip records. Delete its offsets here, and the cutover sets them"
+            ? "it may skip records. Delete its offsets here, and the link sets them"
             : "it may skip records. Reset it here --to-earliest";
+  }
+
+  String faultIn(TopicPartition name) {
+    return "in %s it begins at %s at the source and at %s here, so %s"
+        .formatted(name, shown(theirs), shown(ours), fault());
   }
 }

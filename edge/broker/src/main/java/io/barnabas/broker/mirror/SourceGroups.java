@@ -4,11 +4,15 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeGroupsRequest;
 import io.barnabas.protocol.message.DescribeGroupsResponse;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.ListGroupsRequest;
@@ -21,6 +25,7 @@ import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.replication.mirror.SourceCluster;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -204,6 +209,36 @@ final class SourceGroups {
                                   fetch(its.getKey(), batch, isStable)
                                       .thenCompose(
                                           all -> Stages.all(all, it -> give(it, topics, use))))));
+            });
+  }
+
+  /** In all partitions that a share group has state for; none if it is unknown. */
+  CompletionStage<Map<TopicPartition, DescribeShareGroupOffsetsResponsePartition>> shareStarts(
+      String group, int coordinator) {
+    requests++;
+    var asked =
+        new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup()
+            .groupId(group)
+            .topics(null);
+    return source
+        .ask(
+            coordinator,
+            ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS,
+            new DescribeShareGroupOffsetsRequest().groups(List.of(asked)),
+            DescribeShareGroupOffsetsResponse.class)
+        .thenApply(
+            response -> {
+              Map<TopicPartition, DescribeShareGroupOffsetsResponsePartition> starts =
+                  new LinkedHashMap<>();
+              for (var its : response.groups()) {
+                Responses.check(its.errorCode(), "Reading the offsets of " + group);
+                for (var topic : its.topics()) {
+                  for (var it : topic.partitions()) {
+                    starts.put(new TopicPartition(topic.topicName(), it.partitionIndex()), it);
+                  }
+                }
+              }
+              return starts;
             });
   }
 

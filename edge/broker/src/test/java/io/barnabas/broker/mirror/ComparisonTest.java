@@ -3,16 +3,9 @@ package io.barnabas.broker.mirror;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.simulated.Topics;
-import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;
-import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
-import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
-import io.barnabas.protocol.message.AlterShareGroupOffsetsResponse;
-import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
-import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.MetadataRequest;
@@ -253,43 +246,34 @@ class ComparisonTest {
   @CsvSource({"a, -1", "b, -1", "a, 5"})
   void aCutoverSetsTheStartOfAShareGroup(String group, long here) {
     start(Map.of());
-    setShareStart(both.source, group, 20);
+    both.setShareStart(both.source, group, "orders", 20);
     if (here >= 0) {
-      setShareStart(both.destination, group, here);
+      both.setShareStart(both.destination, group, "orders", here);
     }
-    assertThat(both.differences()).singleElement().asString().startsWith("REMARK share group");
+    assertThat(both.differences()).allMatch(it -> it.startsWith("REMARK share group"));
 
     cutOver();
 
-    var asked = new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup();
-    DescribeShareGroupOffsetsResponse response =
-        both.coordinator(both.destination, group)
-            .ask(
-                0,
-                new DescribeShareGroupOffsetsRequest()
-                    .groups(List.of(asked.groupId(group).topics(null))));
-    assertThat(response.groups().getFirst().topics().getFirst().partitions())
-        .singleElement()
-        .matches(it -> it.startOffset() == 20);
+    assertThat(both.shareStart(group)).isEqualTo(20);
   }
 
   @ParameterizedTest
   @CsvSource({"20, 21, 20", "-1, 100, 0", "-1, -1, 0"})
   void aShareGroupThatMaySkipRecordsHoldsTheCutover(long atSource, long here, long mended) {
     start(Map.of());
-    setShareStart(both.source, "queue", atSource);
-    setShareStart(both.destination, "queue", here);
+    both.setShareStart(both.source, "queue", "orders", atSource);
+    both.setShareStart(both.destination, "queue", "orders", here);
 
     assertHeld("so it may skip records");
 
-    setShareStart(both.destination, "queue", mended);
+    both.setShareStart(both.destination, "queue", "orders", mended);
     both.awaitPromoted("orders");
   }
 
   @Test
   void aShareGroupsOtherSettingsAndAGroupOfItsNameHoldTheCutover() {
     start(Map.of());
-    setShareStart(both.source, "queue", 20);
+    both.setShareStart(both.source, "queue", "orders", 20);
     both.join("queue", "elsewhere");
     both.configure(ConfigResource.ofGroup("queue"), "share.isolation.level", "read_committed");
 
@@ -310,19 +294,6 @@ class ComparisonTest {
     both.commit(both.destination, "g", "orders", 50);
 
     assertThat(both.differences()).singleElement().asString().startsWith("REMARK group g");
-  }
-
-  private void setShareStart(WireClient side, String group, long offset) {
-    var partition = new AlterShareGroupOffsetsRequestPartition().startOffset(offset);
-    var its =
-        new AlterShareGroupOffsetsRequestTopic().topicName("orders").partitions(List.of(partition));
-    var request = new AlterShareGroupOffsetsRequest().groupId(group).topics(List.of(its));
-    both.cluster.await(
-        () -> {
-          AlterShareGroupOffsetsResponse response = both.coordinator(side, group).ask(0, request);
-          return response.errorCode() == 0
-              && response.responses().getFirst().partitions().getFirst().errorCode() == 0;
-        });
   }
 
   @Test

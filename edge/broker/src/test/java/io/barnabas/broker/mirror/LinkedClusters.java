@@ -22,12 +22,18 @@ import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestPartition;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsRequest.AlterShareGroupOffsetsRequestTopic;
+import io.barnabas.protocol.message.AlterShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import io.barnabas.protocol.message.CreateAclsResponse;
 import io.barnabas.protocol.message.DeleteAclsResponse;
 import io.barnabas.protocol.message.DeleteGroupsRequest;
 import io.barnabas.protocol.message.DeleteGroupsResponse;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse;
 import io.barnabas.protocol.message.FindCoordinatorRequest;
 import io.barnabas.protocol.message.FindCoordinatorResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
@@ -47,6 +53,7 @@ import io.barnabas.protocol.mirror.LinkSettings;
 import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorDescription;
+import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.MirrorWire;
 import java.util.HashMap;
@@ -72,7 +79,7 @@ final class LinkedClusters {
   final WireClient source;
 
   /** To broker 2; broker 1 coordinates the link. */
-  final WireClient destination;
+  WireClient destination;
 
   private final SimulatedProcess sourceProcess;
   private final Map<String, String> settings =
@@ -160,6 +167,24 @@ final class LinkedClusters {
     cluster.kill(1);
     cluster.await(cluster.begin(1, settings));
     first = cluster.connect(1);
+  }
+
+  /** Both at once, so that no leader is left. */
+  void restartBrokers() {
+    cluster.kill(2);
+    restartCoordinator();
+    cluster.await(cluster.begin(2, settings)).follow(it -> image = it);
+    destination = cluster.connect(2);
+  }
+
+  List<MirrorProgress> progress() {
+    return Stream.of(first, destination)
+        .map(
+            it ->
+                MirrorWire.description(
+                    it.ask(4, MirrorWire.describe(LINK, MirrorDescription.Part.PROGRESS))))
+        .flatMap(it -> it.progress().stream())
+        .toList();
   }
 
   ClusterImage image() {
@@ -322,6 +347,35 @@ final class LinkedClusters {
 
   long offset(String group, String topic) {
     return committed(group, topic).committedOffset();
+  }
+
+  void setShareStart(WireClient side, String group, String topic, long offset) {
+    var partition = new AlterShareGroupOffsetsRequestPartition().startOffset(offset);
+    var its =
+        new AlterShareGroupOffsetsRequestTopic().topicName(topic).partitions(List.of(partition));
+    var request = new AlterShareGroupOffsetsRequest().groupId(group).topics(List.of(its));
+    cluster.await(
+        () -> {
+          AlterShareGroupOffsetsResponse response = coordinator(side, group).ask(0, request);
+          return response.errorCode() == 0
+              && response.responses().getFirst().partitions().getFirst().errorCode() == 0;
+        });
+  }
+
+  /** At the destination, in the group's first partition; -1 for none. */
+  long shareStart(String group) {
+    var asked = new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup();
+    DescribeShareGroupOffsetsResponse response =
+        coordinator(destination, group)
+            .ask(
+                0,
+                new DescribeShareGroupOffsetsRequest()
+                    .groups(List.of(asked.groupId(group).topics(null))));
+    assertThat(response.groups().getFirst().errorCode()).isZero();
+    return response.groups().getFirst().topics().stream()
+        .mapToLong(it -> it.partitions().getFirst().startOffset())
+        .findFirst()
+        .orElse(-1);
   }
 
   /** From words such as {@code ALLOW User:a READ TOPIC pay+}, where + ends a prefix. */

@@ -15,6 +15,8 @@ class OffsetSyncTest {
   /** Their coordinators are on different brokers. */
   private static final List<String> GROUPS = List.of("a", "b");
 
+  private static final List<String> QUEUES = List.of("c", "d");
+
   private LinkedClusters both;
 
   private void start(Map<String, String> destination) {
@@ -100,5 +102,47 @@ class OffsetSyncTest {
     both.settle();
     assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
         .isEqualTo(ErrorCode.CLUSTER_AUTHORIZATION_FAILED);
+  }
+
+  private void startSharesAtSource(long offset) {
+    QUEUES.forEach(it -> both.setShareStart(both.source, it, "t", offset));
+    both.settle();
+  }
+
+  private List<Long> shareStarts() {
+    return QUEUES.stream().map(both::shareStart).toList();
+  }
+
+  @Test
+  void shareGroupsFollowWithinTheLogAndSurviveAFailover() {
+    start(Map.of());
+    startSharesAtSource(12);
+    assertThat(shareStarts()).containsOnly(10L);
+    both.restartCoordinator();
+    both.settle();
+    startSharesAtSource(4);
+    assertThat(shareStarts()).containsOnly(4L);
+    assertThat(both.report().notCopied()).isEmpty();
+    assertThat(both.differences()).isEmpty();
+
+    both.killSource();
+    both.change(MirrorCommand.Action.FAILOVER);
+    both.awaitPromoted("t");
+    assertThat(shareStarts()).containsOnly(4L);
+  }
+
+  @Test
+  void aShareGroupThatIsFurtherHereIsListedAndADeletedOneLosesItsCopy() {
+    start(Map.of());
+    startSharesAtSource(4);
+    both.setShareStart(both.destination, "c", "t", 9);
+    both.deleteGroup(both.source, "d");
+    both.settle();
+
+    assertThat(shareStarts()).containsExactly(9L, -1L);
+    assertThat(both.report().notCopied())
+        .singleElement()
+        .asString()
+        .startsWith("share group c: in t-0 it begins at offset 4 at the source and at offset 9");
   }
 }

@@ -1,0 +1,188 @@
+package io.barnabas.broker.mirror;
+
+import static io.barnabas.environment.task.Stages.recovery;
+
+import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Copies the start offsets of a link's share groups, so that a failover finds them. It moves back
+ * or deletes only those that it knows for copies, and lists any other that is ahead. Home shard.
+ */
+final class ShareSync {
+  static final Comparator<TopicPartition> BY_TOPIC =
+      Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition);
+
+  private static final int AT_ONCE = 4;
+
+  private final String link;
+  private final Destination local;
+
+  /** The groups with copies here. They are asked for even if the source no longer lists them. */
+  private final Map<String, Copies> known = new TreeMap<>();
+
+  /**
+   * @param coordinator at the source
+   */
+  private record Copies(int coordinator, Map<TopicPartition, Long> starts) {}
+
+  ShareSync(String link, Destination local) {
+    this.link = link;
+    this.local = local;
+  }
+
+  /**
+   * @param groups has listed them
+   * @param skipped takes, by group, why it was not copied
+   */
+  CompletionStage<Void> copy(
+      SourceGroups groups, Map<String, MirrorTopic> topics, Map<String, Note> skipped) {
+    known
+        .values()
+        .forEach(it -> it.starts.keySet().removeIf(at -> !topics.containsKey(at.topic())));
+    known.values().removeIf(it -> it.starts.isEmpty());
+    groups
+        .shareGroups()
+        .forEach(
+            (group, broker) ->
+                known.merge(
+                    group,
+                    new Copies(broker, new HashMap<>()),
+                    (old, _) -> new Copies(broker, old.starts)));
+    return known.isEmpty()
+        ? Stages.done()
+        : local
+            .progress(link, topics.values())
+            .thenCompose(
+                logs ->
+                    Stages.each(
+                        local.home(),
+                        new TreeMap<>(known).entrySet(),
+                        AT_ONCE,
+                        it ->
+                            new Turn(it.getKey(), it.getValue(), topics, logs, skipped)
+                                .run(groups)));
+  }
+
+  /** Copies one group once. */
+  private final class Turn {
+    private final String group;
+    private final Copies copies;
+    private final Map<String, MirrorTopic> topics;
+    private final Map<TopicPartition, MirrorProgress> logs;
+    private final Map<String, Note> skipped;
+    private final Map<TopicPartition, Long> changes = new TreeMap<>(BY_TOPIC);
+
+    Turn(
+        String group,
+        Copies copies,
+        Map<String, MirrorTopic> topics,
+        Map<TopicPartition, MirrorProgress> logs,
+        Map<String, Note> skipped) {
+      this.group = group;
+      this.copies = copies;
+      this.topics = topics;
+      this.logs = logs;
+      this.skipped = skipped;
+    }
+
+    CompletionStage<Void> run(SourceGroups groups) {
+      return groups
+          .shareStarts(group, copies.coordinator)
+          .thenCompose(
+              theirs -> {
+                Set<TopicPartition> names = new TreeSet<>(BY_TOPIC);
+                names.addAll(theirs.keySet());
+                names.addAll(copies.starts.keySet());
+                return Stages.each(local.home(), names, AT_ONCE, it -> compare(it, theirs.get(it)));
+              })
+          .thenCompose(_ -> set())
+          .exceptionally(
+              recovery(
+                  failure -> {
+                    skip("its start offsets are not copied: " + Responses.messageOf(failure));
+                    if (!groups.shareGroups().containsKey(group)) {
+                      known.remove(group);
+                    }
+                    return null;
+                  }));
+    }
+
+    private CompletionStage<Void> compare(
+        TopicPartition name, @Nullable DescribeShareGroupOffsetsResponsePartition theirs) {
+      MirrorTopic topic = topics.get(name.topic());
+      MirrorProgress log = logs.get(name);
+      // In any other phase the source's offsets may mean other records.
+      if (topic == null || log == null || log.phase() != MirrorProgress.Phase.COPYING) {
+        return Stages.done();
+      }
+      long start = log.logStartOffset();
+      long end = log.highWatermark();
+      var copied = new Comparison.Logs(new LogRange(start, start, end), start, end, -1);
+      return local
+          .shareStates()
+          .summarize(new SharePartitionKey(group, topic.topic().id(), name.partition()))
+          .thenAccept(
+              here -> {
+                long ours = here.startOffset();
+                copies.starts.computeIfPresent(name, (_, copy) -> copy == ours ? copy : null);
+                if (theirs != null) {
+                  decide(name, new ShareStart(copied, theirs.startOffset(), theirs.lag(), ours));
+                } else if (copies.starts.containsKey(name)) {
+                  changes.put(name, -1L);
+                }
+              });
+    }
+
+    private void decide(TopicPartition name, ShareStart found) {
+      // Without the lag: a start beyond the stored one would look wrong once more records come.
+      var stored = new ShareStart(found.log(), found.theirs(), -1, found.ours());
+      if (found.ours() == stored.wanted()) {
+        copies.starts.put(name, found.ours());
+      } else if (stored.isToBeSet() || (found.theirs() >= 0 && copies.starts.containsKey(name))) {
+        changes.put(name, stored.wanted());
+      } else if (!found.fault().isEmpty()) {
+        skip(found.faultIn(name));
+      }
+    }
+
+    /** A topic may have been failed over while the source took its time. */
+    private CompletionStage<Void> set() {
+      changes.keySet().removeIf(it -> !isUnchanged(Objects.requireNonNull(topics.get(it.topic()))));
+      return changes.isEmpty()
+          ? Stages.done()
+          : local
+              .createOffsetsTopic()
+              .thenCompose(_ -> local.setShareStarts(group, changes))
+              .thenRun(
+                  () -> {
+                    copies.starts.putAll(changes);
+                    copies.starts.values().removeIf(it -> it < 0);
+                  });
+    }
+
+    private boolean isUnchanged(MirrorTopic topic) {
+      return MirrorTopic.of(local.image(), topic.name())
+          .map(MirrorTopic::seen)
+          .equals(Optional.of(topic.seen()));
+    }
+
+    private void skip(String reason) {
+      skipped.putIfAbsent(group, new Note("share group", group, reason));
+    }
+  }
+}
