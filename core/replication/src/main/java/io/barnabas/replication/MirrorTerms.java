@@ -1,6 +1,7 @@
 package io.barnabas.replication;
 
 import io.barnabas.environment.Internal;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 
@@ -13,6 +14,7 @@ import io.barnabas.protocol.primitive.Uuid;
  * @param reset the marker by which the promotion has replicas forget the source's producers
  * @param cutOffset from here on, records of leader epochs below {@code cutEpoch} are void
  * @param cutEpoch -1 if there is no cut
+ * @param gaps as far as leaders' reports were stored
  */
 @Internal
 public record MirrorTerms(
@@ -23,7 +25,8 @@ public record MirrorTerms(
     boolean hasBegun,
     Reset reset,
     long cutOffset,
-    int cutEpoch) {
+    int cutEpoch,
+    Gaps gaps) {
   public enum Reset {
     NONE,
     PRODUCERS,

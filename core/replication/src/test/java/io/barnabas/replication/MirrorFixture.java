@@ -52,7 +52,8 @@ abstract class MirrorFixture {
                 hasBegun,
                 MirrorTerms.Reset.PRODUCERS,
                 -1,
-                -1));
+                -1,
+                MirrorProgress.Gaps.NONE));
     var terms =
         new ReplicaTerms(
             new Assignment(leader, epoch, epoch, List.of(1, 2), isr),

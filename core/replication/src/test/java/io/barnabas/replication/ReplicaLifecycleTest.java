@@ -10,6 +10,7 @@ import io.barnabas.log.AppendOrigin;
 import io.barnabas.log.DataLoss;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.repair.ReplicaFault;
@@ -131,7 +132,8 @@ class ReplicaLifecycleTest implements ReplicaLifecycle.Host {
                 true,
                 MirrorTerms.Reset.PRODUCERS,
                 1,
-                1);
+                1,
+                MirrorProgress.Gaps.NONE);
     life.apply(ScriptedCluster.terms(Assignment.alone(1, 1), 1));
     assertThat(life.replica().map(Replica::leader)).isEmpty();
     cluster.passMs(2_000);

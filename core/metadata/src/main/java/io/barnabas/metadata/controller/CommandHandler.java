@@ -148,6 +148,7 @@ record CommandHandler(
       case MirrorCommand.NoteAcls c -> link.get().noteAcls(c);
       case MirrorCommand.Change c -> topics.change(c);
       case MirrorCommand.Begin c -> topics.begin(c.topics());
+      case MirrorCommand.NoteGaps c -> topics.noteGaps(c);
       case MirrorCommand.Stop c -> topics.stop(c.topics());
       case MirrorCommand.Seal c -> topics.seal(c.topics());
       case MirrorCommand.Promote c -> topics.promote(c.topics());

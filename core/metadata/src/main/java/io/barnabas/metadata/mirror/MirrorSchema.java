@@ -15,6 +15,7 @@ import io.barnabas.metadata.image.StateKey;
 import io.barnabas.protocol.mirror.MirrorPartition;
 import io.barnabas.protocol.mirror.MirrorPartition.Cut;
 import io.barnabas.protocol.mirror.MirrorPartition.End;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
@@ -55,6 +56,8 @@ final class MirrorSchema {
               WORD));
   static final StateKey<List<MirrorPartition>> PARTITIONS =
       new StateKey<>(STORED + "partitions.", list(PARTITION, ";", ";").orElse(List.of()));
+  static final StateKey<Gaps> GAPS =
+      new StateKey<>(STORED + "gaps.", record(Gaps.class, LONG, LONG, LONG).orElse(Gaps.NONE));
   static final StateKey<Long> PROMOTED_MS =
       new StateKey<>(STORED + "promoted.ms", LONG.orElse(-1L));
 

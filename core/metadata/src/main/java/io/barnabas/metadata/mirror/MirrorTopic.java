@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorTopicDescription;
 import io.barnabas.protocol.primitive.Uuid;
@@ -105,6 +106,15 @@ public record MirrorTopic(
 
   public List<MirrorPartition> partitions() {
     return IntStream.range(0, topic.partitions().size()).mapToObj(this::partition).toList();
+  }
+
+  public Gaps gaps(int partition) {
+    return MirrorSchema.GAPS.at(partition).read(stored);
+  }
+
+  /** Of the partitions that have any, by their numbers. */
+  public Map<String, Gaps> gaps() {
+    return MirrorSchema.GAPS.readAll(stored);
   }
 
   public MirrorTopicDescription describe() {

@@ -20,6 +20,7 @@ import io.barnabas.protocol.metadata.PartitionChangeRecord;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Seen;
 import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
@@ -40,6 +41,9 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
   private static final Set<MirrorState> FOLLOWING = Set.of(MIRRORING, PAUSED, DRAINING);
   private static final Set<String> INTERNAL =
       Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
+
+  /** Of a topic's partitions. All its entries are in one znode. */
+  private static final int MAX_WITH_GAPS = 1_000;
 
   /** The entries that make a new topic a mirror. */
   public Map<String, String> create(String name, Uuid sourceTopicId) {
@@ -150,6 +154,24 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
     return write(topic, topic.state(), topic.isFailover(), all);
   }
 
+  public List<Message> noteGaps(MirrorCommand.NoteGaps command) {
+    MirrorTopic topic = find(command.topic(), 0).orElseThrow(() -> changed(command.topic()));
+    Map<String, String> noted = new TreeMap<>();
+    int count = topic.gaps().size();
+    for (var reported : command.gaps().entrySet()) {
+      int number = reported.getKey();
+      check(
+          number >= 0 && number < topic.topic().partitions().size(),
+          topic.name() + " has no partition " + number + ".");
+      Gaps old = topic.gaps(number);
+      Gaps next = old.orLater(reported.getValue());
+      if (!next.equals(old) && (!old.equals(Gaps.NONE) || count++ < MAX_WITH_GAPS)) {
+        MirrorSchema.GAPS.at(number).write(noted, next);
+      }
+    }
+    return ConfigResource.ofTopic(topic.name()).changes(Map.of(), noted);
+  }
+
   public List<Message> stop(List<Seen> topics) {
     return each(topics, it -> it, it -> advance(it, DRAINING, STOPPING, MirrorTopic::partitions));
   }
@@ -238,8 +260,10 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
                         MirrorPartition.End.NONE,
                         new MirrorPartition.Cut(
                             offset, topic.partitions().get(number).leaderEpoch() + 1))));
-    List<Message> records =
-        replace(topic.name(), mirroring(topic.name(), cut.sourceTopicId(), revision, all));
+    Map<String, String> stored = mirroring(topic.name(), cut.sourceTopicId(), revision, all);
+    old.ifPresent(it -> keepGaps(it, stored));
+    cut.offsets().keySet().forEach(it -> MirrorSchema.GAPS.at(it).write(stored, Gaps.NONE));
+    List<Message> records = replace(topic.name(), stored);
     records.addAll(epochsUpTo(topic, all));
     return records;
   }
@@ -300,7 +324,12 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
     if (state == PROMOTED) {
       MirrorSchema.PROMOTED_MS.write(stored, nowMs);
     }
+    keepGaps(old, stored);
     return replace(old.name(), stored);
+  }
+
+  private static void keepGaps(MirrorTopic old, Map<String, String> stored) {
+    old.gaps().forEach((number, gaps) -> MirrorSchema.GAPS.at(number).write(stored, gaps));
   }
 
   /** The topic's other state stays, also what a later release has added. */

@@ -16,12 +16,14 @@ import io.barnabas.protocol.mirror.MirrorCommand.Cut;
 import io.barnabas.protocol.mirror.MirrorCommand.Delete;
 import io.barnabas.protocol.mirror.MirrorCommand.Ends;
 import io.barnabas.protocol.mirror.MirrorCommand.Grow;
+import io.barnabas.protocol.mirror.MirrorCommand.NoteGaps;
 import io.barnabas.protocol.mirror.MirrorCommand.Promote;
 import io.barnabas.protocol.mirror.MirrorCommand.Seal;
 import io.barnabas.protocol.mirror.MirrorCommand.Seen;
 import io.barnabas.protocol.mirror.MirrorCommand.Stop;
 import io.barnabas.protocol.mirror.MirrorCommand.TopicCut;
 import io.barnabas.protocol.mirror.MirrorPartition;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.Collections;
@@ -148,6 +150,18 @@ class MirrorTopicCommandsTest extends MirrorFixture {
                 "old MIRRORING 2 AAAAAAAAAAUAAAAAAAAABg "
                     + orders().sinceMs()
                     + " false their+id"));
+  }
+
+  @Test
+  void theLatestGapsStayUntilTheirPartitionIsCut() {
+    Gaps first = Gaps.NONE.and(2, 4);
+    Gaps second = first.and(7, 8);
+    run(new NoteGaps(orders().seen(), Map.of(0, second, 1, first)));
+    run(new NoteGaps(orders().seen(), Map.of(0, first)));
+    refused(new NoteGaps(orders().seen(), Map.of(2, first)), "no partition 2");
+    run(cut(0, Map.of(1, 0L)));
+    run(all(Action.FAILOVER));
+    assertThat(orders().gaps()).isEqualTo(Map.of("0", second));
   }
 
   @Test

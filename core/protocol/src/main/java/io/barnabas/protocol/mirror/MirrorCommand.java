@@ -65,6 +65,9 @@ public sealed interface MirrorCommand {
   /** Marks partitions as begun. It skips topics that have changed. */
   record Begin(List<Begun> topics) implements MirrorCommand {}
 
+  /** Keeps what leaders have skipped, by partition. A controller of 0.3.0 refuses it. */
+  record NoteGaps(Seen topic, Map<Integer, MirrorProgress.Gaps> gaps) implements MirrorCommand {}
+
   /** From DRAINING to STOPPING. */
   record Stop(List<Seen> topics) implements MirrorCommand {}
 

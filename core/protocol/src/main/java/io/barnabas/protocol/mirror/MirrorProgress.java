@@ -27,7 +27,7 @@ public record MirrorProgress(
     Gaps gaps) {
 
   /**
-   * What the source had deleted before this leader could copy it.
+   * What the source had deleted before it could be copied.
    *
    * @param lastToOffset exclusive
    */
@@ -36,6 +36,16 @@ public record MirrorProgress(
 
     public Gaps and(long fromOffset, long toOffset) {
       return new Gaps(offsets + toOffset - fromOffset, fromOffset, toOffset);
+    }
+
+    /** For the operator. */
+    public String text() {
+      return "the source deleted %d offsets before they were copied, last %d to %d"
+          .formatted(offsets, lastFromOffset, lastToOffset - 1);
+    }
+
+    public Gaps orLater(Gaps other) {
+      return other.lastToOffset > lastToOffset ? other : this;
     }
   }
 

@@ -362,7 +362,7 @@ final class PartitionMirror {
   /** Where a copy begins, nothing was skipped. */
   private void noteGap(long fromOffset, long toOffset) {
     if (toOffset > fromOffset && (fromOffset > 0 || terms.hasBegun())) {
-      gaps = gaps.and(fromOffset, toOffset);
+      gaps = gaps.orLater(terms.gaps()).and(fromOffset, toOffset);
       LOG.warn(
           "Mirror partition {} of link {} skips the offsets {} to {}: the source has deleted them",
           name(),
@@ -472,7 +472,7 @@ final class PartitionMirror {
         copiedBytes,
         log().producers().openTransactionCount(),
         why,
-        gaps);
+        gaps.orLater(terms.gaps()));
   }
 
   private Phase phase() {

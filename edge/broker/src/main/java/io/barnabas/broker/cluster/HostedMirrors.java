@@ -117,7 +117,8 @@ public final class HostedMirrors {
         partition.hasBegun(),
         reset,
         partition.cut().offset(),
-        partition.cut().leaderEpoch());
+        partition.cut().leaderEpoch(),
+        topic.gaps(log.topicPartition().partition()));
   }
 
   /**

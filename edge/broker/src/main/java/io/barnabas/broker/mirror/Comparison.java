@@ -103,6 +103,7 @@ final class Comparison {
 
   private CompletionStage<MirrorAnswer.Compared> compare(long patienceMs) {
     List<MirrorTopic> topics = chosen(MirrorState.values());
+    topics.forEach(this::noteGaps);
     long waitMs = topics.stream().anyMatch(Comparison::isFollowing) ? patienceMs : 0;
     return compareEnds(topics, local.nowMs() + waitMs)
         .thenCompose(_ -> compareLastBatches())
@@ -117,6 +118,18 @@ final class Comparison {
                         .map(it -> span(it.getKey(), it.getValue().start(), it.getValue().end()))
                         .filter(it -> it.fromOffset() < it.toOffset())
                         .toList()));
+  }
+
+  /** Neither cluster has those records, so nothing is left to mend. */
+  private void noteGaps(MirrorTopic topic) {
+    topic
+        .gaps()
+        .forEach(
+            (number, gaps) ->
+                note(
+                    Severity.REMARK,
+                    new TopicPartition(topic.name(), Integer.parseInt(number)),
+                    gaps.text()));
   }
 
   /** What the source has taken since the promotion. It costs one request while there is none. */

@@ -128,7 +128,9 @@ final class LinkCoordinator {
   }
 
   private CompletionStage<Long> sync() {
-    return look()
+    return new Promotion(link.name(), local)
+        .keepGaps()
+        .thenCompose(_ -> look())
         .thenCompose(
             source ->
                 link.sourceClusterId().isEmpty()

@@ -6,11 +6,13 @@ import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorPartition.End;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorProgress.Gaps;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
 import io.barnabas.protocol.mirror.MirrorState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -31,7 +33,40 @@ record Promotion(String link, Destination local) {
 
   /** Completes with what promotions wait for. */
   CompletionStage<List<Note>> advance(List<MirrorTopic> topics) {
-    return local.progress(link, topics).thenCompose(progress -> advance(topics, progress));
+    return local
+        .progress(link, topics)
+        .thenCompose(progress -> keepGaps(progress).thenCompose(_ -> advance(topics, progress)));
+  }
+
+  /** Stores what leaders have skipped, which the next leader could not tell. Never fails. */
+  CompletionStage<?> keepGaps() {
+    return Stages.settled(local.progress(link, local.following(link)).thenCompose(this::keepGaps));
+  }
+
+  /** A refusal, as by a controller of 0.3.0, must not hold a promotion back. */
+  private CompletionStage<?> keepGaps(Map<TopicPartition, MirrorProgress> progress) {
+    Map<String, Map<Integer, Gaps>> skipped = new TreeMap<>();
+    for (MirrorProgress it : progress.values()) {
+      if (it.gaps().offsets() > 0) {
+        skipped.computeIfAbsent(it.topic(), _ -> new TreeMap<>()).put(it.partition(), it.gaps());
+      }
+    }
+    return Stages.settled(
+        Stages.each(
+            local.home(),
+            skipped.entrySet(),
+            1,
+            its ->
+                MirrorTopic.of(local.image(), its.getKey())
+                    .map(topic -> keepGaps(topic, its.getValue()))
+                    .orElse(Stages.done())));
+  }
+
+  private CompletionStage<Void> keepGaps(MirrorTopic topic, Map<Integer, Gaps> gaps) {
+    gaps.entrySet().removeIf(it -> it.getValue().equals(topic.gaps(it.getKey())));
+    return gaps.isEmpty()
+        ? Stages.done()
+        : local.submit(link, new MirrorCommand.NoteGaps(topic.seen(), gaps));
   }
 
   private CompletionStage<List<Note>> advance(

@@ -193,6 +193,8 @@ final class FailedOverTopic {
                   StandardCharsets.UTF_8.encode(prefix + i))
               .build();
       assertThat(Topics.error(topics.produce("t", 0, batch))).isEqualTo(ErrorCode.NONE);
+      // A follower puts the batches of one fetch into one segment.
+      cluster.world().runFor(20_000_000);
     }
   }
 

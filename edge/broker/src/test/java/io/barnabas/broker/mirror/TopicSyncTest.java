@@ -13,11 +13,13 @@ import io.barnabas.protocol.message.AlterUserScramCredentialsRequest;
 import io.barnabas.protocol.message.AlterUserScramCredentialsRequest.ScramCredentialUpsertion;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
 import io.barnabas.protocol.message.CreatePartitionsRequest.CreatePartitionsTopic;
+import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.protocol.mirror.MirrorCommand;
+import io.barnabas.protocol.mirror.MirrorProgress;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.List;
@@ -210,5 +212,34 @@ class TopicSyncTest {
             "t: min.insync.replicas=2",
             "t: segment.bytes=100",
             "t: vendor.tier=on");
+  }
+
+  @Test
+  void recordsThatTheSourceDeletedUncopiedAreNamedAfterElectionsAndThePromotion() {
+    var both = new LinkedClusters();
+    both.create("t", 2);
+    both.link("t");
+    both.change(MirrorCommand.Action.PAUSE);
+    both.settle();
+    both.produce("t", 3);
+    var before =
+        new DeleteRecordsRequest.DeleteRecordsTopic()
+            .name("t")
+            .partitions(List.of(new DeleteRecordsRequest.DeleteRecordsPartition().offset(4)));
+    both.source.ask(2, new DeleteRecordsRequest().timeoutMs(30_000).topics(List.of(before)));
+    both.change(MirrorCommand.Action.RESUME);
+    both.settle();
+    both.restartBrokers();
+    both.settle();
+
+    String gap =
+        "REMARK partition t-0: the source deleted 2 offsets before they were copied, last 2 to 3";
+    assertThat(both.differences()).containsExactly(gap);
+    assertThat(both.progress())
+        .extracting(MirrorProgress::gaps)
+        .containsExactly(new MirrorProgress.Gaps(2, 2, 4));
+    both.change(MirrorCommand.Action.CUTOVER);
+    both.awaitPromoted("t");
+    assertThat(both.differences()).containsExactly(gap);
   }
 }

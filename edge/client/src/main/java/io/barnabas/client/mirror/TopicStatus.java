@@ -90,15 +90,7 @@ public record TopicStatus(MirrorTopicDescription stored, List<MirrorProgress> pr
   public Stream<String> gaps() {
     return progress.stream()
         .filter(it -> it.gaps().offsets() > 0)
-        .map(
-            it ->
-                "partition %s-%d: the source deleted %d offsets before they were copied, last %d to %d"
-                    .formatted(
-                        name(),
-                        it.partition(),
-                        it.gaps().offsets(),
-                        it.gaps().lastFromOffset(),
-                        it.gaps().lastToOffset() - 1));
+        .map(it -> "partition %s-%d: %s".formatted(name(), it.partition(), it.gaps().text()));
   }
 
   /** One line for all partitions that have the same. */
