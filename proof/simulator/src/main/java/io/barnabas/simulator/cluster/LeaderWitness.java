@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Asks all replicas of a partition where it ends in the latest epoch. Only one may answer in an
+ * Asks all replicas of a partition where it ends in the last two epochs. Only one may answer in an
  * epoch, and never with less than was acknowledged before the question.
  */
 final class LeaderWitness {
@@ -40,7 +40,9 @@ final class LeaderWitness {
   void start(long pauseNs) {
     if (clients.isRunning()) {
       for (int broker : partition.image().replicas()) {
-        ask(broker, partition.image().leaderEpoch());
+        int epoch = partition.image().leaderEpoch();
+        ask(broker, epoch);
+        ask(broker, epoch - 1); // which its leader's successor must refuse
         ask(broker, ANY_EPOCH); // which a deposed leader admits
       }
       clients.later(pauseNs, () -> start(pauseNs));
