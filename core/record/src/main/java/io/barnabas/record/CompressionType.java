@@ -4,6 +4,7 @@ import io.barnabas.record.InvalidBatchException.Reason;
 import io.barnabas.record.codec.Codec;
 import io.barnabas.record.codec.GzipCodec;
 import io.barnabas.record.codec.Lz4Codec;
+import io.barnabas.record.codec.OffHeapZstdCodec;
 import io.barnabas.record.codec.SnappyCodec;
 import io.barnabas.record.codec.ZstdCodec;
 import java.io.IOException;
@@ -138,7 +139,7 @@ public enum CompressionType {
       case GZIP -> new GzipCodec();
       case SNAPPY -> new SnappyCodec();
       case LZ4 -> new Lz4Codec();
-      case ZSTD -> new ZstdCodec();
+      case ZSTD -> OffHeapZstdCodec.IS_NEEDED ? new OffHeapZstdCodec() : new ZstdCodec();
     };
   }
 }

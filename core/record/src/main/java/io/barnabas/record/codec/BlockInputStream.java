@@ -36,6 +36,9 @@ class BlockInputStream extends InputStream {
     return null;
   }
 
+  /** Frees what a subclass holds, at the first close. */
+  void release() {}
+
   /** A heap buffer of at least this size for the next block. It may hold an earlier batch. */
   final ByteBuffer room(int bytes) {
     if (bytes > CodecPool.BUFFER_BYTES) {
@@ -55,7 +58,10 @@ class BlockInputStream extends InputStream {
 
   @Override
   public final void close() {
-    closed = true;
+    if (!closed) {
+      closed = true;
+      release();
+    }
     if (pooled != null) {
       CodecPool.BUFFERS.release(pooled);
       pooled = null;
