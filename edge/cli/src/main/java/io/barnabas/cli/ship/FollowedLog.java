@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -18,6 +19,7 @@ final class FollowedLog implements Closeable {
   private final Set<Path> allLogs;
   private final Options options;
   private final Siblings siblings;
+  private final Consumer<String> warnings;
   private Place place;
   private @Nullable LineFile open;
   private @Nullable Trail exhausted;
@@ -35,13 +37,20 @@ final class FollowedLog implements Closeable {
 
   /**
    * @param saved empty to begin with the file that has the name now
+   * @param warnings hears of lines that may be left out
    */
-  FollowedLog(Path path, Set<Path> allLogs, Optional<Place> saved, Options options)
+  FollowedLog(
+      Path path,
+      Set<Path> allLogs,
+      Optional<Place> saved,
+      Options options,
+      Consumer<String> warnings)
       throws IOException {
     this.path = path;
     this.allLogs = allLogs;
     this.options = options;
-    this.siblings = new Siblings(path);
+    this.siblings = new Siblings(path, warnings);
+    this.warnings = warnings;
     this.place =
         saved.isPresent()
             ? saved.get()
@@ -84,8 +93,15 @@ final class FollowedLog implements Closeable {
       if (trail.equals(exhausted)) {
         return Lines.noneAt(place);
       }
-      Lines lines = follow(trail.from(place));
+      List<Trail.Lead> leads = trail.from(place);
+      boolean isCut = isLostBy(leads);
+      Lines lines = follow(leads);
       if (trail.hasSameFilesAs(look())) {
+        if (isCut) {
+          warnings.accept(
+              "%s was truncated or replaced, and no rotated file has the shipped position, byte %d. Lines after it, if there were any, are missing"
+                  .formatted(path, place.offset()));
+        }
         exhausted = lines.isEmpty() ? trail : null;
         return lines;
       }
@@ -94,6 +110,14 @@ final class FollowedLog implements Closeable {
     }
     close();
     return Lines.noneAt(place);
+  }
+
+  /** Whether the log goes on without its place. A deleted file that is open was read to its end. */
+  private boolean isLostBy(List<Trail.Lead> leads) throws IOException {
+    return place.offset() > 0
+        && !leads.isEmpty()
+        && leads.getFirst().from().offset() == 0
+        && (open == null || !open.holds(place));
   }
 
   private Lines follow(List<Trail.Lead> leads) throws IOException {

@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /**
  * Ships one log, a step at a time. After a failure it goes back to the place that the cluster has.
@@ -35,7 +36,13 @@ final class Shipper implements Closeable {
     try {
       if (shipment == null || log == null) {
         shipment = shipments.get();
-        log = new FollowedLog(path, allLogs, shipment.takeOver(), options);
+        log =
+            new FollowedLog(
+                path,
+                allLogs,
+                shipment.takeOver(),
+                options,
+                LoggerFactory.getLogger(Shipper.class)::warn);
       }
       Lines lines = log.next();
       shipment.send(lines);

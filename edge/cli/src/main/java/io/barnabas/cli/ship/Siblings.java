@@ -8,28 +8,34 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import org.slf4j.LoggerFactory;
+import java.util.function.Consumer;
 
 /** Tells a log's rotated files from other logs with names like {@code worker-2.log}. */
 final class Siblings {
+  /** Fewer digits than a port has, and more than a process id. */
+  private static final int SHORT_DIGITS = 3;
+
+  private static final int LONG_DIGITS = 8;
+
   private final Path log;
+  private final Consumer<String> warnings;
   private final Set<Path> reported = new HashSet<>();
 
   private List<Path> unreadable = List.of();
 
-  Siblings(Path log) {
+  Siblings(Path log, Consumer<String> warnings) {
     this.log = log;
+    this.warnings = warnings;
   }
 
   /**
    * The files that belong to the log. One with an ambiguous name does if it holds the place. Else
-   * it must be younger than the place, and the log must rotate by such names, or the number be too
-   * long for counting instances. A numbered archive does unless the log has just rotated to another
-   * kind of name.
+   * it must be younger than the place, and have a number that rotation gives. A numbered archive
+   * does unless the log has just rotated to another kind of name.
    */
   List<Generation> own(List<Generation> candidates, Place place) throws IOException {
     Optional<Generation> holder = holder(candidates, place);
-    boolean rotatesByNumber = holder.flatMap(file -> file.ambiguousNumber(log)).isPresent();
+    Optional<String> lastNumber = holder.flatMap(file -> file.ambiguousNumber(log));
     boolean rotatesOtherwise =
         candidates.stream().anyMatch(file -> isClearlyRotatedSince(file, place));
     List<Generation> own = new ArrayList<>();
@@ -38,30 +44,32 @@ final class Siblings {
       Optional<String> number = rotatesOtherwise ? file.number(log) : file.ambiguousNumber(log);
       if (number.isEmpty()
           || holder.equals(Optional.of(file))
-          || (isYounger(file, place)
-              && number.get().matches(rotatesByNumber ? "\\d+" : "\\d{4,}"))) {
+          || (isYounger(file, place) && isOfRotation(number.get(), lastNumber))) {
         own.add(file);
       } else if (file.modifiedMs() > place.modifiedMs() && reported.add(file.path())) {
-        LoggerFactory.getLogger(Siblings.class)
-            .warn(
-                "Not shipping {}: it looks like another log. If it is a rotated {}, use --numbered-rotation",
-                file.path(),
-                log.getFileName());
+        warnings.accept(
+            "Not shipping %s: it looks like another log. If it is a rotated %s, use --numbered-rotation"
+                .formatted(file.path(), log.getFileName()));
       }
     }
     return own;
   }
 
-  /** Warns of files that may have unshipped lines and can't be read; returns the new ones. */
-  List<Path> reportUnreadable(Place place) throws IOException {
+  /** One too long for a port or a process id, or one like that of the log's last rotation. */
+  private static boolean isOfRotation(String number, Optional<String> last) {
+    int maxDigits = last.map(it -> Math.max(SHORT_DIGITS, it.length() + 1)).orElse(0);
+    return number.matches("\\d+")
+        && (number.length() <= maxDigits || number.length() >= LONG_DIGITS);
+  }
+
+  /** Warns, once each, of files that may have unshipped lines and can't be read. */
+  void reportUnreadable(Place place) throws IOException {
     List<Path> known = unreadable;
     unreadable = Generation.unreadableSince(log, place.modifiedMs());
-    List<Path> news = unreadable.stream().filter(file -> !known.contains(file)).toList();
-    for (Path file : news) {
-      LoggerFactory.getLogger(Siblings.class)
-          .warn("Not shipping {}, so lines may be missing: only .gz and .zip can be read", file);
-    }
-    return news;
+    unreadable.stream()
+        .filter(file -> !known.contains(file))
+        .map("Not shipping %s, so lines may be missing: only .gz and .zip can be read"::formatted)
+        .forEach(warnings);
   }
 
   /** A place at a file's start has the time of an earlier file, which says nothing. */

@@ -28,6 +28,7 @@ class FollowedLogTest {
   @TempDir Path folder;
   private final List<String> written = new ArrayList<>();
   private final List<String> shipped = new ArrayList<>();
+  private final List<String> warnings = new ArrayList<>();
   private Path file;
   private FollowedLog log;
   private Optional<Place> saved = Optional.empty();
@@ -52,7 +53,9 @@ class FollowedLogTest {
       log.close();
     }
     FollowedLog.Options options = new FollowedLog.Options(1, false, false);
-    log = new FollowedLog(file, Set.of(file, folder.resolve("app-2.log")), saved, options);
+    log =
+        new FollowedLog(
+            file, Set.of(file, folder.resolve("app-2.log")), saved, options, warnings::add);
   }
 
   private boolean step() throws IOException {
@@ -95,7 +98,7 @@ class FollowedLogTest {
   }
 
   private void copy() throws IOException {
-    append(folder.resolve("app-" + nowMs + ".log"), Files.readString(file));
+    append(folder.resolve("app-2026122" + nowMs + ".log"), Files.readString(file));
   }
 
   private static void pack(Path plain) throws IOException {
@@ -173,6 +176,27 @@ class FollowedLogTest {
     assertThat(ship()).hasSize(5);
     overwrite("ok\nok\n");
     assertThat(ship()).hasSize(7);
+  }
+
+  @Test
+  void a_truncation_is_reported_once_unless_there_is_a_copy() throws IOException {
+    write(3);
+    ship();
+    copy();
+    overwrite("");
+    write(3);
+    ship();
+    Files.delete(file);
+    write(3);
+    ship();
+    assertThat(warnings).isEmpty();
+
+    write(1);
+    overwrite("");
+    ship();
+    write(1);
+    ship();
+    assertThat(warnings).singleElement().asString().contains("app.log was truncated");
   }
 
   @Test

@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class OrdinaryLogsTest {
   @TempDir Path folder;
   private Optional<Place> saved = Optional.empty();
+  private final List<String> warnings = new ArrayList<>();
   private boolean numberedRotation;
   private long nowMs = 1_000;
 
@@ -52,7 +53,11 @@ class OrdinaryLogsTest {
     List<String> shipped = new ArrayList<>();
     try (FollowedLog log =
         new FollowedLog(
-            file, Set.of(file), saved, new FollowedLog.Options(0, true, numberedRotation))) {
+            file,
+            Set.of(file),
+            saved,
+            new FollowedLog.Options(0, true, numberedRotation),
+            warnings::add)) {
       Lines lines;
       do {
         lines = log.next();
@@ -101,6 +106,8 @@ class OrdinaryLogsTest {
       strings = {
         "worker-2.log",
         "worker_17.log",
+        "worker-8081.log",
+        "worker-4194303.log",
         "worker.2.log",
         "worker-2-2026-12-24.log",
         "worker-10.0.0.2.log"
@@ -113,6 +120,7 @@ class OrdinaryLogsTest {
     append(other, "started\nforeign\n");
     append("worker.log", "after\n");
     assertThat(ship()).containsExactly("before", "after");
+    assertThat(warnings).singleElement().asString().contains(other, "--numbered-rotation");
   }
 
   private static byte[] gzip(String text) throws IOException {
@@ -153,6 +161,7 @@ class OrdinaryLogsTest {
       append("worker.log", "file " + i + "\n");
       rotateTo("worker-" + i + ".log");
     }
+    append("worker-8081.log", "foreign\n");
     append("worker.log", "live\n");
     assertThat(ship()).containsExactly("file 1", "file 2", "file 3", "live");
   }
@@ -190,9 +199,10 @@ class OrdinaryLogsTest {
     append("worker.log", "started\n");
     ship();
     append("worker.log.1.xz", "new");
-    Siblings siblings = new Siblings(folder.resolve("worker.log"));
-    assertThat(siblings.reportUnreadable(saved.orElseThrow()))
-        .containsExactly(folder.resolve("worker.log.1.xz"));
-    assertThat(siblings.reportUnreadable(saved.orElseThrow())).isEmpty();
+    Siblings siblings = new Siblings(folder.resolve("worker.log"), warnings::add);
+    warnings.clear();
+    siblings.reportUnreadable(saved.orElseThrow());
+    siblings.reportUnreadable(saved.orElseThrow());
+    assertThat(warnings).singleElement().asString().contains("worker.log.1.xz");
   }
 }
