@@ -36,7 +36,7 @@ if [ "x${KAFKA_HEAP_OPTS:-}" = "x" ]; then
   export KAFKA_HEAP_OPTS="-Xms48m"
 fi
 
-# As in Kafka: JMX_PORT opens the port, and without KAFKA_JMX_OPTS whoever reaches it may read.
+# As in Kafka: JMX_PORT opens the port, and without KAFKA_JMX_OPTS whoever reaches it gets in. The broker warns of that.
 jmx=${KAFKA_JMX_OPTS:-}
 if [ -n "${JMX_PORT:-}" ]; then
   jmx="-Dcom.sun.management.jmxremote.rmi.port=$JMX_PORT

@@ -6,6 +6,7 @@ import io.barnabas.broker.storage.ForeignDirectoryException;
 import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
+import io.barnabas.console.figures.OpenJmxPort;
 import io.barnabas.console.metrics.KafkaBeans;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
@@ -63,6 +64,7 @@ public final class Main {
               loggingWarnings.stream(),
               budget.warnings(budget.config()).stream(),
               config.openListeners().stream(),
+              OpenJmxPort.warning(System.getProperties()).stream(),
               JvmOptions.warning(System.getenv()).stream())
           .flatMap(lines -> lines)
           .forEach(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));

@@ -67,16 +67,15 @@ record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
   }
 
   private static List<Finding> findings(int node, TaskStatus status) {
-    if (status.lines().isEmpty()) {
-      return List.of(Finding.good("Node " + node + " has no failing or stopped task."));
+    List<Finding> findings = new ArrayList<>();
+    if (status.lines().stream().allMatch(line -> line.startsWith(TaskStatus.RISK))) {
+      findings.add(Finding.good("Node " + node + " has no failing or stopped task."));
     }
-    String prefix = "Node " + node + ": ";
-    return status.lines().stream()
-        .map(
-            line ->
-                line.startsWith(TaskStatus.PAST)
-                    ? Finding.warning(prefix + line)
-                    : Finding.fault(prefix + line))
-        .toList();
+    for (String line : status.lines()) {
+      boolean isFault = !line.startsWith(TaskStatus.PAST) && !line.startsWith(TaskStatus.RISK);
+      String text = "Node " + node + ": " + line;
+      findings.add(isFault ? Finding.fault(text) : Finding.warning(text));
+    }
+    return findings;
   }
 }

@@ -16,6 +16,7 @@ import picocli.CommandLine.Mixin;
       "Finds a lost quorum, brokers that are down, and offline or under-replicated partitions.",
       "Says why clients can't connect: goes to each broker's advertised address as a client does.",
       "Names each node's unexpected failures, and its tasks that keep failing or have stopped.",
+      "Warns of topics and settings that can lose acknowledged records, and of open JMX ports.",
       "Looks at disks, settings, limits and the clock too. Run it where the clients are.",
       "The exit status is 1 if there is a fault."
     },
@@ -37,6 +38,7 @@ public final class DoctorCommand implements Callable<Integer> {
                   faults.findings(),
                   new AdvertisedAddresses(cluster, faults).findings(),
                   Settings.findings(cluster, faults),
+                  new Durability(cluster, faults).findings(),
                   new RackSpread(cluster).findings(),
                   new DiskSpace(cluster, faults).findings(),
                   new BackgroundTasks(cluster, faults).findings(),

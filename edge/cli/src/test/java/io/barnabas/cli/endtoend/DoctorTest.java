@@ -2,17 +2,13 @@ package io.barnabas.cli.endtoend;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.BrokerProcess;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.front.BarnabasCommand;
+import io.barnabas.cli.topics.TopicsCommand;
 import io.barnabas.environment.task.Defects;
-import io.barnabas.metadata.config.BrokerConfig;
-import io.barnabas.metadata.config.HostDefaults;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
 import java.nio.file.Path;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +24,8 @@ class DoctorTest {
         .contains("ok       Broker 1 tells clients to come to 127.0.0.1:", "and answers there")
         .contains(
             "The active controller is node 1", "No partition is offline", "Node 1 has no failing")
-        .contains("settings agree", "GB left in " + folder);
+        .contains("settings agree", "GB left in " + folder)
+        .doesNotContain("acknowledged", "JMX");
   }
 
   /** The fault that most people have who run a broker in a container. */
@@ -51,6 +48,40 @@ class DoctorTest {
   }
 
   @Test
+  void aLoneBrokerIsWarnedOfThePageCacheButNotOfOneReplica() {
+    try (TestBroker broker = TestBroker.start(folder, Map.of("log.durability", "pagecache"))) {
+      broker.run(TopicsCommand::new, "--create --topic fast");
+      broker.run(TopicsCommand::new, "--create --topic safe --config durability=journal");
+      ToolRun run = doctor(broker.server());
+
+      assertThat(run.exitCode()).as(run.out()).isZero();
+      assertThat(run.out())
+          .contains("warning  Topics with durability=pagecache: 1 (fast).")
+          .contains("warning  Brokers with log.durability=pagecache: 1 (broker 1).")
+          .doesNotContain("one replica", "min.insync.replicas");
+    }
+  }
+
+  /** The JVM reads these properties only at its start, so no port opens. */
+  @Test
+  void anOpenJmxPortIsAWarning() {
+    Map<String, String> jmx =
+        Map.of(
+            "com.sun.management.jmxremote.port", "9999",
+            "com.sun.management.jmxremote.authenticate", "false");
+    jmx.forEach(System::setProperty);
+    try {
+      ToolRun run = doctor(Map.of());
+
+      assertThat(run.exitCode()).as(run.out()).isZero();
+      assertThat(run.out())
+          .contains("warning  Node 1: risk: JMX port 9999 has no auth", "Node 1 has no failing");
+    } finally {
+      jmx.keySet().forEach(System::clearProperty);
+    }
+  }
+
+  @Test
   void aDefectIsAFaultThatNamesItsTask() {
     try (TestBroker broker = TestBroker.start(folder)) {
       Defects.report("log retention", new IllegalStateException("planted"));
@@ -64,30 +95,32 @@ class DoctorTest {
 
   @Test
   void aDedicatedControllerIsAskedThroughABroker() throws IOException {
-    String address;
-    try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-      address = "127.0.0.1:" + free.getLocalPort();
-    }
-    Map<String, String> quorum =
-        Map.of(
-            "controller.listener.names",
-            "C",
-            "controller.quorum.voters",
-            "9@" + address,
-            "listener.security.protocol.map",
-            "C:PLAINTEXT,PLAINTEXT:PLAINTEXT");
-    Map<String, String> ofController = new HashMap<>(quorum);
-    ofController.putAll(
-        Map.of("process.roles", "controller", "node.id", "9", "listeners", "C://" + address));
-    Map<String, String> ofBroker = new HashMap<>(quorum);
-    ofBroker.putAll(Map.of("process.roles", "broker", "node.id", "1"));
-    HostDefaults defaults = new HostDefaults(1, folder.resolve("controller").toString());
-    BrokerProcess controller = BrokerProcess.start(BrokerConfig.parse(ofController, defaults));
-    try (TestBroker broker = TestBroker.start(folder.resolve("broker"), ofBroker)) {
+    try (TestController controller = new TestController(folder);
+        TestBroker broker = controller.broker(1)) {
       assertThat(doctor(broker.server()).out())
           .contains("ok       Node 1 has no failing", "ok       Node 9 has no failing");
-    } finally {
-      controller.stop();
+    }
+  }
+
+  @Test
+  void topicsThatCanLoseAcknowledgedRecordsAreNamedWithoutAFault() throws IOException {
+    try (TestController controller = new TestController(folder);
+        TestBroker broker = controller.broker(1);
+        TestBroker _ = controller.broker(2)) {
+      String two = " --replica-assignment 1:2 --config min.insync.replicas=";
+      String unclean = " --config unclean.leader.election.enable=true";
+      for (String topic :
+          List.of(
+              "single" + unclean, "lax" + two + 1, "hasty" + two + 2 + unclean, "safe" + two + 2)) {
+        assertThat(broker.run(TopicsCommand::new, "--create --topic " + topic).exitCode()).isZero();
+      }
+      ToolRun run = doctor(broker.server());
+
+      assertThat(run.exitCode()).as(run.out()).isZero();
+      assertThat(run.out())
+          .contains("warning  Topics with one replica and no backup: 1 (single).")
+          .contains("warning  Replicated topics with min.insync.replicas=1: 1 (lax).")
+          .contains("warning  Topics with unclean.leader.election.enable=true: 1 (hasty).");
     }
   }
 

@@ -15,21 +15,27 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * What a node tells of its background work. As {@link RemoteStatus}, it is a tagged field: of
+ * What a node tells of its process and tasks. As {@link RemoteStatus}, it is a tagged field: of
  * DescribeCluster, which controllers serve too. The request's field has the node's id.
  *
- * @param lines a sentence each, after {@link #PAST} if it is over
+ * @param lines a sentence each, after {@link #PAST} if it is over, or after {@link #RISK}
  */
 @Internal
 public record TaskStatus(List<String> lines) {
   public static final String PAST = "past ";
+
+  /** Begins a line about a setting, which is no failure. */
+  public static final String RISK = "risk: ";
+
   private static final int TAG = 10_000;
 
   public static TaskStatus ofThisProcess() {
     return new TaskStatus(
-        Stream.concat(
+        Stream.of(
                 ProcessTasks.troubles().stream().map(TaskStatus::line),
-                ProcessTasks.defects().stream().map(TaskStatus::line))
+                ProcessTasks.defects().stream().map(TaskStatus::line),
+                OpenJmxPort.warning(System.getProperties()).map(RISK::concat).stream())
+            .flatMap(lines -> lines)
             .toList());
   }
 

@@ -1,0 +1,115 @@
+package io.barnabas.cli.doctor;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.client.Cluster;
+import io.barnabas.client.admin.ConfigAdmin;
+import io.barnabas.client.admin.ConfigResource;
+import io.barnabas.client.metadata.TopicView;
+import io.barnabas.console.figures.PartitionFaults.Affected;
+import java.util.ArrayList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Gatherers;
+
+/** Names the brokers and topics whose settings can lose acknowledged records. None is a fault. */
+final class Durability {
+  private static final int EXAMPLES = 5;
+  private static final int TOPICS_PER_REQUEST = 200;
+
+  private enum Risk {
+    ONE_REPLICA(
+        "Topics with one replica and no backup",
+        "They are lost with a disk: add replicas with kafka-reassign-partitions.sh."),
+    MIN_ISR(
+        "Replicated topics with min.insync.replicas=1",
+        "New records may be on one broker only: use three replicas, and set it to 2."),
+    UNCLEAN(
+        "Topics with unclean.leader.election.enable=true",
+        "An election can lose acknowledged records."),
+    PAGE_CACHE("Topics with durability=pagecache", "A power cut can lose acknowledged records."),
+    BROKER_PAGE_CACHE(
+        "Brokers with log.durability=pagecache", "A power cut can lose acknowledged records.");
+
+    private final String subject;
+    private final String consequence;
+
+    Risk(String subject, String consequence) {
+      this.subject = subject;
+      this.consequence = consequence;
+    }
+  }
+
+  private final Cluster cluster;
+  private final ClusterFaults faults;
+  private final Map<Risk, List<String>> affected = new EnumMap<>(Risk.class);
+
+  Durability(Cluster cluster, ClusterFaults faults) {
+    this.cluster = cluster;
+    this.faults = faults;
+  }
+
+  List<Finding> findings() {
+    List<Integer> brokers =
+        cluster.view().nodes().keySet().stream().filter(faults::responds).toList();
+    List<Finding> findings = new ArrayList<>();
+    try {
+      if (!brokers.isEmpty()) {
+        boolean hasBackup = checkBrokers(brokers);
+        checkTopics(!hasBackup && faults.brokers(cluster) > 1);
+      }
+    } catch (ClientException e) {
+      findings.add(Finding.warning("Durability was not fully checked: " + e.getMessage()));
+    }
+    affected.forEach((risk, names) -> findings.add(warning(risk, names)));
+    return findings;
+  }
+
+  /** Returns whether all of them back up. */
+  private boolean checkBrokers(List<Integer> brokers) {
+    boolean hasBackup = true;
+    for (int id : brokers) {
+      Map<String, String> values =
+          ConfigAdmin.values(new ConfigAdmin(cluster).describe(ConfigResource.broker(id)));
+      note(Risk.BROKER_PAGE_CACHE, "broker " + id, is(values, "log.durability", "pagecache"));
+      hasBackup &= is(values, "remote.backup.enable", "true");
+    }
+    return hasBackup;
+  }
+
+  private void checkTopics(boolean needsReplicas) {
+    List<TopicView> topics = List.copyOf(cluster.describeAllTopics().allTopics());
+    for (var some : topics.stream().gather(Gatherers.windowFixed(TOPICS_PER_REQUEST)).toList()) {
+      var configs =
+          new ConfigAdmin(cluster).describeTopics(some.stream().map(TopicView::name).toList());
+      for (TopicView topic : some) {
+        String name = topic.name();
+        Map<String, String> values = ConfigAdmin.values(configs.getOrDefault(name, List.of()));
+        boolean isSingle = topic.partitions().stream().anyMatch(it -> it.replicas().size() == 1);
+        boolean isReplicated = topic.partitions().stream().anyMatch(it -> it.replicas().size() > 1);
+        note(Risk.ONE_REPLICA, name, isSingle && needsReplicas);
+        note(Risk.MIN_ISR, name, isReplicated && is(values, "min.insync.replicas", "1"));
+        note(
+            Risk.UNCLEAN,
+            name,
+            isReplicated && is(values, "unclean.leader.election.enable", "true"));
+        note(Risk.PAGE_CACHE, name, is(values, "durability", "pagecache"));
+      }
+    }
+  }
+
+  private static boolean is(Map<String, String> values, String name, String value) {
+    return value.equalsIgnoreCase(values.get(name));
+  }
+
+  private void note(Risk risk, String name, boolean applies) {
+    if (applies) {
+      affected.computeIfAbsent(risk, _ -> new ArrayList<>()).add(name);
+    }
+  }
+
+  private static Finding warning(Risk risk, List<String> names) {
+    var some = new Affected(names.size(), names.stream().sorted().limit(EXAMPLES).toList());
+    return Finding.warning(ClusterFaults.told(risk.subject, some) + " " + risk.consequence);
+  }
+}

@@ -1,0 +1,29 @@
+package io.barnabas.console.figures;
+
+import io.barnabas.environment.Internal;
+import java.util.Optional;
+import java.util.Properties;
+
+/** Finds a JMX port without authentication. As in Kafka, {@code JMX_PORT} alone opens one. */
+@Internal
+public final class OpenJmxPort {
+  private static final String JMX = "com.sun.management.jmxremote.";
+
+  private OpenJmxPort() {}
+
+  /** Empty unless these system properties let other machines in without a login. */
+  public static Optional<String> warning(Properties system) {
+    String port = system.getProperty(JMX + "port");
+    boolean needsPassword = Boolean.parseBoolean(system.getProperty(JMX + "authenticate", "true"));
+    boolean needsCertificate =
+        Boolean.parseBoolean(system.getProperty(JMX + "ssl", "true"))
+            && Boolean.parseBoolean(system.getProperty(JMX + "ssl.need.client.auth"));
+    boolean isLocal = system.getProperty(JMX + "host", "").matches("localhost|127\\.[\\d.]+|::1");
+    return port == null || needsPassword || needsCertificate || isLocal
+        ? Optional.empty()
+        : Optional.of(
+            ("JMX port %s has no authentication: whoever reaches it controls this process."
+                    + " Set up a login in KAFKA_JMX_OPTS.")
+                .formatted(port));
+  }
+}
