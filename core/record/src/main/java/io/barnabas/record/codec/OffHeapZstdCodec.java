@@ -112,6 +112,9 @@ public final class OffHeapZstdCodec implements Codec {
   }
 
   private static final class Decompressing extends BlockInputStream {
+    /** Kafka's. It decides which wrong content sizes zstd notices. */
+    private static final int READ_BYTES = 16 << 10;
+
     private final ByteBuffer rest;
     private final ZstdDecompressCtx context = new ZstdDecompressCtx();
     private final ByteBuffer packed = DIRECT.acquire().limit(0);
@@ -133,8 +136,9 @@ public final class OffHeapZstdCodec implements Codec {
       if (isAtEnd && isBetweenFrames) {
         return null;
       }
+      plain.clear().limit(READ_BYTES);
       try {
-        isBetweenFrames = context.decompressDirectByteBufferStream(plain.clear(), packed);
+        isBetweenFrames = context.decompressDirectByteBufferStream(plain, packed);
       } catch (ZstdException e) {
         throw new IOException(e);
       }
