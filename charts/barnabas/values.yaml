@@ -48,7 +48,11 @@ auth:
   superUsers: []  # names besides admin
 
 # What an upgrade may turn off: tls, logins, authorizer, or the name of an ssl.client.auth setting.
+# users.NAME lets a user leave the values and keep its password and ACLs.
 allowRemoving: []
+
+# Whether an upgrade may restart a pod while another is down, as when the upgrade is to repair that one.
+allowDowntime: false
 
 # NAME: {partitions, replicationFactor, config}
 topics: {}

@@ -3,6 +3,32 @@
 # so that an upgrade can repair a broken one.
 [ -v OLD_BROKERS ] || exit 0 # Argo CD runs this hook before an install too
 
+# A user that is no longer listed would keep its password and ACLs. Helm sorts the keys of the installed declaration.
+require_users() {
+  local user
+  for user in $(grep -soE '("deleted":true,)?"name":"[^"]+","passwordVariable"' "$release/declared.json" |
+    grep -v '^"deleted"' | cut -d '"' -f 4); do
+    [[ " $USERS " == *" $user "* || " $ALLOW_REMOVING " == *" users.$user "* ]] ||
+      fail "users.$user is gone from the values, but could still log in. Give it deleted: true, or keep it with allowRemoving={users.$user}."
+  done
+}
+
+# A roll begins with the highest pod of each StatefulSet, even if a lower one is down.
+require_running_pods() {
+  local id down='' brokers=$((BROKERS < OLD_BROKERS ? BROKERS : OLD_BROKERS))
+  ((brokers > 1 || OLD_CONTROLLERS > 1)) || return 0
+  in_turn barnabas pod "${cluster[@]}" down > "$run/down"
+  while read -r id; do
+    if ((id < brokers - 1)); then
+      down+=" $NAME-$id"
+    elif ((id >= 1000 && id - 1000 < OLD_CONTROLLERS - 1)); then
+      down+=" $NAME-controller-$((id - 1000))"
+    fi
+  done < "$run/down"
+  [ -z "$down" ] ||
+    fail "These values would restart another pod while these are down:$down. Wait for them, or upgrade with allowDowntime=true."
+}
+
 if ((CONTROLLERS < OLD_CONTROLLERS || (CONTROLLERS > 0 && OLD_CONTROLLERS == 0))); then
   fail "controllers.replicas cannot change from $OLD_CONTROLLERS to $CONTROLLERS: the metadata would lose its quorum."
 fi
@@ -19,6 +45,8 @@ if [ "$JOB" = before ]; then
   [[ -v OLD_PROTECTION || $OLD_PROTOCOL != *SSL ]] || had+=' tls'
   [[ -v OLD_PROTECTION || $OLD_PROTOCOL != SASL* ]] || had+=' logins'
   require_protection "$had" "$ALLOW_REMOVING"
+  [[ $PROTOCOL != SASL* ]] || require_users
+  [[ $ALLOW_DOWNTIME || $POD_SPECS == "${OLD_POD_SPECS:-}" ]] || require_running_pods
 fi
 # Where no broker tells the id, the pods refuse.
 if [[ $RESTORED && $RESTORED != "${OLD_RESTORED:-}" ]] &&

@@ -4,6 +4,8 @@ BROKERS: {{ int .Values.replicas | quote }}
 CONTROLLERS: {{ int .Values.controllers.replicas | quote }}
 RESTORED: {{ and (.Values.restore).id (include "barnabas.clusterId" .) | default "" | quote }}
 PODS: {{ include (print .Template.BasePath "/nodes.yaml") . | sha256sum | trunc 16 | quote }}
+{{- /* Scaling alone restarts no pod. */}}
+POD_SPECS: {{ regexReplaceAll `(?m)^  replicas: \d+$` (include (print .Template.BasePath "/nodes.yaml") .) "" | sha256sum | trunc 16 | quote }}
 PAUSED: {{ join " " .Values.maintenance | quote }}
 ALLOW_REMOVING: {{ join " " .Values.allowRemoving | quote }}
 {{- end }}
@@ -57,7 +59,9 @@ spec:
         - {name: {{ $key }}, value: {{ quote $value }}}
         {{- end }}
         {{- if eq $script "before" }}
-        {{- range list "BROKERS" "CONTROLLERS" "PROTOCOL" "PROTECTION" "RESTORED" "PODS" }}
+        - {name: USERS, value: {{ default dict $values.users | keys | sortAlpha | join " " | quote }}}
+        - {name: ALLOW_DOWNTIME, value: {{ ternary "" "yes" (not $values.allowDowntime) | quote }}}
+        {{- range list "BROKERS" "CONTROLLERS" "PROTOCOL" "PROTECTION" "RESTORED" "PODS" "POD_SPECS" }}
         - {name: OLD_{{ . }}, valueFrom: {configMapKeyRef: {name: {{ $name }}, key: {{ . }}, optional: true}}}
         {{- end }}
         {{- else }}

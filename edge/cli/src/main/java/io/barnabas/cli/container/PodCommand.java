@@ -10,6 +10,8 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.BrokerConnection;
+import io.barnabas.console.cluster.HealthReading;
+import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.protocol.message.DescribeClusterRequest;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
@@ -167,6 +170,21 @@ public final class PodCommand {
             }
             return true;
           });
+    }
+  }
+
+  /** A cluster without a quorum has nothing to lose, and the roll may be what repairs it. */
+  @Command(description = "Print the ids of the nodes that are down, if the others have a quorum.")
+  void down() {
+    try (Cluster cluster = cluster()) {
+      ClusterHealth health = HealthReading.of(cluster, Integer.parseInt(ANSWER_MS)).health();
+      if (health.quorum() == ClusterHealth.Quorum.AVAILABLE) {
+        Stream.concat(health.brokersDown().stream(), health.controllersDown().stream())
+            .distinct()
+            .forEach(console.out()::println);
+      }
+    } catch (ClientException e) {
+      console.err().println("The cluster does not say which nodes are down: " + e.getMessage());
     }
   }
 

@@ -66,6 +66,7 @@ final class OptionsScenario {
     useHttp();
     changeDeclarations();
     declareMistakes();
+    rollWhileDown();
     tier();
     assertRefused("--set tls.secret=", "SASL_PLAINTEXT cannot talk to nodes with SASL_SSL");
     await(
@@ -104,7 +105,20 @@ final class OptionsScenario {
         .containsIgnoringCase("Set-Cookie");
   }
 
+  private static void rollWhileDown() throws Exception {
+    type(
+        "helm upgrade kafka charts/barnabas --reuse-values --set 'maintenance={kafka-controller-0}'");
+    await(
+        "the controller is missed",
+        () -> tool("barnabas doctor", "|| :").contains("Controller 1000 is down"));
+    String resumed = "--set-json 'maintenance=[]'";
+    assertRefused(resumed + " --set 'config.num\\.partitions=2'", "down: kafka-controller-0.");
+    type(UPGRADE + resumed);
+  }
+
   private static void changeDeclarations() {
+    type("sed 's/^  prometheus:/  grafana:/' options.yaml > renamed.yaml");
+    assertRefused("--reset-values -f renamed.yaml", "users.prometheus is gone from the values");
     type(
         UPGRADE
             + """

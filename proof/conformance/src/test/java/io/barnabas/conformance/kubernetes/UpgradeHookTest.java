@@ -1,0 +1,91 @@
+package io.barnabas.conformance.kubernetes;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.broker.Command;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/**
+ * Runs the hook before an upgrade with what Helm renders for it, and a stand-in for the cluster.
+ */
+class UpgradeHookTest {
+  private static final Path CHART = Programs.CHECKOUT.resolve("charts/barnabas");
+  private static final String CLUSTER = "replicas=3,auth.adminSecret=s";
+  private static final String USERS =
+      "users.ann.secret=s,users.old.deleted=true,"
+          + "users.ann.acls[0].type=Topic,users.ann.acls[0].name=t,users.ann.acls[0].operations={Read}";
+
+  @TempDir Path folder;
+
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+      users.bob.secret=s | | users.ann is gone from the values
+      allowRemoving={users.ann} | |
+      users.ann.deleted=true | |
+      USERS,image.tag=next | 1 | down: kafka-1.
+      USERS,image.tag=next | 2 |
+      USERS,image.tag=next,allowDowntime=true | 0 |
+      USERS,replicas=4 | 0 |
+      """)
+  void anUpgradeIsRefusedOnlyWhereItWouldDoHarm(String change, String down, String refusal)
+      throws IOException {
+    String installed = render(USERS);
+    String hook =
+        render(change.replace("USERS", USERS))
+            .split("name: kafka-before\n", 2)[1]
+            .split("\n---", 2)[0];
+    Files.writeString(
+        folder.resolve("declared.json"),
+        lines("declared.json: \"(.*)\"", "$1", installed).replace("\\\"", "\""));
+    String script =
+        String.join(
+            "\n",
+            lines("(?m)^  ([A-Z_]+): (.*)", "OLD_$1=$2", installed),
+            lines("- \\{name: (\\w+), value: (.*)}", "$1=$2", hook),
+            "ADMIN_PASSWORD=secret; getent() { false; }",
+            "barnabas() { printf '%s'; }".formatted(down == null ? "" : down + "\\n"),
+            Files.readString(CHART.resolve("files/client.sh"))
+                .replaceAll("(?m)^(run|release)=.*", "$1=" + folder),
+            Files.readString(CHART.resolve("files/before.sh")));
+
+    Command result = Command.run("", List.of("bash", "-c", script));
+
+    assertThat(result.exitCode()).as("%s", result).isEqualTo(refusal == null ? 0 : 1);
+    assertThat(result.errors()).contains(refusal == null ? "" : refusal);
+  }
+
+  private static String lines(String pattern, String replacement, String text) {
+    return String.join(
+        "\n",
+        Pattern.compile(pattern)
+            .matcher(text)
+            .results()
+            .map(it -> it.group().replaceFirst(pattern, replacement))
+            .toList());
+  }
+
+  private static String render(String values) throws IOException {
+    Command result =
+        Command.run(
+            "",
+            List.of(
+                Programs.helm().resolve("helm").toString(),
+                "template",
+                "kafka",
+                CHART.toString(),
+                "--show-only=templates/hooks.yaml",
+                "--set=" + CLUSTER + "," + values));
+    assertThat(result.exitCode()).as("%s", result).isZero();
+    return result.output();
+  }
+}
