@@ -147,6 +147,11 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: '{{ $labels.instance }} has had an unexpected failure; its log has the stack'
+      - alert: BarnabasLogLinesDropped
+        expr: increase(barnabas_logging_droppedlines_total[10m]) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: '{{ $labels.instance }} has dropped log or audit lines; their disk is full, failing or too slow'
       - alert: BarnabasTaskFailing
         expr: barnabas_tasks_failingcount + barnabas_tasks_stoppedcount > 0
         for: 1m

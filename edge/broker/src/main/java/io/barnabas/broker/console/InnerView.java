@@ -149,6 +149,12 @@ public final class InnerView implements ObservedBroker, ObservedNode {
     return config.storage().logDirs().stream().filter(it -> disks.isSlow(Path.of(it))).toList();
   }
 
+  @Internal
+  @Override
+  public long uncleanElections() {
+    return metrics.uncleanElections();
+  }
+
   @Override
   public Map<String, Long> limitUsage() {
     return metrics.limitUsage();

@@ -126,6 +126,12 @@ public final class BrokerMetrics {
     return limits.percents();
   }
 
+  /** In the whole cluster, since this node started. Any thread. */
+  @Internal
+  public long uncleanElections() {
+    return events.uncleanElections();
+  }
+
   public void countShares(Supplier<ShareFigures> source) {
     shares = source;
   }

@@ -9,6 +9,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.observability.metrics.Samples;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 
 /** Counts and logs what happens to the cluster's metadata. To be used on the home shard. */
 final class ClusterEvents implements ImageListener, ControllerObserver {
@@ -19,7 +20,7 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
   private final RecentSamples processed;
   private long isrShrinks;
   private long isrExpands;
-  private long uncleanElections;
+  private final AtomicLong uncleanElections = new AtomicLong();
   private long electionsFromElr;
   private long metadataErrors;
   private long appliedMs;
@@ -76,7 +77,7 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
       isrShrinks += change.shrinksIsr() ? 1 : 0;
       isrExpands += change.expandsIsr() ? 1 : 0;
     }
-    uncleanElections += change.isUncleanElection() ? 1 : 0;
+    uncleanElections.addAndGet(change.isUncleanElection() ? 1 : 0);
     electionsFromElr += change.isElectionFromElr() ? 1 : 0;
   }
 
@@ -100,12 +101,17 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
     }
   }
 
+  /** Any thread. */
+  long uncleanElections() {
+    return uncleanElections.get();
+  }
+
   Counts counts() {
     long nowNs = clock.monotonicNs();
     return new Counts(
         isrShrinks,
         isrExpands,
-        uncleanElections,
+        uncleanElections(),
         electionsFromElr,
         metadataErrors,
         activeControllers,

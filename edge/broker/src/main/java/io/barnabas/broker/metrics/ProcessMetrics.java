@@ -4,6 +4,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.task.Supervisor.Trouble;
 import io.barnabas.observability.BuildInfo;
+import io.barnabas.observability.logging.DroppedLines;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
 import java.io.IOException;
@@ -46,6 +47,7 @@ public final class ProcessMetrics implements MetricSource {
     out.gauge(MetricTypes.SOCKETS, "MemoryPoolAvailable", Math.max(0, maxRequestBytes - used));
     writeIdle(out);
     writeTasks(out);
+    out.meter(MetricTypes.LOGGING, "DroppedLinesPerSec", DroppedLines.ofProcess(), "lines");
     for (String line : diskCounters()) {
       String[] field = line.split(": ", 2);
       if (field[0].equals("read_bytes") || field[0].equals("write_bytes")) {

@@ -3,6 +3,7 @@ package io.barnabas.cli.endtoend;
 import io.barnabas.broker.BrokerProcess;
 import io.barnabas.cli.Tool;
 import io.barnabas.cli.ToolRun;
+import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import java.nio.file.Path;
@@ -36,6 +37,10 @@ public final class TestBroker implements AutoCloseable {
   /** Where it listens. */
   public String server() {
     return server;
+  }
+
+  ObservedBroker observed() {
+    return process.observed();
   }
 
   /** Runs a tool against the broker; the arguments are separated by spaces. */

@@ -31,6 +31,10 @@ final class AlertText {
           "Corrupt or lost data was found on this broker; %2$,d replicas await repair. Its log names the files.";
       case REPLICA_UNWRITABLE ->
           "%2$,d replicas of this broker can't be written: their disk is full, hangs or has failed.";
+      case UNCLEAN_ELECTION ->
+          "Unclean leader elections: %2$,d. Acknowledged records may be lost; the controller's log names the partitions.";
+      case LOG_LINES_DROPPED ->
+          "This node has dropped %2$,d log or audit lines: their disk is full, failing or too slow.";
       case CONTROLLER_DOWN -> "Controller %1$s is down: it does not fetch from the active one.";
       case DISK_FILLS -> "Low disk space: log directory %1$s has %2$d%% free.";
       case DISK_SLOW -> "Slow disk: syncs in log directory %1$s take 200 ms or more.";
@@ -68,6 +72,8 @@ final class AlertText {
           case DIRECTORY_FAILED -> "log directory %1$s is online.";
           case REPLICA_CORRUPT -> "no replica of this broker is corrupt.";
           case REPLICA_UNWRITABLE -> "all replicas of this broker can be written.";
+          case UNCLEAN_ELECTION -> "no new unclean leader election. Lost records stay lost.";
+          case LOG_LINES_DROPPED -> "this node no longer drops log or audit lines.";
           case CONTROLLER_DOWN -> "controller %1$s is no longer down.";
           case DISK_FILLS -> "log directory %1$s has enough free space.";
           case DISK_SLOW -> "log directory %1$s is no longer slow.";

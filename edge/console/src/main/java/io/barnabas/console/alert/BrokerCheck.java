@@ -17,12 +17,10 @@ final class BrokerCheck {
   private static final int FEW_PERCENT = 10;
   private static final int ALL_PERCENT = 100;
 
-  /** A repair may be over between two samples; the disk that needed it is still worth a look. */
-  private static final int CORRUPTION_SAMPLES = 30;
-
   private final List<Path> logDirs;
-  private long corruptions;
-  private int samplesSinceCorruption = CORRUPTION_SAMPLES;
+
+  /** A repair may be over between two samples; the disk that needed it is still worth a look. */
+  private final RecentRise corruptions = new RecentRise();
 
   BrokerCheck(List<Path> logDirs) {
     this.logDirs = logDirs;
@@ -35,9 +33,7 @@ final class BrokerCheck {
   /** Takes a sample. */
   List<Finding> add(ReplicaFigures replicas) {
     List<Finding> found = new ArrayList<>();
-    samplesSinceCorruption = replicas.corruptions() > corruptions ? 0 : samplesSinceCorruption + 1;
-    corruptions = replicas.corruptions();
-    if (replicas.corrupt() > 0 || samplesSinceCorruption < CORRUPTION_SAMPLES) {
+    if (corruptions.add(replicas.corruptions()) > 0 || replicas.corrupt() > 0) {
       found.add(Finding.of(Kind.REPLICA_CORRUPT, "", replicas.corrupt()));
     }
     if (replicas.unwritable() > 0) {

@@ -21,6 +21,8 @@ final class ChineseAlertText {
       case DIRECTORY_FAILED -> "日志目录 %1$s 已离线。";
       case REPLICA_CORRUPT -> "此 Broker 上发现数据损坏或丢失，%2$,d 个副本等待修复，文件名见日志。";
       case REPLICA_UNWRITABLE -> "此 Broker 有 %2$,d 个副本无法写入：磁盘已满、无响应或故障。";
+      case UNCLEAN_ELECTION -> "发生 %2$,d 次 Unclean Leader 选举，已确认的记录可能丢失，分区名见 Controller 的日志。";
+      case LOG_LINES_DROPPED -> "此节点丢弃了 %2$,d 行日志或审计日志：磁盘已满、故障或过慢。";
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
       case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
       case DISK_SLOW -> "磁盘缓慢：日志目录 %1$s 的刷盘耗时达 200 毫秒以上。";
@@ -54,6 +56,8 @@ final class ChineseAlertText {
           case DIRECTORY_FAILED -> "日志目录 %1$s 已上线。";
           case REPLICA_CORRUPT -> "此 Broker 没有损坏的副本。";
           case REPLICA_UNWRITABLE -> "此 Broker 的所有副本均可写入。";
+          case UNCLEAN_ELECTION -> "没有新的 Unclean Leader 选举，已丢失的记录不会找回。";
+          case LOG_LINES_DROPPED -> "此节点不再丢弃日志或审计日志。";
           case CONTROLLER_DOWN -> "Controller %1$s 不再处于宕机状态。";
           case DISK_FILLS -> "日志目录 %1$s 空间充足。";
           case DISK_SLOW -> "日志目录 %1$s 的刷盘速度已恢复。";

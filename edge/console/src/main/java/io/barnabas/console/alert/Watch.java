@@ -19,6 +19,7 @@ import io.barnabas.console.post.Post;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.real.ProcessTasks;
+import io.barnabas.observability.logging.DroppedLines;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
@@ -49,6 +50,7 @@ public final class Watch implements AutoCloseable {
   private final HistoryConnection history;
   private final BrokerCheck brokerCheck;
   private final QueueCheck queueCheck = new QueueCheck();
+  private final LossCheck lossCheck = new LossCheck();
   private final Alerting alerting;
   private final Channels channels;
   private final LagTracker tracker = new LagTracker(InstantSource.system());
@@ -192,6 +194,8 @@ public final class Watch implements AutoCloseable {
   public void checkBroker() {
     alerting.report(brokerCheck.add(cluster.cluster().replicas()), BrokerCheck::checks);
     if (cluster instanceof ObservedBroker broker) {
+      alerting.report(
+          lossCheck.add(broker.uncleanElections(), DroppedLines.ofProcess()), LossCheck::checks);
       alerting.report(queueCheck.add(broker.shares().partitions()), queueCheck::checks);
       alerting.report(LimitCheck.findings(broker.limitUsage()), LimitCheck::checks);
       alerting.report(MirrorCheck.findings(broker.mirrors()), MirrorCheck::checks);

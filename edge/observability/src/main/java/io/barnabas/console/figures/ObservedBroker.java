@@ -24,6 +24,12 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
     return Map.of();
   }
 
+  /** In the whole cluster, since this node started. */
+  @Internal
+  default long uncleanElections() {
+    return 0;
+  }
+
   /** The log directories whose syncs have been slow for a while. */
   @Internal
   default List<String> slowDirectories() {

@@ -1,6 +1,8 @@
 package io.barnabas.server.logging;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.LoggingConfig;
+import io.barnabas.observability.logging.DroppedLines;
 import io.barnabas.observability.logging.LogLevel;
 import io.barnabas.observability.logging.LogLevels;
 import java.util.List;
@@ -19,7 +21,8 @@ import org.slf4j.spi.SLF4JServiceProvider;
  * SLF4J's provider in a broker's process. It is no registered service: only {@link #install}
  * selects it, so tools and applications on the same class path keep their logger.
  */
-public final class BrokerLogging implements SLF4JServiceProvider, ILoggerFactory, LogLevels.Owner {
+public final class BrokerLogging
+    implements SLF4JServiceProvider, ILoggerFactory, LogLevels.Owner, DroppedLines {
   private final LogLevels levels = new LogLevels();
   private final Map<String, Logger> loggers = new ConcurrentHashMap<>();
   private final IMarkerFactory markers = new BasicMarkerFactory();
@@ -82,6 +85,12 @@ public final class BrokerLogging implements SLF4JServiceProvider, ILoggerFactory
   /** Writes what is queued, before the process ends. */
   public void close() {
     output.close();
+  }
+
+  @Internal
+  @Override
+  public long droppedLines() {
+    return output.droppedLines();
   }
 
   @Override

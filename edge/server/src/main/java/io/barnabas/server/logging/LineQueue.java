@@ -24,6 +24,9 @@ final class LineQueue {
   private boolean isClosed;
   private final AtomicLong dropped = new AtomicLong();
 
+  /** How many dropped lines the file has told of. Used by the writer's thread alone. */
+  private long reported;
+
   /** Used by the writer's thread alone. */
   interface Destination {
     /** False if the line may not have been written. */
@@ -88,15 +91,19 @@ final class LineQueue {
   }
 
   private void reportDropped() {
-    long count = dropped.get();
+    long count = dropped.get() - reported;
     if (count > 0
         && destination.write(
             LogOutput.notice(
                 format,
                 LogLevel.WARN,
                 "Dropped " + count + " log lines: the disk was full, failing or too slow"))) {
-      dropped.addAndGet(-count);
+      reported += count;
     }
+  }
+
+  long droppedLines() {
+    return dropped.get();
   }
 
   /** Waits for what is queued, but not for a disk that hangs. */

@@ -76,6 +76,10 @@ final class LogOutput implements AutoCloseable {
     }
   }
 
+  long droppedLines() {
+    return files == null ? 0 : files.server().droppedLines() + files.audit().droppedLines();
+  }
+
   /** A line of the process itself. */
   static byte[] notice(LogFormat format, LogLevel level, String message) {
     String thread = Thread.currentThread().getName();

@@ -56,6 +56,7 @@ class LogOutputTest {
         .hasSize(6)
         .filteredOn(line -> line.contains("Dropped 6 log lines"))
         .hasSize(1);
+    assertThat(queue.droppedLines()).isEqualTo(6);
   }
 
   @Test
@@ -77,6 +78,20 @@ class LogOutputTest {
         .containsOnlyOnce("the log continues in server.log");
     assertThat(Files.readAllLines(folder.resolve("server.log"))).hasSize(75);
     assertThat(Files.readAllLines(folder.resolve("audit.log"))).hasSize(25);
+  }
+
+  @Test
+  void theDroppedLinesOfBothFilesAreAddedUp(@TempDir Path folder) {
+    PrintStream out = new PrintStream(new ByteArrayOutputStream(), true, UTF_8);
+    LogFiles files =
+        LogFiles.open(folder, new LoggingConfig(List.of(), false, 1 << 20, 1), LogFormat.TEXT);
+    String tooLong = "x".repeat(LineQueue.MAX_BYTES + 1);
+    try (LogOutput output = new LogOutput(LogFormat.TEXT, files, 0, out, out)) {
+      files.audit().add(tooLong.getBytes(UTF_8));
+      files.server().add(tooLong.getBytes(UTF_8));
+
+      assertThat(output.droppedLines()).isEqualTo(2);
+    }
   }
 
   @Test

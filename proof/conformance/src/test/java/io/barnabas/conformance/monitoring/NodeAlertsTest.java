@@ -194,6 +194,21 @@ class NodeAlertsTest {
   }
 
   @Test
+  void droppedLogLinesFireTheirRuleForTenMinutes() throws Exception {
+    play(
+        """
+        rule_files: ['%s']
+        tests:
+          - interval: 1m
+            input_series:
+              - {series: barnabas_logging_droppedlines_total, values: '0x2 7x15'}
+            promql_expr_test:
+              - {expr: 'count(ALERTS{alertstate="firing",alertname="BarnabasLogLinesDropped"})', eval_time: 4m, exp_samples: [{value: 1}]}
+              - {expr: 'count(ALERTS)', eval_time: 15m, exp_samples: []}
+        """);
+  }
+
+  @Test
   void aLimitFiresItsRuleAtEightyPercent() throws Exception {
     play(
         """

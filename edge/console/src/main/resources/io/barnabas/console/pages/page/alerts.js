@@ -17,6 +17,8 @@ const places = {
   MORE_GROUPS_BEHIND: '/groups',
   HISTORY_FAILED: '/alerts',
   DISK_SLOW: '/alerts',
+  UNCLEAN_ELECTION: '/alerts',
+  LOG_LINES_DROPPED: '/alerts',
   REMOTE_STORAGE: '/alerts',
   TASK_FAILING: '/alerts',
   UNEXPECTED_FAILURE: '/alerts',

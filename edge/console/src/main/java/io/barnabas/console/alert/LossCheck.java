@@ -1,0 +1,24 @@
+package io.barnabas.console.alert;
+
+import io.barnabas.console.alert.Finding.Kind;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Finds recent unclean elections, and log lines that this node has dropped. */
+final class LossCheck {
+  private final RecentRise elections = new RecentRise();
+  private final RecentRise lines = new RecentRise();
+
+  static boolean checks(Finding finding) {
+    return finding.kind() == Kind.UNCLEAN_ELECTION || finding.kind() == Kind.LOG_LINES_DROPPED;
+  }
+
+  /** Takes a sample of the counts since the start. */
+  List<Finding> add(long uncleanElections, long droppedLines) {
+    return Stream.of(
+            Finding.of(Kind.UNCLEAN_ELECTION, "", elections.add(uncleanElections)),
+            Finding.of(Kind.LOG_LINES_DROPPED, "", lines.add(droppedLines)))
+        .filter(it -> it.count() > 0)
+        .toList();
+  }
+}
