@@ -9,6 +9,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.EndQuorumEpochRequest;
+import io.barnabas.protocol.message.RemoveRaftVoterRequest;
 import io.barnabas.protocol.metadata.BeginTransactionRecord;
 import io.barnabas.protocol.metadata.EndTransactionRecord;
 import io.barnabas.quorum.log.DiskRaftLog;
@@ -33,6 +34,7 @@ import org.apache.kafka.common.errors.InvalidUpdateVersionException;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.network.ListenerName;
 import org.apache.kafka.common.protocol.ApiMessage;
+import org.apache.kafka.common.protocol.Errors;
 import org.apache.kafka.common.utils.Time;
 import org.apache.kafka.raft.Endpoints;
 import org.apache.kafka.raft.KafkaRaftClient;
@@ -41,6 +43,7 @@ import org.apache.kafka.raft.QuorumConfig;
 import org.apache.kafka.raft.RaftAccess;
 import org.apache.kafka.raft.RaftRequest;
 import org.apache.kafka.raft.RaftResponse;
+import org.apache.kafka.raft.RaftUtil;
 import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.raft.errors.NotLeaderException;
 import org.apache.kafka.server.common.KRaftVersion;
@@ -367,6 +370,12 @@ final class RaftNode implements RaftThread.Pollable {
       return CompletableFuture.completedStage(
           Peers.noAnswer(Objects.requireNonNull(ApiKey.forId(request.apiKey()))));
     }
+    if (request instanceof RemoveRaftVoterRequest removal && removesLeaderOfTwo(removal)) {
+      client().resign(client().leaderAndEpoch().epoch());
+      return CompletableFuture.completedStage(
+          RaftUtil.removeVoterResponse(
+              Errors.NOT_LEADER_OR_FOLLOWER, "This controller hands over before it is removed"));
+    }
     if (request.apiKey() == ApiKey.VOTE.id()) {
       RaftAccess.allowPreVotesAfterFetchTimeout(client(), time.milliseconds());
     }
@@ -379,6 +388,18 @@ final class RaftNode implements RaftThread.Pollable {
                 KafkaMessages.kafkaRequest(request, version),
                 time.milliseconds()))
         .thenApply(RaftResponse::data);
+  }
+
+  /**
+   * If it crashed before the other voter had the record, neither could ever be elected. As a
+   * follower it is removed by a quorum of one, and callers retry with the next leader.
+   */
+  private boolean removesLeaderOfTwo(RemoveRaftVoterRequest removal) {
+    return removal.voterId() == member.nodeId()
+        && removal.voterDirectoryId().equals(member.directoryId())
+        && (removal.clusterId() == null || member.clusterId().equals(removal.clusterId()))
+        && client().kraftVersion().isReconfigSupported()
+        && RaftAccess.leadsOneVoter(client());
   }
 
   /**

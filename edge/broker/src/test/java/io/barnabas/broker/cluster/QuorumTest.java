@@ -131,7 +131,6 @@ class QuorumTest {
     assertThat(voters(3)).containsExactly(1, 2, 3);
   }
 
-  /** A leader of two that removes itself does not come back; decision 12 has that limit. */
   @ParameterizedTest
   @CsvSource({"2, false", "3, true", "3, false"})
   void aLeaderComesBackWithARemovalThatNobodyElseHas(int size, boolean removesItself) {
@@ -147,6 +146,46 @@ class QuorumTest {
     restartAmidRemoval(leader, removesItself ? leader : other, List.of(other, third));
 
     create(other, "a");
+  }
+
+  @Test
+  void aLeaderOfTwoThatIsAskedToRemoveItselfComesBack() {
+    int leader = leaderOfTwo(9);
+    int other = leader % 3 + 1;
+    RemoveRaftVoterRequest removal = removal(leader);
+    cluster.link(leader, other).cut();
+    cluster.connectToController(leader).send(0, removal);
+    cluster.world().runFor(500_000_000);
+    cluster.kill(leader);
+    cluster.world().runFor(10_000_000_000L);
+    cluster.link(leader, other).heal();
+
+    cluster.start(leader);
+
+    create(other, "a");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"9, 0", "10, 1", "11, 2"})
+  void aLeaderOfTwoIsRemovedThroughAnyBroker(long seed, int distance) {
+    int leader = leaderOfTwo(seed);
+    int other = leader % 3 + 1;
+
+    RemoveRaftVoterResponse answer =
+        cluster.connect((leader + distance - 1) % 3 + 1).ask(0, removal(leader));
+
+    assertThat(answer.errorCode()).isZero();
+    cluster.kill(leader);
+    assertThat(voters(other)).containsExactly(other);
+  }
+
+  /** The next node votes too, and the third observes. */
+  private int leaderOfTwo(long seed) {
+    cluster = SimulatedQuorum.ofInitialVoters(seed);
+    cluster.start(1, 2, 3);
+    int leader = quorum(1, 2).leaderId();
+    remove((leader + 1) % 3 + 1);
+    return leader;
   }
 
   @Test

@@ -1,5 +1,6 @@
 package org.apache.kafka.raft;
 
+import io.barnabas.environment.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.net.InetSocketAddress;
@@ -103,6 +104,14 @@ public final class RaftAccess {
 
   public static boolean isOnlyVoter(KafkaRaftClient<?> client) {
     return client.quorum().isOnlyVoter();
+  }
+
+  /** Whether the client leads, and has exactly one other voter. */
+  @Internal
+  public static boolean leadsOneVoter(KafkaRaftClient<?> client) {
+    return client.quorum().isLeader()
+        && client.quorum().leaderStateOrThrow().nonLeaderVotersByDescendingFetchOffset().size()
+            == 1;
   }
 
   /** Where the leader can be reached, as far as this client knows one. */
