@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.environment.Lane;
+import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.compaction.CleanerLimits;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Aborted transactions that are in files only, and those files damaged. */
@@ -130,17 +132,36 @@ class ManyAbortsTest {
     }
   }
 
-  @Test
-  void anIndexLostWithItsChecksumIsRebuiltOnceTheOffsetIndexIsDeletedToo() throws IOException {
-    fill(30, 2000);
-    for (Segment segment : List.copyOf(log.state().segments().all())) {
-      fixture.await(log.close());
-      fixture.volume.delete(segment.paths().transactionIndex());
-      fixture.volume.delete(segment.paths().transactionChecksum());
-      fixture.volume.delete(segment.paths().offsetIndex());
-      log = fixture.open(log.config(), new StartPoint(0, log.recoveryPoint(), true));
-      assertOnlyCommittedAreRead();
+  private void restartWithout(String suffixes, boolean isClean) throws IOException {
+    fixture.await(log.close());
+    Path folder = log.identity().folder();
+    for (Volume.Entry entry : fixture.volume.list(folder)) {
+      if (entry.name().matches(".*\\.(" + suffixes + ")")) {
+        fixture.volume.delete(folder.resolve(entry.name()));
+      }
     }
+    log = fixture.open(log.config(), new StartPoint(0, log.recoveryPoint(), isClean));
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "txn.*, true",
+    "txn.*, false",
+    "txn.*|aborted|index, true",
+    "txn.*|aborted|snapshot, true"
+  })
+  void anIndexLostWithItsChecksumIsRebuilt(String suffixes, boolean isClean) throws IOException {
+    fill(30, 2000);
+    restartWithout(suffixes, isClean);
+    assertOnlyCommittedAreRead();
+  }
+
+  @Test
+  void anIndexOfKafkaIsMissedFromTheSecondStartOn() throws IOException {
+    fill(30, 2000);
+    restartWithout("txncrc|aborted", true);
+    restartWithout("txn.*", true);
+    assertOnlyCommittedAreRead();
   }
 
   @ParameterizedTest

@@ -145,6 +145,7 @@ public final class Inventory {
         if (!parts.group(3).isEmpty()) {
           sizes.put(paths.transactionIndex(), ANY_SIZE);
           sizes.put(paths.transactionChecksum(), ANY_SIZE);
+          sizes.put(paths.abortMark(), ANY_SIZE);
         }
       }
     }

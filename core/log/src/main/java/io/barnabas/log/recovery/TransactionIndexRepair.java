@@ -16,17 +16,21 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.zip.CRC32C;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Makes one segment's transaction index hold exactly the transactions that it is given, a block at
  * a time. Writes only where the file differs. Blocking.
  */
 final class TransactionIndexRepair {
+  private static final Logger LOG = LoggerFactory.getLogger(TransactionIndexRepair.class);
   private static final int BLOCK_BYTES = AbortedBlock.MAX_ENTRIES * TransactionIndex.ENTRY_BYTES;
 
   private final Volume volume;
   private final SegmentPaths paths;
   private final Optional<TransactionIndexChecksum> expected;
+  private final boolean isListed;
   private final long fileBytes;
   private final TransactionIndex index = new TransactionIndex();
   private boolean changed;
@@ -39,6 +43,7 @@ final class TransactionIndexRepair {
   TransactionIndexRepair(Volume volume, SegmentPaths paths, boolean isListed) throws IOException {
     this.volume = volume;
     this.paths = paths;
+    this.isListed = isListed;
     expected = TransactionIndexChecksum.read(volume, paths);
     fileBytes = isListed ? sizeOf(volume, paths.transactionIndex()) : 0;
   }
@@ -51,8 +56,11 @@ final class TransactionIndexRepair {
     }
   }
 
-  /** Whether the file is well-formed and, where it has a checksum, agrees with that. */
+  /** Whether the file is not lost, is well-formed and agrees with its checksum, if it has one. */
   boolean isIntact() throws IOException {
+    if (isListed && fileBytes == 0 && !volume.exists(paths.transactionIndex())) {
+      return false;
+    }
     long checkedBytes =
         (long) expected.map(TransactionIndexChecksum::entries).orElse(0)
             * TransactionIndex.ENTRY_BYTES;
@@ -136,13 +144,26 @@ final class TransactionIndexRepair {
       }
       writeDurably(index.checksum());
     }
+    if (sizeBytes > 0 && !volume.exists(paths.abortMark())) {
+      mark();
+    }
     return index;
   }
 
+  /** Kafka and earlier releases leave no mark. The log opens without one too. */
+  private void mark() {
+    try {
+      volume.open(paths.abortMark(), OpenMode.WRITE).close();
+    } catch (IOException e) {
+      LOG.warn("Can't create {}: {}", paths.abortMark(), e.toString());
+    }
+  }
+
   private void deleteFiles() throws IOException {
-    if (fileBytes > 0 || expected.isPresent()) {
+    if (isListed || expected.isPresent()) {
       volume.delete(paths.transactionIndex());
       volume.delete(paths.transactionChecksum());
+      volume.delete(paths.abortMark());
       volume.syncDirectory(paths.folder());
     }
   }

@@ -47,6 +47,10 @@ final class TransactionRecovery {
     if (transaction.lastOffset() >= soundOffset) {
       advanceTo(transaction.lastOffset());
       Objects.requireNonNull(current).add(transaction);
+    } else {
+      // The snapshots were lost, and maybe every other trace of this segment's index with them.
+      Long base = folder.segmentBytes().floorKey(transaction.lastOffset());
+      folder.transactionIndexes().add(Objects.requireNonNull(base));
     }
   }
 

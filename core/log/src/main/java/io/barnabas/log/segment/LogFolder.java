@@ -17,7 +17,8 @@ import java.util.TreeSet;
  * @param segmentBytes size of the log file of each segment, by base offset
  * @param offsetIndexes base offsets of the segments that have an offset index file
  * @param timeIndexes base offsets of the segments that have a time index file
- * @param transactionIndexes base offsets of the segments that have a transaction index file
+ * @param transactionIndexes base offsets of the segments that have a transaction index, or should
+ *     have
  * @param snapshots offsets of the producer snapshots
  */
 public record LogFolder(
@@ -87,6 +88,7 @@ public record LogFolder(
     noteBase(name, SegmentPaths.OFFSET_INDEX, offsetIndexes);
     noteBase(name, SegmentPaths.TIME_INDEX, timeIndexes);
     noteBase(name, SegmentPaths.TRANSACTION_INDEX, transactionIndexes);
+    noteBase(name, SegmentPaths.ABORT_MARK, transactionIndexes);
     noteBase(name, SegmentPaths.PRODUCER_SNAPSHOT, snapshots);
   }
 
@@ -173,6 +175,11 @@ public record LogFolder(
   public static void deleteIndexes(Volume volume, SegmentPaths paths) throws IOException {
     volume.delete(paths.offsetIndex());
     volume.delete(paths.timeIndex());
+    deleteTransactionIndex(volume, paths);
+  }
+
+  static void deleteTransactionIndex(Volume volume, SegmentPaths paths) throws IOException {
+    volume.delete(paths.abortMark());
     volume.delete(paths.transactionChecksum());
     volume.delete(paths.transactionIndex());
   }

@@ -1,5 +1,6 @@
 package io.barnabas.log.segment;
 
+import io.barnabas.environment.Internal;
 import java.nio.file.Path;
 import java.util.OptionalLong;
 
@@ -9,6 +10,7 @@ public record SegmentPaths(Path folder, long baseOffset) {
   public static final String OFFSET_INDEX = ".index";
   static final String TIME_INDEX = ".timeindex";
   public static final String TRANSACTION_INDEX = ".txnindex";
+  static final String ABORT_MARK = ".aborted";
   public static final String PRODUCER_SNAPSHOT = ".snapshot";
 
   private static final int DIGITS = 20;
@@ -32,6 +34,15 @@ public record SegmentPaths(Path folder, long baseOffset) {
   /** Ours alone: Kafka passes over it. */
   public Path transactionChecksum() {
     return of(".txncrc");
+  }
+
+  /**
+   * An empty file that says the segment has a transaction index. No pattern that matches the index
+   * and its checksum, such as {@code *.txn*}, is likely to match it too. Kafka ignores it.
+   */
+  @Internal
+  public Path abortMark() {
+    return of(ABORT_MARK);
   }
 
   /** The producers' state as of the base offset. */

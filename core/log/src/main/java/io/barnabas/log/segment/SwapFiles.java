@@ -61,8 +61,7 @@ public record SwapFiles(SegmentPaths target) {
 
   private List<Path> complete(Volume volume, List<SegmentPaths> replaced) throws IOException {
     List<Path> doomed = new ArrayList<>();
-    volume.delete(target.transactionChecksum());
-    volume.delete(target.transactionIndex()); // nothing that was aborted is left
+    LogFolder.deleteTransactionIndex(volume, target); // nothing that was aborted is left
     for (SegmentPaths paths : replaced) {
       Path old = suffixed(paths.log(), DELETED);
       volume.move(paths.log(), old);

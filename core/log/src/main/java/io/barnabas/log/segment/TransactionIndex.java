@@ -166,6 +166,9 @@ public final class TransactionIndex {
         try (VolumeFile file = volume.open(paths.transactionIndex(), OpenMode.WRITE)) {
           file.write(position, entries.duplicate());
         }
+        if (position == 0) {
+          volume.open(paths.abortMark(), OpenMode.WRITE).close();
+        }
       }
     }
   }
