@@ -5,6 +5,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.log.LogException;
 import io.barnabas.log.MalformedFileException;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.integrity.EpochCheckpoint;
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,6 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -24,6 +26,7 @@ import org.slf4j.LoggerFactory;
  * @param lock held until it is closed
  * @param cleanShutdownMark what its last user left when all logs were closed in order; else empty
  * @param wasCleared whether an inventory has told the files of an earlier copy
+ * @param lacksLogStarts whether their checkpoint file is missing or malformed
  */
 record DirectoryContent(
     Closeable lock,
@@ -32,6 +35,7 @@ record DirectoryContent(
     boolean wasCleared,
     Optional<MetaProperties> metaProperties,
     Map<CheckpointFile, Map<TopicPartition, Long>> checkpoints,
+    boolean lacksLogStarts,
     List<PartitionFolder> folders) {
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryContent.class);
   static final String LOCK_FILE = ".lock";
@@ -68,7 +72,14 @@ record DirectoryContent(
     Map<CheckpointFile, Map<TopicPartition, Long>> checkpoints =
         new EnumMap<>(CheckpointFile.class);
     for (CheckpointFile kind : CheckpointFile.values()) {
-      checkpoints.put(kind, readCheckpoint(volume, path.resolve(kind.fileName())));
+      readCheckpoint(volume, path.resolve(kind.fileName()))
+          .ifPresent(it -> checkpoints.put(kind, it));
+    }
+    List<PartitionFolder> folders = foldersIn(entries);
+    boolean lacksLogStarts = !checkpoints.containsKey(CheckpointFile.LOG_START_OFFSET);
+    // Kafka begins a lost leader epoch checkpoint at the log's end, which looks like a deletion.
+    if (lacksLogStarts && earlier.generations().haveBegun()) {
+      checkpoints.put(CheckpointFile.LOG_START_OFFSET, logStartsByEpochs(volume, path, folders));
     }
     Optional<MetaProperties> metaProperties = MetaProperties.read(volume, path);
     // Last, so that the mark is still there where something else can't be read.
@@ -80,21 +91,45 @@ record DirectoryContent(
         wasCleared,
         metaProperties,
         checkpoints,
-        foldersIn(entries));
+        lacksLogStarts,
+        folders);
   }
 
-  /** What can't be read counts as not there, which only makes recovery longer. */
-  private static Map<TopicPartition, Long> readCheckpoint(Volume volume, Path file)
+  private static Map<TopicPartition, Long> logStartsByEpochs(
+      Volume volume, Path path, List<PartitionFolder> folders) {
+    Map<TopicPartition, Long> starts = new HashMap<>();
+    for (PartitionFolder folder : folders) {
+      Path log = path.resolve(folder.name());
+      try {
+        long start =
+            folder.kind() == PartitionFolder.Kind.CURRENT
+                    && !folder.name().equals(DirectorySurvey.METADATA_FOLDER)
+                ? new EpochCheckpoint(volume, log).startInFirstSegment()
+                : 0;
+        if (start > 0) {
+          LOG.warn("{} has no checkpointed log start offset; its epochs begin at {}", log, start);
+          starts.put(folder.topicPartition(), start);
+        }
+      } catch (IOException e) {
+        LOG.warn("Can't recover the log start offset of {}: {}", log, e.toString());
+      }
+    }
+    return starts;
+  }
+
+  /** Empty if the file is missing or malformed. */
+  private static Optional<Map<TopicPartition, Long>> readCheckpoint(Volume volume, Path file)
       throws IOException {
     try {
       ByteBuffer content = volume.readFully(file);
       // Kafka leaves an empty file where it has had nothing to write.
-      return content.hasRemaining() ? OffsetCheckpoint.decode(file, content) : Map.of();
+      return Optional.of(
+          content.hasRemaining() ? OffsetCheckpoint.decode(file, content) : Map.of());
     } catch (NoSuchFileException e) {
-      return Map.of();
+      return Optional.empty();
     } catch (MalformedFileException e) {
       LOG.warn("A checkpoint is not used: {}", e.getMessage());
-      return Map.of();
+      return Optional.empty();
     }
   }
 

@@ -51,6 +51,11 @@ final class Generations {
     return names.isEmpty() ? "" : names.getLast();
   }
 
+  /** Whether a broker of a release that keeps generations has run on the directory. */
+  boolean haveBegun() {
+    return !markers.isEmpty();
+  }
+
   boolean areMixed() {
     return markers.size() > 1;
   }

@@ -124,7 +124,12 @@ public final class LogDirectory {
   /** Notes that a broker hosts the logs from now on. Never fails for the disk's sake. */
   @Internal
   public CompletionStage<Void> beginRun(UUID id) {
-    return submit(volume -> content.generations().begin(volume, id));
+    // Written even without entries, so that its absence is a loss.
+    CompletionStage<Void> starts =
+        content.lacksLogStarts()
+            ? Stages.settled(update(CheckpointFile.LOG_START_OFFSET, Map.of()))
+            : Stages.done();
+    return submit(volume -> content.generations().begin(volume, id)).thenCompose(_ -> starts);
   }
 
   /** From where a partition's log is to be opened. */

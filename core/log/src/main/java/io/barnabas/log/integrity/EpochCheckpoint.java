@@ -10,6 +10,7 @@ import io.barnabas.log.StartPoint;
 import io.barnabas.log.segment.BatchLocator;
 import io.barnabas.log.segment.BatchScanner;
 import io.barnabas.log.segment.Segment;
+import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
@@ -152,6 +153,36 @@ public record EpochCheckpoint(Volume volume, Path folder) {
         batch = scanner.next();
       }
       return batch;
+    }
+  }
+
+  /**
+   * The log start offset that a deletion has left in this file, if the first segment has records
+   * below it; else 0. Without a checksum, the file must not cost a whole segment.
+   */
+  @Internal
+  public long startInFirstSegment() throws IOException {
+    List<LeaderEpochs.Entry> entries = read().entries();
+    long start = entries.isEmpty() ? 0 : entries.getFirst().startOffset();
+    var segment = start == 0 ? null : SegmentPatch.logFiles(volume, folder).firstEntry();
+    if (segment == null || segment.getKey() >= start) {
+      return 0;
+    }
+    try (VolumeFile log =
+        volume.open(new SegmentPaths(folder, segment.getKey()).log(), OpenMode.READ)) {
+      BatchScanner scanner = new BatchScanner(log, 0, log.size());
+      RecordBatch batch = scanner.next();
+      // The epochs also begin late after batches without one, and after a gap of compaction.
+      if (batch == null
+          || batch.isLegacy()
+          || batch.partitionLeaderEpoch() < 0
+          || batch.baseOffset() >= start) {
+        return 0;
+      }
+      while (batch != null && batch.nextOffset() < start) {
+        batch = scanner.next();
+      }
+      return batch == null ? 0 : start;
     }
   }
 
