@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -30,6 +31,9 @@ public final class DirectorySurvey {
   public static final String JOURNAL_SUFFIX = ".journal";
   public static final String JOURNAL_CHECKPOINT = "journal-checkpoint";
 
+  /** An empty file in a folder that a container formatted unasked. It still counts as bare. */
+  public static final String AUTO_FORMATTED = "auto-formatted";
+
   /** The upper half of the id that stands for a directory of a node that came back with none. */
   private static final long MAYBE_REPLACED = 0;
 
@@ -37,6 +41,7 @@ public final class DirectorySurvey {
   private final List<Path> logDirs;
   private final Optional<Path> metadataDir;
   private final Map<Path, Folder> folders = new LinkedHashMap<>();
+  private final Set<Path> autoFormatted = new LinkedHashSet<>();
   private final DirectoryRoster roster = new DirectoryRoster();
 
   /** What a folder is. */
@@ -108,6 +113,9 @@ public final class DirectorySurvey {
   private Folder look(Volume volume, Path path) {
     try {
       Optional<MetaProperties> owner = MetaProperties.read(volume, path);
+      if (volume.exists(path.resolve(AUTO_FORMATTED))) {
+        autoFormatted.add(path);
+      }
       DirectoryRoster its = DirectoryRoster.read(volume, path);
       if (!its.isEmpty() && owner.filter(this::isForeign).isEmpty()) {
         roster.addAll(its);
@@ -154,7 +162,8 @@ public final class DirectorySurvey {
   public Map<Uuid, String> unrecorded(History past, Map<Path, Uuid> open, Supplier<Uuid> newId) {
     ArrayDeque<Uuid> gone = new ArrayDeque<>(past.lastRun().orElse(List.of()));
     boolean hadSharedId = Set.copyOf(gone).size() < gone.size();
-    boolean isSameMachine = gone.removeAll(open.values());
+    // Initial controllers are formatted with the same id each time.
+    boolean isSameMachine = gone.removeAll(open.values()) && autoFormatted.isEmpty();
     if (isSameMachine
         && (hasRoster() || (gone.isEmpty() && !hadSharedId && !past.lacksOldReplica()))) {
       return Map.of();
@@ -168,8 +177,8 @@ public final class DirectorySurvey {
     boolean mayHaveRun = past.lastRun().isPresent() || metadataDir.isEmpty();
     Map<Uuid, String> found = new LinkedHashMap<>();
     for (Path path : hasRoster() ? List.<Path>of() : logDirs) {
-      Optional<Uuid> own = folder(path).id();
-      boolean isBare = mayHaveRun && owner(path).isEmpty();
+      boolean isBare = mayHaveRun && (owner(path).isEmpty() || autoFormatted.contains(path));
+      Optional<Uuid> own = isBare ? Optional.empty() : folder(path).id();
       if (own.isPresent() && (gone.remove(own.get()) || verdict(path) == Verdict.OWN)) {
         found.put(own.get(), nameOf(path));
       } else if (open.containsKey(path) ? isBare && lacksOnlyReplica : isBare || hasRun) {
@@ -389,6 +398,10 @@ public final class DirectorySurvey {
           throw e;
         }
       }
+    }
+    for (Path path : autoFormatted) {
+      volume.delete(path.resolve(AUTO_FORMATTED));
+      volume.syncDirectory(path);
     }
   }
 

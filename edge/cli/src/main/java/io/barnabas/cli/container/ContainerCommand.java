@@ -7,11 +7,14 @@ import io.barnabas.cli.Tool;
 import io.barnabas.cli.storage.LogDirectories;
 import io.barnabas.cli.storage.StorageCommand;
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.UserTextException;
+import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -138,7 +141,8 @@ public final class ContainerCommand implements Callable<Integer> {
             && (config.cluster().hasFixedVoters()
                 || !users.isEmpty()
                 || container.get("KAFKA_INITIAL_CONTROLLERS").isPresent());
-    boolean isComplete = isFormatted(config, id) && !LogDirectories.hasLostMetadataLog(config);
+    boolean hadData = isFormatted(config, id);
+    boolean isComplete = hadData && !LogDirectories.hasLostMetadataLog(config);
     if (isComplete || isSkipped || (id.isEmpty() && !needsId)) {
       return 0;
     }
@@ -153,7 +157,28 @@ public final class ContainerCommand implements Callable<Integer> {
     container
         .get("KAFKA_INITIAL_CONTROLLERS")
         .ifPresent(voters -> arguments.add("--initial-controllers=" + voters));
-    return Tool.run(StorageCommand::create, console, arguments.toArray(String[]::new));
+    int status = Tool.run(StorageCommand::create, console, arguments.toArray(String[]::new));
+    if (status == 0 && !hadData && !isPod()) {
+      config.storage().logDirs().stream().map(Path::of).forEach(ContainerCommand::markFormatted);
+    }
+    return status;
+  }
+
+  /** Kubernetes starts no pod without its volumes, so an empty one was replaced. */
+  private boolean isPod() {
+    return container.get("KUBERNETES_SERVICE_HOST").or(() -> container.get("POD_NAME")).isPresent();
+  }
+
+  /** The volume may only have been left out of the container's command. */
+  private static void markFormatted(Path directory) {
+    try {
+      if (LogDirectories.isFormatted(directory)) {
+        new NioVolume()
+            .replace(directory.resolve(DirectorySurvey.AUTO_FORMATTED), ByteBuffer.allocate(0));
+      }
+    } catch (IOException e) {
+      throw new ClientException("can't write to " + directory + ": " + e, e);
+    }
   }
 
   /**
