@@ -58,6 +58,7 @@ public final class Main {
       logging.keep(LogLevel.INFO, "Starting, process id " + ProcessHandle.current().pid());
       var _ = ConsoleStart.alertChannels(config); // refused before any log is opened
       requireDisks(config);
+      installation().requireNoDataLeftBehind(config);
       BrokerBudget budget = BrokerBudget.of(config, ProcessResources.budget(1));
       Stream.of(
               config.warnings().stream(),
@@ -175,9 +176,12 @@ public final class Main {
   }
 
   private static HostDefaults hostDefaults() {
-    Path home = Path.of(System.getProperty("barnabas.home", "."));
     return HostDefaults.of(
-        Runtime.getRuntime().availableProcessors(), home.resolve("data").normalize().toString());
+        Runtime.getRuntime().availableProcessors(), installation().data().toString());
+  }
+
+  private static Installation installation() {
+    return new Installation(Path.of(System.getProperty("barnabas.home", ".")));
   }
 
   private static String readyLine(

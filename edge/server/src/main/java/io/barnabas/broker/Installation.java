@@ -1,0 +1,60 @@
+package io.barnabas.broker;
+
+import io.barnabas.environment.text.ShellWord;
+import io.barnabas.log.directory.MetaProperties;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import java.io.IOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Collectors;
+
+/** The folder that an archive was unpacked into. */
+record Installation(Path home) {
+  /** The log directory of a broker whose settings name none. */
+  Path data() {
+    return home.resolve("data").normalize();
+  }
+
+  /**
+   * A release that is unpacked beside the old one would begin empty, with the same address.
+   *
+   * @throws InvalidConfigException if the default directory is new, and a neighbour has used its
+   *     own
+   */
+  void requireNoDataLeftBehind(BrokerConfig config) {
+    boolean beginsEmpty =
+        !config.layers().statics().containsKey("log.dirs")
+            && config.storage().logDirs().equals(List.of(data().toString()))
+            && Files.notExists(data());
+    List<Path> others = beginsEmpty ? dataOfNeighbours() : List.of();
+    if (!others.isEmpty()) {
+      throw new InvalidConfigException(
+          "log.dirs is not set, and another installation has data in %s. To use it, stop that broker and set log.dirs to it. To begin empty, run mkdir %s"
+              .formatted(
+                  others.stream().sorted().map(Path::toString).collect(Collectors.joining(", ")),
+                  ShellWord.of(data().toString())));
+    }
+  }
+
+  private List<Path> dataOfNeighbours() {
+    List<Path> found = new ArrayList<>();
+    Path parent = home.toAbsolutePath().resolve("..").normalize();
+    try (DirectoryStream<Path> neighbours = Files.newDirectoryStream(parent, "barnabas*")) {
+      for (Path neighbour : neighbours) {
+        Path data = new Installation(neighbour).data();
+        if (Files.exists(neighbour.resolve("bin/barnabas"))
+            && Files.exists(data.resolve(MetaProperties.FILE_NAME))) {
+          found.add(data);
+        }
+      }
+    } catch (IOException | DirectoryIteratorException e) {
+      // A broker needs no permission to list the folder above its own.
+    }
+    return found;
+  }
+}

@@ -1,0 +1,52 @@
+package io.barnabas.broker;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.HostDefaults;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class InstallationTest {
+  @TempDir private Path folder;
+
+  @BeforeEach
+  void unpackTwoReleases() throws IOException {
+    create("barnabas-1/bin", "barnabas");
+    create("barnabas-2/bin", "barnabas");
+  }
+
+  private void create(String directory, String file) throws IOException {
+    Files.createFile(Files.createDirectories(folder.resolve(directory)).resolve(file));
+  }
+
+  private void start(Map<String, String> settings) {
+    Installation second = new Installation(folder.resolve("barnabas-2"));
+    second.requireNoDataLeftBehind(
+        BrokerConfig.parse(settings, new HostDefaults(1, second.data().toString())));
+  }
+
+  @Test
+  void aFirstStartNeedsNoSetting() {
+    assertThatCode(() -> start(Map.of())).doesNotThrowAnyException();
+  }
+
+  @Test
+  void anUpgradeBeginsEmptyOnlyWhenAskedTo() throws IOException {
+    create("barnabas-1/data", "meta.properties");
+
+    assertThatThrownBy(() -> start(Map.of()))
+        .hasMessageContaining("has data in " + folder.resolve("barnabas-1/data"))
+        .hasMessageEndingWith("mkdir " + folder.resolve("barnabas-2/data"));
+    start(Map.of("log.dirs", folder.resolve("barnabas-2/data").toString()));
+    start(Map.of("log.dir", folder.resolve("elsewhere").toString()));
+    Files.createDirectory(folder.resolve("barnabas-2/data"));
+    start(Map.of());
+  }
+}
