@@ -33,7 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class SlowReplicaTest {
   private static final long MS_NS = 1_000_000;
 
-  private final SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);
+  private final SimulatedQuorum cluster = SimulatedQuorum.ofVoters(8, 3);
   private final Warnings warnings = new Warnings();
 
   /** A healthy node, whose metadata are current. */
