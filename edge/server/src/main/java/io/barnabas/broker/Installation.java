@@ -30,7 +30,8 @@ record Installation(Path home) {
     boolean beginsEmpty =
         !config.layers().statics().containsKey("log.dirs")
             && config.storage().logDirs().equals(List.of(data().toString()))
-            && Files.notExists(data());
+            && Files.notExists(data())
+            && isRelease(home);
     List<Path> others = beginsEmpty ? dataOfNeighbours() : List.of();
     if (!others.isEmpty()) {
       throw new InvalidConfigException(
@@ -41,13 +42,20 @@ record Installation(Path home) {
     }
   }
 
+  /** Checkouts and renamed copies are meant to be brokers of their own. */
+  private static boolean isRelease(Path folder) {
+    Path name = folder.toAbsolutePath().normalize().getFileName();
+    return name != null && name.toString().matches("barnabas-\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
+  }
+
   private List<Path> dataOfNeighbours() {
     List<Path> found = new ArrayList<>();
     Path parent = home.toAbsolutePath().resolve("..").normalize();
-    try (DirectoryStream<Path> neighbours = Files.newDirectoryStream(parent, "barnabas*")) {
+    try (DirectoryStream<Path> neighbours = Files.newDirectoryStream(parent)) {
       for (Path neighbour : neighbours) {
         Path data = new Installation(neighbour).data();
-        if (Files.exists(neighbour.resolve("bin/barnabas"))
+        if (isRelease(neighbour)
+            && Files.exists(neighbour.resolve("bin/barnabas"))
             && Files.exists(data.resolve(MetaProperties.FILE_NAME))) {
           found.add(data);
         }

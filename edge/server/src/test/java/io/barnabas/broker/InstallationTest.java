@@ -18,8 +18,8 @@ class InstallationTest {
 
   @BeforeEach
   void unpackTwoReleases() throws IOException {
-    create("barnabas-1/bin", "barnabas");
-    create("barnabas-2/bin", "barnabas");
+    create("barnabas-0.3.0/bin", "barnabas");
+    create("barnabas-0.4.0/bin", "barnabas");
   }
 
   private void create(String directory, String file) throws IOException {
@@ -27,7 +27,7 @@ class InstallationTest {
   }
 
   private void start(Map<String, String> settings) {
-    Installation second = new Installation(folder.resolve("barnabas-2"));
+    Installation second = new Installation(folder.resolve("barnabas-0.4.0"));
     second.requireNoDataLeftBehind(
         BrokerConfig.parse(settings, new HostDefaults(1, second.data().toString())));
   }
@@ -38,15 +38,22 @@ class InstallationTest {
   }
 
   @Test
+  void aCheckoutBesideItIsNoEarlierRelease() throws IOException {
+    create("barnabas/bin", "barnabas");
+    create("barnabas/data", "meta.properties");
+    assertThatCode(() -> start(Map.of())).doesNotThrowAnyException();
+  }
+
+  @Test
   void anUpgradeBeginsEmptyOnlyWhenAskedTo() throws IOException {
-    create("barnabas-1/data", "meta.properties");
+    create("barnabas-0.3.0/data", "meta.properties");
 
     assertThatThrownBy(() -> start(Map.of()))
-        .hasMessageContaining("has data in " + folder.resolve("barnabas-1/data"))
-        .hasMessageEndingWith("mkdir " + folder.resolve("barnabas-2/data"));
-    start(Map.of("log.dirs", folder.resolve("barnabas-2/data").toString()));
+        .hasMessageContaining("has data in " + folder.resolve("barnabas-0.3.0/data"))
+        .hasMessageEndingWith("mkdir " + folder.resolve("barnabas-0.4.0/data"));
+    start(Map.of("log.dirs", folder.resolve("barnabas-0.4.0/data").toString()));
     start(Map.of("log.dir", folder.resolve("elsewhere").toString()));
-    Files.createDirectory(folder.resolve("barnabas-2/data"));
+    Files.createDirectory(folder.resolve("barnabas-0.4.0/data"));
     start(Map.of());
   }
 }
