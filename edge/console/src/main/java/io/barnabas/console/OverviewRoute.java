@@ -81,7 +81,8 @@ final class OverviewRoute implements Routes.Handler {
 
   static @Nullable Misplaced misplaced(ClusterState cluster, Optional<RackGoal> goal) {
     boolean hasRacks = cluster.brokers().stream().anyMatch(it -> it.rack() != null);
-    return goal.map(it -> inTooFewRacks(cluster, it)).orElse(hasRacks ? null : new Misplaced(0, ""));
+    return goal.map(it -> inTooFewRacks(cluster, it))
+        .orElse(hasRacks ? null : new Misplaced(0, ""));
   }
 
   private static Misplaced inTooFewRacks(ClusterState cluster, RackGoal goal) {
