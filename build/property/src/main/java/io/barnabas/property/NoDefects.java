@@ -59,10 +59,15 @@ public final class NoDefects implements AfterEachCallback, AfterAllCallback, Inv
   private record Parameters(List<Object> folders) {}
 
   private static Parameters parametersOf(ExtensionContext context) {
-    return context
-        .getStore(ExtensionContext.Namespace.create(NoDefects.class, context.getUniqueId()))
-        .getOrComputeIfAbsent(
-            Parameters.class, key -> new Parameters(new ArrayList<>()), Parameters.class);
+    // JUnit 5, which the test kit runs on, and 6 share no computeIfAbsent.
+    var store =
+        context.getStore(ExtensionContext.Namespace.create(NoDefects.class, context.getUniqueId()));
+    Parameters known = store.get(Parameters.class, Parameters.class);
+    if (known == null) {
+      known = new Parameters(new ArrayList<>());
+      store.put(Parameters.class, known);
+    }
+    return known;
   }
 
   @Override

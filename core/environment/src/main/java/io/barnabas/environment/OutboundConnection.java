@@ -42,6 +42,7 @@ public interface OutboundConnection {
     }
 
     /** Whether the receiver may keep the bytes without a copy. */
+    @SuppressWarnings("ReferenceEquality")
     public boolean isOwned() {
       return release == KEEP;
     }

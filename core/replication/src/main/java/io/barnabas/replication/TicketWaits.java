@@ -33,6 +33,7 @@ final class TicketWaits {
     waits = waits.isEmpty() ? new LinkedHashMap<>() : waits;
     waits.put(ticket, wait);
     new Subscription() {
+      @SuppressWarnings("ReferenceEquality")
       boolean goesOn() {
         long reached = markOf(readable.getAsLong());
         if (reached > seen && waits.remove(ticket, wait)) {

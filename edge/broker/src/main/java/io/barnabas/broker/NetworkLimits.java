@@ -70,6 +70,7 @@ final class NetworkLimits {
   }
 
   /** To be told of each image, on one shard. */
+  @SuppressWarnings("ReferenceEquality")
   void follow(ClusterImage image) {
     if (image.configs() == followed) {
       return;

@@ -78,6 +78,7 @@ public final class Tool {
     Object create(Console console);
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private static int failure(Console console, CommandLine command, Exception e) throws Exception {
     String home = System.getProperty("barnabas.home");
     return switch (e) {

@@ -115,11 +115,13 @@ final class RequestMemory {
   }
 
   /** Whether this one may read on although the memory is exhausted. */
+  @SuppressWarnings("ReferenceEquality")
   boolean tryOverdraft(Waiter waiter) {
     return overdrawing.compareAndSet(null, waiter) || overdrawing.get() == waiter;
   }
 
   /** Lets another one overdraw, if this one did. */
+  @SuppressWarnings("ReferenceEquality")
   void endOverdraft(Waiter waiter) {
     if (overdrawing.get() == waiter) {
       overdrawing.set(null);

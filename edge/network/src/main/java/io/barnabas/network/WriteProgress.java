@@ -10,6 +10,7 @@ final class WriteProgress {
   private long lastProgress;
 
   /** Whether, of what waits to be written, something was since the last call. */
+  @SuppressWarnings("ReferenceEquality")
   boolean hasMoved(Channel channel) {
     ChannelOutboundBuffer waiting = channel.unsafe().outboundBuffer();
     Object current = waiting == null ? null : waiting.current();

@@ -53,7 +53,7 @@ final class Succession {
   List<Message> without(int id) {
     BrokerRegistration broker = image.brokers().get(id);
     if (broker == null || broker.isFenced()) {
-      return List.of();
+      return new ArrayList<>();
     }
     List<Message> records = new ArrayList<>(elections.withoutBroker(id));
     records.addFirst(

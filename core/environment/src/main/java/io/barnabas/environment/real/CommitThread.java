@@ -60,6 +60,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   private record Waiting<E, R>(Shard caller, E entry, CompletableFuture<R> stage) {}
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public CompletionStage<R> submit(Shard caller, E entry) {
     Waiting<E, R> waiting = new Waiting<>(caller, entry, new CompletableFuture<>());
     if (!inbox.putQuietly(waiting)) {
@@ -160,6 +161,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
     onEnded.run();
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void handOver(Shard shard, List<Waiting<E, R>> group, IntConsumer complete) {
     try {
       shard.execute(

@@ -54,7 +54,7 @@ record MountTable(Path wanted, Path mounted) {
   private static Optional<Entry> holder(List<Entry> mounts, Path real) {
     return mounts.reversed().stream()
         .filter(it -> real.startsWith(it.point()))
-        .max(Comparator.comparing(it -> it.point().getNameCount()));
+        .max(Comparator.comparingInt(it -> it.point().getNameCount()));
   }
 
   private static List<Entry> entries(Path table) throws IOException {

@@ -29,7 +29,7 @@ public final class Supervisor {
     long nowNs = clock.monotonicNs();
     return active.stream()
         .flatMap(task -> task.trouble(nowNs).stream())
-        .sorted(Comparator.comparing(Trouble::task).thenComparing(Trouble::forMs))
+        .sorted(Comparator.comparing(Trouble::task).thenComparingLong(Trouble::forMs))
         .toList();
   }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -166,7 +167,7 @@ public final class DirectorySurvey {
     boolean isSameMachine = gone.removeAll(open.values()) && autoFormatted.isEmpty();
     if (isSameMachine
         && (hasRoster() || (gone.isEmpty() && !hadSharedId && !past.lacksOldReplica()))) {
-      return Map.of();
+      return new HashMap<>();
     }
     // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.
     boolean hasRun = isSameMachine || past.hasLogs();

@@ -103,6 +103,7 @@ public final class TailMemory {
   }
 
   /** Who waits for room is told that there will be none; nothing if the room was given. */
+  @SuppressWarnings("ReferenceEquality")
   public void giveUp(CompletionStage<Void> reserved) {
     Waiting found = waiting.stream().filter(it -> it.stage() == reserved).findAny().orElse(null);
     if (found != null) {

@@ -69,6 +69,7 @@ public final class ChosenWriter implements LogWriter {
 
   /** Only one writer keeps an order. */
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public boolean mayFollow(WriteStep.Group group) {
     return writerOf(group) == last && last.mayFollow(group);
   }

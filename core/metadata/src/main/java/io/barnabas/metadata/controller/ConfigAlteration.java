@@ -204,23 +204,28 @@ record ConfigAlteration(BrokerConfig broker) {
       Map<String, String> before,
       Map<String, String> wanted) {
     try {
-      if (resource.type() == ConfigResource.Type.TOPIC) {
-        TieringRules.checkTopic(image, broker, resource.name(), wanted);
-        ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
-      } else if (resource.type() == ConfigResource.Type.GROUP) {
-        ConfigRules.checkGroup(before, wanted, EffectiveConfig.of(broker, image));
-      } else if (resource.type() == ConfigResource.Type.CLIENT_METRICS) {
-        Optional<String> fault = ClientMetricsRules.check(wanted);
-        if (fault.isPresent()) {
-          throw invalidRequest(fault.get());
+      switch (resource.type()) {
+        case TOPIC -> {
+          TieringRules.checkTopic(image, broker, resource.name(), wanted);
+          ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
         }
-      } else {
-        TieringRules.checkClaim(resource, before, wanted);
-        ConfigRules.checkBroker(
-            before, wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));
-        checkCordon(image, before, wanted);
-        if (resource.name().isEmpty()) {
-          Drains.checkChange(image, wanted, EffectiveConfig.of(broker, image));
+        case GROUP -> {
+          ConfigRules.checkGroup(before, wanted, EffectiveConfig.of(broker, image));
+        }
+        case CLIENT_METRICS -> {
+          Optional<String> fault = ClientMetricsRules.check(wanted);
+          if (fault.isPresent()) {
+            throw invalidRequest(fault.get());
+          }
+        }
+        default -> {
+          TieringRules.checkClaim(resource, before, wanted);
+          ConfigRules.checkBroker(
+              before, wanted, resource.name().isEmpty(), EffectiveConfig.of(broker, image));
+          checkCordon(image, before, wanted);
+          if (resource.name().isEmpty()) {
+            Drains.checkChange(image, wanted, EffectiveConfig.of(broker, image));
+          }
         }
       }
     } catch (InvalidConfigException e) {

@@ -51,6 +51,7 @@ public final class HostedMirrors {
   }
 
   /** On the home shard, before the replicas hear of the image. */
+  @SuppressWarnings("ReferenceEquality")
   void onImage(ClusterImage image, Partitions partitions) {
     if (image.state() == followed || (followed == null && image.state().isEmpty())) {
       return;

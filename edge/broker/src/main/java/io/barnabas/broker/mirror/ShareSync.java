@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 final class ShareSync {
   static final Comparator<TopicPartition> BY_TOPIC =
-      Comparator.comparing(TopicPartition::topic).thenComparing(TopicPartition::partition);
+      Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
   private static final int AT_ONCE = 4;
 

@@ -29,6 +29,7 @@ public final class PartitionBatch {
   }
 
   /** As {@link Partitions#ask}; other shards get the question with {@link #send}. */
+  @SuppressWarnings("ReferenceEquality")
   public <R> CompletionStage<R> ask(TopicPartition partition, PartitionQuestion<R> question) {
     ShardPartitions owner = partitions.ownerOf(partition);
     return owner.shard() == asker
@@ -37,6 +38,7 @@ public final class PartitionBatch {
   }
 
   /** As {@link Partitions#askToAppend}; other shards get the question with {@link #send}. */
+  @SuppressWarnings("ReferenceEquality")
   public <R> CompletionStage<R> askToAppend(
       TopicPartition partition, long bytes, PartitionQuestion<R> question) {
     ShardPartitions owner = partitions.ownerOf(partition);
@@ -51,6 +53,7 @@ public final class PartitionBatch {
   /**
    * Runs a task on the asking shard, in order with the answers. Called on a shard that was asked.
    */
+  @SuppressWarnings("ReferenceEquality")
   public void tellAsker(Shard owner, Runnable task) {
     if (owner == asker) {
       task.run();

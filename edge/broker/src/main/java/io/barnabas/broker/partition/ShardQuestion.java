@@ -12,6 +12,7 @@ public final class ShardQuestion {
   private ShardQuestion() {}
 
   /** Asks at once where both are the same shard. To be called on the asker's. */
+  @SuppressWarnings("ReferenceEquality")
   public static <R> CompletionStage<R> ask(
       Shard asker, Shard owner, Supplier<CompletionStage<R>> question) {
     return owner == asker ? question.get() : askLater(asker, owner, question);

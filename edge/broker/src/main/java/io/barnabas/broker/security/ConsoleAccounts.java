@@ -96,6 +96,7 @@ public final class ConsoleAccounts implements Accounts {
 
   /** Once it has, the console stays closed until the next start. */
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public synchronized boolean hasAuthentication() {
     ClusterImage now = image.get();
     if (!authenticates && now.configs() != followed) {

@@ -89,6 +89,7 @@ public final class HttpAccess implements ListenerAccess {
   }
 
   @Override
+  @SuppressWarnings("ReferenceEquality")
   public synchronized BrokerConfig config() {
     ClusterImage image = member.image().get();
     if (image.configs() != followed) {

@@ -96,6 +96,7 @@ public final class SecuredNetwork implements Network, AutoCloseable {
    * Has connections that begin from now on follow settings that were changed at run time. To be
    * told of each image, most of which change none.
    */
+  @SuppressWarnings("ReferenceEquality")
   public void follow(ClusterImage image) {
     bootstrapUsers.follow(image);
     if (image.configs() != followed) {

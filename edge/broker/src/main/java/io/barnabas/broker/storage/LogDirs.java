@@ -366,8 +366,8 @@ public final class LogDirs {
             Comparator.comparing((LogDirectory directory) -> hasFailed(directory))
                 .thenComparing(directory -> isCordoned(directory.path()))
                 .thenComparing(directory -> isAvoided.test(directory.path()))
-                .thenComparing(placement::count)
-                .thenComparing(directory -> -room(directory)))
+                .thenComparingLong(placement::count)
+                .thenComparingLong(directory -> -room(directory)))
         .orElseThrow();
   }
 

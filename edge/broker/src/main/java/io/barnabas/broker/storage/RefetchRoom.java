@@ -61,7 +61,8 @@ final class RefetchRoom {
       return true;
     }
     boolean isUntold = refusing.contains(others.leaderOf(partition).orElse(-1));
-    LogDirectory roomiest = fit.stream().max(Comparator.comparing(this::spareBytes)).orElse(null);
+    LogDirectory roomiest =
+        fit.stream().max(Comparator.comparingLong(this::spareBytes)).orElse(null);
     // An untold size counts as a tenth of what is spare: it always fits, and the disks take turns.
     Long bytes =
         isUntold && roomiest != null

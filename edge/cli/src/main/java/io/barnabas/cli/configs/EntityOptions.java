@@ -112,7 +112,7 @@ final class EntityOptions {
   /** The names as they follow each other, empty for a default. */
   private List<String> namesInOrder() {
     if (defaults.isEmpty()) {
-      return names;
+      return List.copyOf(names);
     }
     Iterator<String> next = names.iterator();
     return Objects.requireNonNull(spec)

@@ -70,7 +70,7 @@ final class VariableNames {
     return listeners.stream()
         .map(name -> LISTENER + name.toLowerCase(Locale.ROOT) + ".")
         .filter(prefix -> setting.startsWith(prefix.replaceAll("[_-]", ".")))
-        .sorted(Comparator.comparing(String::length).reversed())
+        .sorted(Comparator.comparingInt(String::length).reversed())
         .map(prefix -> prefix + setting.substring(prefix.length()))
         .filter(name -> ConfigTable.BROKER.findPrefixed(name) != null)
         .findFirst()

@@ -111,7 +111,7 @@ public final class LeaderElectionCommand implements Callable<Integer> {
 
   private Collection<TopicPartition> chosen() {
     if (topic != null && partition != null) {
-      return List.of(new TopicPartition(topic, partition));
+      return new ArrayList<>(List.of(new TopicPartition(topic, partition)));
     }
     JsonFile json = new JsonFile(file == null ? Path.of("") : file, EXAMPLE);
     SortedSet<TopicPartition> chosen = new TreeSet<>();

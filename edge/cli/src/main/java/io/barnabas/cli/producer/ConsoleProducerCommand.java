@@ -137,13 +137,17 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
     }
   }
 
-  @SuppressWarnings("SystemConsoleNull") // it may be, where the JVM has no console module
+  @SuppressWarnings({
+    "SystemConsoleNull",
+    "ReferenceEquality"
+  }) // it may be, where the JVM has no console module
   private boolean isInteractive() {
     java.io.Console terminal = System.console();
     return console.in() == System.in && terminal != null && terminal.isTerminal();
   }
 
   /** A batch fails as a whole, and is reported once; those after it are still tried. */
+  @SuppressWarnings("ReferenceEquality")
   private void report(@Nullable ClientException failure) {
     if (failure != null && failure != lastFailure) {
       lastFailure = failure;

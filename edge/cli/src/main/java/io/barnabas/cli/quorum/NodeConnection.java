@@ -73,7 +73,7 @@ final class NodeConnection {
     DescribeClusterResponse answer = ask(request, DescribeClusterResponse.class, _ -> true, config);
     ServerErrorException.check(answer.errorCode(), answer.errorMessage());
     return answer.brokers().stream()
-        .sorted(Comparator.comparing(DescribeClusterBroker::brokerId))
+        .sorted(Comparator.comparingInt(DescribeClusterBroker::brokerId))
         .toList();
   }
 

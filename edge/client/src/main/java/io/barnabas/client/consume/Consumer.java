@@ -228,7 +228,7 @@ public final class Consumer<K, V> implements AutoCloseable {
       }
 
       if (!goOn(calls.nextStep(reader, endNs))) {
-        return List.of();
+        return new ArrayList<>();
       }
     }
   }

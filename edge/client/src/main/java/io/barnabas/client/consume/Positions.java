@@ -169,6 +169,7 @@ final class Positions {
         });
   }
 
+  @SuppressWarnings("ReferenceEquality")
   private void settle(
       Place place,
       CompletableFuture<Void> lookup,

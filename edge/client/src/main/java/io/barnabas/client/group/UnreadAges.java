@@ -42,7 +42,7 @@ public final class UnreadAges {
   /** The ages, of the partitions that have unread records. */
   public Map<TopicPartition, Duration> of(Map<TopicPartition, Unread> partitions) {
     if (partitions.isEmpty()) {
-      return Map.of();
+      return new HashMap<>();
     }
     ClusterView view =
         cluster.describeTopics(

@@ -98,6 +98,7 @@ public record Sight(Permit permit) {
   }
 
   /** Prometheus's page without the samples of hidden topics. The broker's totals stay whole. */
+  @SuppressWarnings("ReferenceEquality")
   public String metrics(String page) {
     if (permit == Permit.EVERYTHING) {
       return page;

@@ -41,7 +41,7 @@ final class Accumulator {
       }
       case MIN, MAX -> {
         int sign = function == Expression.Function.MIN ? -1 : 1;
-        if (extreme == null || Values.ORDER.compare(value, extreme) * sign > 0) {
+        if (extreme == null || Integer.signum(Values.ORDER.compare(value, extreme)) == sign) {
           extreme = value;
         }
       }

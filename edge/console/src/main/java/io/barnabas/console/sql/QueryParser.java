@@ -99,7 +99,7 @@ final class QueryParser {
           next.kind() == Token.Kind.NAME || (next.kind() == Token.Kind.WORD && !next.is("from"));
       items.add(new Item(isName ? cursor.take().text() : nameOf(value, written), value));
     } while (cursor.takeIf(","));
-    return items;
+    return List.copyOf(items);
   }
 
   private static String nameOf(Expression value, String written) {

@@ -110,7 +110,8 @@ record SchemaReads(Registry registry) {
     boolean withDeleted = request.flag("deleted");
     return withId(request).stream()
         .filter(it -> withDeleted || it.isLive())
-        .sorted(Comparator.comparing(StoredVersion::subject).thenComparing(StoredVersion::version));
+        .sorted(
+            Comparator.comparing(StoredVersion::subject).thenComparingInt(StoredVersion::version));
   }
 
   Response byGuid(Request request) {
@@ -122,7 +123,8 @@ record SchemaReads(Registry registry) {
         .respond(
             withGuid(request, RegistryState::withGuid).stream()
                 .sorted(
-                    Comparator.comparing(StoredVersion::context).thenComparing(StoredVersion::id))
+                    Comparator.comparing(StoredVersion::context)
+                        .thenComparingInt(StoredVersion::id))
                 .map(it -> StoredJson.object().put("context", it.context()).put("id", it.id()))
                 .distinct());
   }

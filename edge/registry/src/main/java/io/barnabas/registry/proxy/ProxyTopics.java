@@ -70,6 +70,7 @@ final class ProxyTopics {
   }
 
   /** Asks the cluster again only when the topic has changed, or after a second. */
+  @SuppressWarnings("ReferenceEquality")
   TopicView existingOrCreated(Caller caller, String name) {
     Optional<Object> stamp = access.topicStamp(name);
     long nowNs = System.nanoTime();

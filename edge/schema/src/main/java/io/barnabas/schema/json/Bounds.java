@@ -50,7 +50,7 @@ final class Bounds {
     Stream<BigDecimal> inclusive = written.numbers(sign > 0 ? "minimum" : "maximum");
     Stream<BigDecimal> exclusive =
         written.numbers(sign > 0 ? "exclusiveMinimum" : "exclusiveMaximum");
-    Predicate<BigDecimal> isBeyond = own -> sign * own.compareTo(bound) >= (strictly ? 1 : 0);
+    Predicate<BigDecimal> isBeyond = own -> side(own, bound) * sign >= (strictly ? 1 : 0);
     if (written.kind() == Kind.INTEGER) {
       RoundingMode inwards = sign > 0 ? RoundingMode.CEILING : RoundingMode.FLOOR;
       RoundingMode outwards = sign > 0 ? RoundingMode.FLOOR : RoundingMode.CEILING;
@@ -59,8 +59,7 @@ final class Bounds {
               .map(own -> own.setScale(0, outwards).add(BigDecimal.valueOf(sign)))
               .anyMatch(isBeyond);
     }
-    return inclusive.anyMatch(isBeyond)
-        || exclusive.anyMatch(own -> sign * own.compareTo(bound) >= 0);
+    return inclusive.anyMatch(isBeyond) || exclusive.anyMatch(own -> side(own, bound) * sign >= 0);
   }
 
   static void checkString(Rule reader, Case written, Reasons reasons) {
@@ -120,5 +119,9 @@ final class Bounds {
             + " of "
             + reader.assertions.path(keyword)
             + " is stricter than the writer");
+  }
+
+  private static int side(BigDecimal own, BigDecimal bound) {
+    return Integer.signum(own.compareTo(bound));
   }
 }

@@ -157,7 +157,7 @@ final class ProtoOptions {
   List<String> print(Message options, String scope) {
     admit(options, scope);
     if (options.getSerializedSize() == 0) {
-      return List.of();
+      return new ArrayList<>();
     }
     List<String> printed = new ArrayList<>();
     for (Map.Entry<FieldDescriptor, Object> option :

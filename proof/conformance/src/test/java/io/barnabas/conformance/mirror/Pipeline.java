@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -173,14 +172,15 @@ final class Pipeline implements AutoCloseable {
   private static List<Placed> send(
       KafkaProducer<String, String> producer, ConsumerRecords<String, String> orders)
       throws Exception {
-    Map<Future<RecordMetadata>, String> pending = new LinkedHashMap<>();
+    List<Map.Entry<Future<RecordMetadata>, String>> pending = new ArrayList<>();
     for (ConsumerRecord<String, String> order : orders) {
-      pending.put(
-          producer.send(new ProducerRecord<>(INVOICES, order.partition(), null, order.value())),
-          order.value());
+      pending.add(
+          Map.entry(
+              producer.send(new ProducerRecord<>(INVOICES, order.partition(), null, order.value())),
+              order.value()));
     }
     List<Placed> sent = new ArrayList<>();
-    for (var each : pending.entrySet()) {
+    for (var each : pending) {
       sent.add(Placed.of(each.getKey().get(), each.getValue()));
     }
     return sent;

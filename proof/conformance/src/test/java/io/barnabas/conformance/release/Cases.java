@@ -20,7 +20,7 @@ final class Cases {
       return added;
     }
     if (!isClosed(old) || !canBeNamed(old)) {
-      return List.of();
+      return new ArrayList<>();
     }
     return isClosed(current) ? uncovered(current, permitted(old)) : List.of("any subtype");
   }

@@ -170,7 +170,10 @@ public final class SimulatedObjectStore {
 
   private final class Client implements ObjectStore {
     private final @Nullable SimulatedProcess process;
+
+    @SuppressWarnings("UndefinedEquals") // by identity, in a reproducible order
     private final Set<CompletableFuture<?>> pending = new LinkedHashSet<>();
+
     private boolean closed;
 
     Client(@Nullable SimulatedProcess process) {

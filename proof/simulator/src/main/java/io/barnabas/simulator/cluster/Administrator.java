@@ -80,7 +80,7 @@ final class Administrator {
     List<Integer> chosen = new ArrayList<>();
     int count = minReplicas + chance.nextInt(MAX_REPLICAS - minReplicas + 1);
     while (chosen.size() < count) {
-      chosen.add(rest.remove(chance.nextInt(rest.size())));
+      chosen.add(rest.remove(/* index */ chance.nextInt(rest.size())));
     }
     return chosen;
   }

@@ -104,6 +104,7 @@ final class ClassicMember {
     return join != null;
   }
 
+  @SuppressWarnings("ReferenceEquality")
   boolean awaits(CompletableFuture<JoinGroupResponse> answer) {
     return join == answer;
   }
