@@ -6,20 +6,20 @@
 # A user that is no longer listed would keep its password and ACLs. Helm sorts the keys of the installed declaration.
 require_users() {
   local user
-  for user in $(grep -soE '("deleted":true,)?"name":"[^"]+","passwordVariable"' "$release/declared.json" |
-    grep -v '^"deleted"' | cut -d '"' -f 4); do
+  while read -r user; do
     [[ " $USERS " == *" $user "* || " $ALLOW_REMOVING " == *" users.$user "* ]] ||
       fail "users.$user is gone from the values, but could still log in. Give it deleted: true, or keep it with allowRemoving={users.$user}."
-  done
+  done < <(grep -soE '("deleted":true,)?"name":"[^"]+","passwordVariable"' "$release/declared.json" |
+    grep -v '^"deleted"' | cut -d '"' -f 4)
 }
 
 # A roll begins with the highest pod of each StatefulSet, even if a lower one is down.
 require_running_pods() {
-  local id down='' brokers=$((BROKERS < OLD_BROKERS ? BROKERS : OLD_BROKERS))
-  ((brokers > 1 || OLD_CONTROLLERS > 1)) || return 0
+  local id down='' staying=$((BROKERS < OLD_BROKERS ? BROKERS : OLD_BROKERS))
+  ((staying > 1 || OLD_CONTROLLERS > 1)) || return 0
   in_turn barnabas pod "${cluster[@]}" down > "$run/down"
   while read -r id; do
-    if ((id < brokers - 1)); then
+    if ((id < staying - 1)); then
       down+=" $NAME-$id"
     elif ((id >= 1000 && id - 1000 < OLD_CONTROLLERS - 1)); then
       down+=" $NAME-controller-$((id - 1000))"
