@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A member of a classic group, and the requests of it that wait for an answer. */
 final class ClassicMember {
-  private static final long FIXED_BYTES = 480;
+  private static final long FIXED_BYTES = 630;
   private static final long PROTOCOL_BYTES = 100;
 
   private final HeapAccount heap = new HeapAccount();

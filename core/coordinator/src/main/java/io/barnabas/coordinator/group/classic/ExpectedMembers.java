@@ -11,7 +11,7 @@ import java.util.Map;
  * was lost leaves no member behind, only its id here, and that for no longer than its session.
  */
 final class ExpectedMembers {
-  private static final long ENTRY_BYTES = 240;
+  private static final long ENTRY_BYTES = 340;
 
   private final Map<String, Deadline> deadlines = new HashMap<>();
   private final HeapAccount heap;
