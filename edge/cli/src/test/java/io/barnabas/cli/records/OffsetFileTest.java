@@ -36,6 +36,7 @@ class OffsetFileTest {
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
+      quoteCharacter = '`',
       value = {
         "{'version': 2, 'partitions': []} | its version is 2, and only 1 is known",
         "{'version': 'x', 'partitions': []} | its version is \"x\"",
