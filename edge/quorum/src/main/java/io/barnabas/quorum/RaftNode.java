@@ -1,6 +1,7 @@
 package io.barnabas.quorum;
 
 import io.barnabas.environment.Volume;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.QuorumSettings;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.MetadataStoreException;
@@ -26,6 +27,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 import org.apache.kafka.common.Uuid;
@@ -77,6 +79,11 @@ final class RaftNode implements RaftThread.Pollable {
 
   /** Time enough for the others to replace a leader that is gone. */
   private static final int FETCH_TIMEOUTS_PER_SUCCESSION = 4;
+
+  /** How long a voter's removal waits for an election, and how often it looks. */
+  private static final long ELECTION_PATIENCE_MS = 10_000;
+
+  private static final long LOOK_MS = 50;
 
   private final QuorumMember member;
   private final Peers peers;
@@ -370,15 +377,18 @@ final class RaftNode implements RaftThread.Pollable {
       return CompletableFuture.completedStage(
           Peers.noAnswer(Objects.requireNonNull(ApiKey.forId(request.apiKey()))));
     }
-    if (request instanceof RemoveRaftVoterRequest removal && removesLeaderOfTwo(removal)) {
-      client().resign(client().leaderAndEpoch().epoch());
-      return CompletableFuture.completedStage(
-          RaftUtil.removeVoterResponse(
-              Errors.NOT_LEADER_OR_FOLLOWER, "This controller hands over before it is removed"));
+    if (request instanceof RemoveRaftVoterRequest removal) {
+      // The library refuses a removal until its leader has committed in its own epoch.
+      return once(() -> !leadsWithoutCommit())
+          .thenCompose(_ -> removesLeaderOfTwo(removal) ? handOver() : pass(request, version));
     }
     if (request.apiKey() == ApiKey.VOTE.id()) {
       RaftAccess.allowPreVotesAfterFetchTimeout(client(), time.milliseconds());
     }
+    return pass(request, version);
+  }
+
+  private CompletionStage<ApiMessage> pass(Message request, short version) {
     return client()
         .handle(
             new RaftRequest.Inbound(
@@ -388,6 +398,37 @@ final class RaftNode implements RaftThread.Pollable {
                 KafkaMessages.kafkaRequest(request, version),
                 time.milliseconds()))
         .thenApply(RaftResponse::data);
+  }
+
+  private boolean leadsWithoutCommit() {
+    return client().leaderAndEpoch().isLeader(member.nodeId())
+        && client().highWatermark().isEmpty();
+  }
+
+  /** Answers when the next leader has committed: Kafka's admin client looks for it only once. */
+  private CompletionStage<ApiMessage> handOver() {
+    long end = client().logEndOffset();
+    int epoch = client().leaderAndEpoch().epoch();
+    client().resign(epoch);
+    return once(() ->
+            client().leaderAndEpoch().epoch() > epoch && client().highWatermark().orElse(0) > end)
+        .thenApply(
+            _ ->
+                RaftUtil.removeVoterResponse(
+                    Errors.NOT_LEADER_OR_FOLLOWER,
+                    "This controller hands over before it is removed"));
+  }
+
+  /** Completes when the condition holds, or when an election would be over. */
+  private CompletionStage<Void> once(BooleanSupplier condition) {
+    return once(condition, time.milliseconds() + ELECTION_PATIENCE_MS);
+  }
+
+  private CompletionStage<Void> once(BooleanSupplier condition, long deadlineMs) {
+    return condition.getAsBoolean() || time.milliseconds() >= deadlineMs
+        ? Stages.done()
+        : Stages.settled(expirations.failAfter(LOOK_MS))
+            .thenCompose(_ -> once(condition, deadlineMs));
   }
 
   /**

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.simulated.SimulatedLink;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsResponse;
@@ -177,6 +178,37 @@ class QuorumTest {
     assertThat(answer.errorCode()).isZero();
     cluster.kill(leader);
     assertThat(voters(other)).containsExactly(other);
+  }
+
+  /** Kafka's admin client looks for the next leader only once. */
+  @Test
+  void aLeaderOfTwoRefusesItsRemovalOnlyWhenTheNextCanAcceptIt() {
+    int leader = leaderOfTwo(9);
+    RemoveRaftVoterRequest removal = removal(leader);
+    var next = cluster.connectToController(leader % 3 + 1);
+
+    RemoveRaftVoterResponse first = cluster.connectToController(leader).ask(0, removal);
+    RemoveRaftVoterResponse second = next.ask(0, removal);
+
+    assertThat(first.errorCode()).isEqualTo(ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+    assertThat(second.errorCode()).isZero();
+  }
+
+  /** A broker asks again as soon as it hears of the next leader. */
+  @Test
+  void aLeaderThatWasJustElectedAcceptsARemoval() {
+    int leader = leaderOfTwo(9);
+    RemoveRaftVoterRequest removal = removal(leader);
+    var next = cluster.connectToController(leader % 3 + 1);
+    cluster.connectToController(leader).send(0, removal);
+
+    RemoveRaftVoterResponse answer;
+    do {
+      answer = next.ask(0, removal);
+    } while (answer.errorCode() == ErrorCode.NOT_LEADER_OR_FOLLOWER.code());
+
+    assertThat(answer.errorMessage()).isNull();
+    assertThat(answer.errorCode()).isZero();
   }
 
   /** The next node votes too, and the third observes. */

@@ -61,6 +61,29 @@ final class NodeConnection {
     throw failure;
   }
 
+  /** Goes on to the active controller if those that are named do not lead, or no longer. */
+  <R extends Message> R askLeader(
+      Message request, Class<R> answerType, Predicate<R> isAnswer, @Nullable Path config) {
+    try {
+      return ask(request, answerType, isAnswer, config);
+    } catch (ClientException e) {
+      if (!isOfControllers()) {
+        throw e;
+      }
+      try (Cluster cluster = ClientSettings.cluster(addresses(), config)) {
+        // The first that is asked as the leader may be the one that hands over.
+        for (int i = 0; i < 2; i++) {
+          cluster.useControllers();
+          R answer = cluster.askController(request, answerType);
+          if (isAnswer.test(answer)) {
+            return answer;
+          }
+        }
+      }
+      throw e;
+    }
+  }
+
   /** Describes the cluster by the kind of nodes that are named. */
   DescribeClusterResponse describeCluster(
       Predicate<DescribeClusterResponse> isAnswer, @Nullable Path config) {
@@ -103,7 +126,7 @@ final class NodeConnection {
   /** Has the cluster forget a controller (KIP-1312). */
   void unregisterController(int nodeId, @Nullable Path config) {
     UnregisterControllerResponse answer =
-        ask(
+        askLeader(
             new UnregisterControllerRequest().controllerId(nodeId),
             UnregisterControllerResponse.class,
             it -> it.errorCode() != ErrorCode.NOT_CONTROLLER.code(),

@@ -46,7 +46,7 @@ final class RemoveControllerAction implements Runnable {
     Uuid directoryId = directoryId();
     if (!dryRun) {
       RemoveRaftVoterResponse answer =
-          quorum.connection.ask(
+          quorum.connection.askLeader(
               new RemoveRaftVoterRequest()
                   .clusterId(null)
                   .voterId(nodeId)

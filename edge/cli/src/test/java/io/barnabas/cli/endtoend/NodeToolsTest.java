@@ -69,6 +69,16 @@ class NodeToolsTest {
     assertThat(endpointsOnce("-C CONTROLLER", it -> !it.contains("\n2 "))).contains("\n1 ");
   }
 
+  @Test
+  void theLeaderOfTwoIsRemovedThroughItsOwnAddress() throws Exception {
+    controller = freeAddress();
+    start(1, freeAddress(), controller, "--standalone");
+    theControllerJoins(start(2, freeAddress(), freeAddress(), "--no-initial-controllers"));
+
+    assertThat(out(MetadataQuorumCommand::create, "-C CONTROLLER remove-controller " + voter(1)))
+        .startsWith("Removed KRaft controller 1");
+  }
+
   private void aReplicaIsNotAdded() throws IOException {
     out(TopicsCommand::new, "--bootstrap-server BROKER --create --topic t --replica-assignment 1");
     Path plan =
@@ -83,11 +93,20 @@ class NodeToolsTest {
     assertThat(out(ReassignPartitionsCommand::new, execute)).contains("Successfully started");
   }
 
-  private void theControllerLeaves(Path settings) throws IOException {
+  private void theControllerJoins(Path settings) {
     String add = "-C CONTROLLER --command-config " + settings + " add-controller";
     while (run(MetadataQuorumCommand::create, add).exitCode() != 0 && !Thread.interrupted()) {
       Thread.onSpinWait(); // until it has caught up
     }
+  }
+
+  private String voter(int id) throws IOException {
+    Path identity = folder.resolve(id + "/meta.properties");
+    return "-i %d -d=%s".formatted(id, UserProperties.read(identity).get("directory.id"));
+  }
+
+  private void theControllerLeaves(Path settings) throws IOException {
+    theControllerJoins(settings);
     assertThat(endpointsOnce("-C CONTROLLER", it -> it.contains("\n2 ")))
         .containsPattern("\n2 +127.0.0.1 +\\d+ +null +controller");
     assertThat(out(KafkaClusterCommand::create, "api-versions -C CONTROLLER"))
@@ -95,9 +114,7 @@ class NodeToolsTest {
     assertThat(out(FeaturesCommand::create, "-C CONTROLLER describe --node-id 2"))
         .contains("kraft");
 
-    String remove =
-        "-C CONTROLLER remove-controller --unregister -i 2 -d="
-            + UserProperties.read(folder.resolve("2/meta.properties")).get("directory.id");
+    String remove = "-C CONTROLLER remove-controller --unregister " + voter(2);
     assertThat(out(MetadataQuorumCommand::create, remove + " --dry-run"))
         .endsWith("DRY RUN of unregistering KRaft controller 2\n");
     assertThat(out(MetadataQuorumCommand::create, remove))
