@@ -10,6 +10,7 @@ import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeSh
 import io.barnabas.protocol.mirror.MirrorProgress;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -37,8 +38,10 @@ final class ShareSync {
 
   /**
    * @param coordinator at the source
+   * @param missed the copies that the source did not have in the last round
    */
-  private record Copies(int coordinator, Map<TopicPartition, Long> starts) {}
+  private record Copies(
+      int coordinator, Map<TopicPartition, Long> starts, Set<TopicPartition> missed) {}
 
   ShareSync(String link, Destination local) {
     this.link = link;
@@ -61,8 +64,8 @@ final class ShareSync {
             (group, broker) ->
                 known.merge(
                     group,
-                    new Copies(broker, new HashMap<>()),
-                    (old, _) -> new Copies(broker, old.starts)));
+                    new Copies(broker, new HashMap<>(), new HashSet<>()),
+                    (old, _) -> new Copies(broker, old.starts, old.missed)));
     return known.isEmpty()
         ? Stages.done()
         : local
@@ -85,6 +88,7 @@ final class ShareSync {
     private final Map<String, MirrorTopic> topics;
     private final Map<TopicPartition, MirrorProgress> logs;
     private final Map<String, Note> skipped;
+    private final Set<TopicPartition> missedBefore;
     private final Map<TopicPartition, Long> changes = new TreeMap<>(BY_TOPIC);
 
     Turn(
@@ -98,6 +102,8 @@ final class ShareSync {
       this.topics = topics;
       this.logs = logs;
       this.skipped = skipped;
+      this.missedBefore = Set.copyOf(copies.missed);
+      copies.missed.clear();
     }
 
     CompletionStage<Void> run(SourceGroups groups) {
@@ -143,7 +149,11 @@ final class ShareSync {
                 if (theirs != null) {
                   decide(name, new ShareStart(copied, theirs.startOffset(), theirs.lag(), ours));
                 } else if (copies.starts.containsKey(name)) {
-                  changes.put(name, -1L);
+                  // The topic may have been deleted since this round looked. The next one knows.
+                  copies.missed.add(name);
+                  if (missedBefore.contains(name)) {
+                    changes.put(name, -1L);
+                  }
                 }
               });
     }

@@ -2,6 +2,7 @@ package io.barnabas.broker.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
 import io.barnabas.protocol.ErrorCode;
@@ -9,6 +10,7 @@ import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OffsetSyncTest {
@@ -129,6 +131,22 @@ class OffsetSyncTest {
     both.change(MirrorCommand.Action.FAILOVER);
     both.awaitPromoted("t");
     assertThat(shareStarts()).containsOnly(4L);
+  }
+
+  /** So many groups make a round last longer than the deletion. */
+  @Test
+  void shareStartsStayIfTheTopicIsDeletedAtTheSourceDuringARound() {
+    start(Map.of());
+    List<String> queues = IntStream.range(100, 400).mapToObj(it -> "q" + it).toList();
+    queues.forEach(it -> both.setShareStart(both.source, it, "t", 4));
+    both.settle();
+    both.setShareStart(both.source, queues.getFirst(), "t", 5);
+    both.cluster.await(() -> both.shareStart(queues.getFirst()) == 5);
+
+    new Topics(both.source).delete("t");
+    both.settle();
+
+    assertThat(both.shareStart(queues.getLast())).isEqualTo(4);
   }
 
   @Test
