@@ -17,6 +17,9 @@ final class ClientSettings {
     }
     // Else the client refuses to log in by DIGEST-MD5, which is what Kafka's guides set up.
     config.setProperty("zookeeper.fips-mode", System.getProperty("zookeeper.fips-mode", "false"));
+    // As before ZooKeeper 3.10: a Kerberos principal has the server's name, not its IP address.
+    String reverseDns = ZKClientConfig.ZK_SASL_CLIENT_ALLOW_REVERSE_DNS;
+    config.setProperty(reverseDns, System.getProperty(reverseDns, "true"));
     if (!settings.tls().isEmpty()) {
       config.setProperty(ZKClientConfig.SECURE_CLIENT, "true");
       config.setProperty(
