@@ -29,6 +29,7 @@ final class ShareSync {
       Comparator.comparing(TopicPartition::topic).thenComparingInt(TopicPartition::partition);
 
   private static final int AT_ONCE = 4;
+  private static final String AFTER_FAILOVER = ". After a failover, reset it instead";
 
   private final String link;
   private final Destination local;
@@ -166,7 +167,8 @@ final class ShareSync {
       } else if (stored.isToBeSet() || (found.theirs() >= 0 && copies.starts.containsKey(name))) {
         changes.put(name, stored.wanted());
       } else if (!found.fault().isEmpty()) {
-        skip(found.faultIn(name));
+        // The note outlasts a failover, and a group without offsets begins at the end then.
+        skip(found.faultIn(name) + (found.theirs() < 0 ? "" : AFTER_FAILOVER));
       }
     }
 

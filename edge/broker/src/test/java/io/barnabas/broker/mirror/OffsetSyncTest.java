@@ -161,6 +161,7 @@ class OffsetSyncTest {
     assertThat(both.report().notCopied())
         .singleElement()
         .asString()
-        .startsWith("share group c: in t-0 it begins at offset 4 at the source and at offset 9");
+        .startsWith("share group c: in t-0 it begins at offset 4 at the source and at offset 9")
+        .endsWith("After a failover, reset it instead");
   }
 }
