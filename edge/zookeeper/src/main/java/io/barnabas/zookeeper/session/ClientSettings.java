@@ -28,6 +28,10 @@ final class ClientSettings {
       settings
           .tls()
           .forEach((name, value) -> config.setProperty("zookeeper.ssl." + nameOf(name), value));
+      // Since ZooKeeper 3.10, ocsp only chooses how to check, and crl turns the check on.
+      if (Boolean.parseBoolean(settings.tls().get("ocsp.enable"))) {
+        config.setProperty("zookeeper.ssl.crl", "true");
+      }
       boolean checksName =
           "HTTPS".equalsIgnoreCase(settings.tls().get("endpoint.identification.algorithm"));
       config.setProperty("zookeeper.ssl.hostnameVerification", Boolean.toString(checksName));
