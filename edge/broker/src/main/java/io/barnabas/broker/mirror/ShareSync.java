@@ -8,6 +8,7 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorState;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -135,6 +136,13 @@ final class ShareSync {
       MirrorProgress log = logs.get(name);
       // In any other phase the source's offsets may mean other records.
       if (topic == null || log == null || log.phase() != MirrorProgress.Phase.COPYING) {
+        if (theirs != null
+            && !copies.starts.containsKey(name)
+            && MirrorTopic.of(local.image(), name.topic())
+                .filter(it -> it.link().equals(link) && it.state() != MirrorState.PROMOTED)
+                .isPresent()) {
+          skip("its start offset in %s waits until that partition is being copied".formatted(name));
+        }
         return Stages.done();
       }
       long start = log.logStartOffset();

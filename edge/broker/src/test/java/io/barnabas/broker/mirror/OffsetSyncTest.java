@@ -164,4 +164,15 @@ class OffsetSyncTest {
         .startsWith("share group c: in t-0 it begins at offset 4 at the source and at offset 9")
         .endsWith("After a failover, reset it instead");
   }
+
+  @Test
+  void aShareGroupThatWasNeverCopiedIsListedWhileItsPartitionHasFailed() {
+    start(Map.of());
+    new Topics(both.source).delete("t");
+    both.create("t", 10);
+    startSharesAtSource(4);
+
+    assertThat(shareStarts()).containsOnly(-1L);
+    assertThat(both.report().notCopied()).anyMatch(it -> it.toString().startsWith("share group c"));
+  }
 }
