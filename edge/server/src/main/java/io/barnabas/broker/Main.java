@@ -15,6 +15,7 @@ import io.barnabas.environment.text.ShellWord;
 import io.barnabas.http.Site;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySurvey;
+import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -128,8 +129,9 @@ public final class Main {
     Optional<Path> metadataDir = Optional.of(Path.of(config.storage().metadataLogDir()));
     Volume volume = new NioVolume();
     if (Stream.concat(logDirs.stream(), metadataDir.stream())
-        .flatMap(it -> volume.mountOf(it).stream())
-        .allMatch(Volume.Mount::isMounted)) {
+            .flatMap(it -> volume.mountOf(it).stream())
+            .allMatch(Volume.Mount::isMounted)
+        && logDirs.stream().anyMatch(it -> Files.exists(it.resolve(MetaProperties.FILE_NAME)))) {
       return; // a survey may list every partition
     }
     Optional<String> objection =

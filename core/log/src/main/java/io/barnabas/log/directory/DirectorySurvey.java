@@ -8,6 +8,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -43,6 +44,7 @@ public final class DirectorySurvey {
   private final Optional<Path> metadataDir;
   private final Map<Path, Folder> folders = new LinkedHashMap<>();
   private final Set<Path> autoFormatted = new LinkedHashSet<>();
+  private final List<Path> nested = new ArrayList<>();
   private final DirectoryRoster roster = new DirectoryRoster();
 
   /** What a folder is. */
@@ -127,6 +129,14 @@ public final class DirectorySurvey {
               && volume.list(path).stream()
                   .map(Volume.Entry::name)
                   .anyMatch(DirectoryContent::isBrokersFile);
+      if (owner.isEmpty() && !hasFiles && volume.exists(path)) {
+        volume.list(path).stream()
+            .filter(Volume.Entry::isFolder)
+            .map(it -> path.resolve(it.name()))
+            .filter(it -> !logDirs.contains(it) && !metadataDir.equals(Optional.of(it)))
+            .filter(it -> hasMetaProperties(volume, it))
+            .forEach(nested::add);
+      }
       return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING, volume.mountOf(path));
     } catch (IOException e) {
       return new Folder(Optional.empty(), Content.UNREADABLE, Optional.empty());
@@ -242,7 +252,24 @@ public final class DirectorySurvey {
     return folders.keySet().stream()
         .filter(it -> !isAnyUsed() && verdict(it) == Verdict.UNMOUNTED)
         .findFirst()
-        .map(this::advice);
+        .map(this::advice)
+        .or(
+            () ->
+                nested.stream()
+                    .filter(_ -> !isAnyUsed())
+                    .findFirst()
+                    .map(
+                        it ->
+                            "%s has no data, but its folder %s is a log directory. Name that one in log.dirs, or move it away to begin empty"
+                                .formatted(it.getParent(), it)));
+  }
+
+  private static boolean hasMetaProperties(Volume volume, Path folder) {
+    try {
+      return volume.exists(folder.resolve(MetaProperties.FILE_NAME));
+    } catch (IOException e) {
+      return false; // such as lost+found, which only root may read
+    }
   }
 
   public boolean isAnyUsed() {

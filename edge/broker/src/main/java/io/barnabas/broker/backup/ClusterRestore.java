@@ -42,6 +42,7 @@ public final class ClusterRestore {
   /**
    * The new cluster.
    *
+   * @param brokers empty in a run that writes nothing, for as many as the topics need
    * @param without topics to leave out
    */
   public record Target(

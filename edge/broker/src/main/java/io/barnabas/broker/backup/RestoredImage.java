@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /**
  * Builds the metadata of a restored cluster: that of the old one, without all that names a node.
@@ -44,7 +45,7 @@ final class RestoredImage {
       BucketOwner owner,
       Consumer<String> out) {
     this.out = out;
-    brokers = target.brokers();
+    brokers = target.brokers().isEmpty() ? brokersOf(copy.image()) : target.brokers();
     delta = new ImageDelta(ClusterImage.empty(target.clusterId()));
     ClusterImage old = copy.image();
     old.forEachRecord(
@@ -117,5 +118,18 @@ final class RestoredImage {
 
   ClusterImage build() {
     return delta.apply();
+  }
+
+  /** As many as the topics had replicas on, and at least one. */
+  private static List<ReplicaSpread.Place> brokersOf(ClusterImage old) {
+    long count =
+        old.topics().all().stream()
+            .flatMap(topic -> topic.partitions().stream())
+            .flatMap(partition -> partition.replicas().stream())
+            .distinct()
+            .count();
+    return IntStream.range(0, (int) Math.max(1, count))
+        .mapToObj(id -> new ReplicaSpread.Place(id, null))
+        .toList();
   }
 }

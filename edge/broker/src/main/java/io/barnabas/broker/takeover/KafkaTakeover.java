@@ -6,6 +6,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ClusterConfig;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.store.KafkaMetadataLog;
 import io.barnabas.metadata.takeover.Finding;
 import java.io.IOException;
@@ -93,7 +94,10 @@ public final class KafkaTakeover {
     if (!plan.isPossible()) {
       throw new TakeoverRefusedException(plan.refusal(metadataDir));
     }
-    Path kept = plan.log().replace(volume, metadataDir, plan.takenOver(), timestampMs);
+    ClusterImage image =
+        new LongerRetention(volume, config, timestampMs)
+            .keptIn(plan.takenOver(), directories.directories());
+    Path kept = plan.log().replace(volume, metadataDir, image, timestampMs);
     tell(plan, kept);
   }
 

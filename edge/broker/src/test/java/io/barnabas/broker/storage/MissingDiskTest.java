@@ -243,6 +243,18 @@ class MissingDiskTest {
     assertThat(objectionToBeginning()).isEmpty();
   }
 
+  @Test
+  void dataThatWasMovedIntoAFolderOfALogDirectoryIsNotPassedOver() throws IOException {
+    volume.createDirectories(A.resolve("lost+found"));
+    assertThat(objectionToBeginning()).isEmpty();
+
+    volume.createDirectories(A.resolve("data"));
+    volume.replace(
+        A.resolve("data/meta.properties"),
+        new MetaProperties(Optional.empty(), 1, Optional.empty()).encode());
+    assertThat(objectionToBeginning().orElseThrow()).contains(A.resolve("data") + " is a log");
+  }
+
   private Optional<String> objectionToBeginning() {
     return DirectorySurvey.read(volume, 1, List.of(A, B), Optional.of(A)).objectionToBeginning();
   }

@@ -110,6 +110,24 @@ class KafkaTakeoverTest {
     assertThat(topics().produce("orders", 1, Topics.batch(10)).baseOffset()).isEqualTo(1);
   }
 
+  private long logStartAfterTenMinutes() {
+    broker.start();
+    broker.runForMs(600_000);
+    return topics().produce("orders", 1, Topics.batch(10)).logStartOffset();
+  }
+
+  /** The record is from 1970. */
+  @Test
+  void whatKafkaHasKeptForLongOutlastsTheDefaultRetention() {
+    assertThat(logStartAfterTenMinutes()).isZero();
+  }
+
+  @Test
+  void aRetentionThatIsAskedForApplies() {
+    broker.set("log.retention.hours", "24");
+    assertThat(logStartAfterTenMinutes()).isOne();
+  }
+
   @Test
   void whatWasTakenOverStaysSo() throws IOException {
     broker.start();

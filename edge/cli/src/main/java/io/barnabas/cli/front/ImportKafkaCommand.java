@@ -100,7 +100,7 @@ final class ImportKafkaCommand implements Callable<Integer> {
   public Integer call() {
     require(
         check,
-        "say --check; to take the directories over, start the broker on them: kafka-server-start.sh --override log.dirs=...");
+        "say --check; to take the directories over, give Kafka's server.properties to kafka-server-start.sh");
     return isPossible() ? 0 : 1;
   }
 

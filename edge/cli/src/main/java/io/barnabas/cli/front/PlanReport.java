@@ -41,7 +41,9 @@ record PlanReport(PrintStream out) {
     out.println();
     out.println(
         plan.isPossible()
-            ? "Nothing was changed. To take it over: kafka-server-start.sh --override log.dirs="
+            ? "Nothing was changed. To take it over, give Kafka's own server.properties to kafka-server-start.sh: it has the retention, listeners and security."
+                + System.lineSeparator()
+                + "With the default settings instead: kafka-server-start.sh --override log.dirs="
                 + ShellWord.of(
                     logDirs.stream().map(Path::toString).collect(Collectors.joining(",")))
             : "It can't be taken over like this. Nothing was changed.");

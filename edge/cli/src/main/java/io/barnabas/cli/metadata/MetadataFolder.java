@@ -67,7 +67,7 @@ final class MetadataFolder {
     return logNamesVoters() && !isOnlyVoter;
   }
 
-  private boolean logNamesVoters() {
+  boolean logNamesVoters() {
     return config.cluster().isQuorum() && !config.cluster().hasFixedVoters();
   }
 

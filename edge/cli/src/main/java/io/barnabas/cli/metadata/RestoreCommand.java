@@ -65,7 +65,7 @@ import picocli.CommandLine.Spec;
     sortOptions = false,
     description = {
       "Make a new cluster from a restore point in a bucket, or bring back one topic.",
-      "For a cluster, run this with the same options on each new node, then start them. The old cluster can no longer write to the bucket. After a failure, run it again."
+      "For a cluster, run this on each new node with the same options, except --standalone, then start them. The old cluster can no longer write to the bucket. After a failure, run it again."
     },
     footer = {
       "",
@@ -79,7 +79,7 @@ import picocli.CommandLine.Spec;
     })
 public final class RestoreCommand implements Runnable {
   private static final String RETENTION =
-      "Retention rests for retention.ms, and a day at least, unless you change it or a partition doubles.";
+      "Retention is suspended for retention.ms, and a day at least, unless you change it or a partition doubles.";
 
   private final Console console;
 
@@ -292,6 +292,13 @@ public final class RestoreCommand implements Runnable {
     LogDirectories directories = new LogDirectories(server);
     requireUnused(directories, folder, target.clusterId());
     ClusterImage image = restore.get();
+    boolean hasFirstVoter =
+        !folder.logNamesVoters()
+            || await(
+                shard,
+                () ->
+                    new FirstVoterClaim(new ShardStore(store, shard), target.clusterId())
+                        .settle(server.nodeId(), isOnlyVoter));
     directories.format(
         directories.paths().stream().filter(it -> !LogDirectories.isFormatted(it)).toList(),
         target.clusterId());
@@ -311,6 +318,10 @@ public final class RestoreCommand implements Runnable {
                 server.nodeId(),
                 folder.fetches(isOnlyVoter) ? " to join the first voter" : "",
                 image.topics().size()));
+    if (!hasFirstVoter) {
+      print(
+          "No node is the first voter yet, so the cluster can't form. Run this command with --standalone on one controller.");
+    }
     print(RETENTION);
   }
 
@@ -326,8 +337,11 @@ public final class RestoreCommand implements Runnable {
   }
 
   private List<ReplicaSpread.Place> places(BrokerConfig server) {
-    if (brokers.isEmpty() && (!mode().writes() || server.cluster().isAlone())) {
+    if (brokers.isEmpty() && server.cluster().isAlone()) {
       return List.of(new ReplicaSpread.Place(server.nodeId(), null));
+    }
+    if (brokers.isEmpty() && !mode().writes()) {
+      return List.of();
     }
     Map<Integer, ReplicaSpread.Place> places = new TreeMap<>();
     for (String broker : brokers) {

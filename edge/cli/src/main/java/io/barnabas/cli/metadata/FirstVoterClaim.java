@@ -1,0 +1,41 @@
+package io.barnabas.cli.metadata;
+
+import io.barnabas.client.ClientException;
+import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.task.Stages;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Lets one node of a restored cluster begin its dynamic quorum. Two would each lead their own. */
+record FirstVoterClaim(ObjectStore store, String clusterId) {
+  private static final String FOLDER = "first-voter/";
+  private static final int MAX_BYTES = 64;
+
+  /** Completes with whether any node is the first voter; fails if another one is, as this wants. */
+  CompletionStage<Boolean> settle(int nodeId, boolean wantsIt) {
+    String key = FOLDER + clusterId;
+    CompletionStage<?> claimed =
+        wantsIt
+            ? store.putIfAbsent(key, StandardCharsets.UTF_8.encode("" + nodeId))
+            : Stages.done();
+    return claimed
+        .thenCompose(_ -> store.list(FOLDER, "", ObjectStore.MAX_LISTED))
+        .thenCompose(
+            all ->
+                all.stream().noneMatch(it -> it.key().equals(key))
+                    ? CompletableFuture.completedStage(false)
+                    : store.get(key, MAX_BYTES).thenApply(it -> agrees(it, nodeId, wantsIt)));
+  }
+
+  private static boolean agrees(ByteBuffer claim, int nodeId, boolean wantsIt) {
+    String first = StandardCharsets.UTF_8.decode(claim).toString();
+    if (first.equals("" + nodeId) != wantsIt) {
+      throw new ClientException(
+          "node %s is the first voter of this restore, so --standalone is for that node, and only for it"
+              .formatted(first));
+    }
+    return true;
+  }
+}
