@@ -66,7 +66,6 @@ public final class Main {
               loggingWarnings.stream(),
               budget.warnings(budget.config()).stream(),
               config.openListeners().stream(),
-              OpenJmxPort.warning(System.getProperties()).stream(),
               JvmOptions.warning(System.getenv()).stream())
           .flatMap(lines -> lines)
           .forEach(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
@@ -79,6 +78,8 @@ public final class Main {
       CompletableFuture<Optional<Console>> console = new CompletableFuture<>();
       Runtime.getRuntime()
           .addShutdownHook(new Thread(() -> shutDown(process, console, http, logging), "shutdown"));
+      OpenJmxPort.warning(System.getProperties())
+          .ifPresent(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
       config.notes().forEach(note -> print(logging, LogLevel.WARN, "Note: " + note));
       if (http.isPresent()) {
         http.get().start(process, config);
