@@ -44,7 +44,7 @@ final class Loopback {
   static void run(String command) throws IOException {
     Process process = new ProcessBuilder("sh", "-c", command).redirectErrorStream(true).start();
     String output = new String(process.getInputStream().readAllBytes(), UTF_8);
-    assumeTrue(process.onExit().join().exitValue() != 127, output);
+    assumeTrue(process.onExit().join().exitValue() != 127, output.strip());
     assertThat(process.exitValue()).as(output).isZero();
   }
 

@@ -140,7 +140,9 @@ class GuideTest {
 
     assertThat(terminal.awaitInFile("edited-logs/kafkaServer.out", "ready at 127.0.0.1:9093"))
         .containsPattern("Warning: (?=.*port)(?=.*listeners)");
-    assertThat(terminal.output("ps axww | grep '[e]dited.properties'"))
+    assertThat(
+            terminal.output(
+                System.getProperty("java.home") + "/bin/jps -mv | grep edited.properties"))
         .contains("-Xmx1G -Xms1G", "jmxremote.port");
     terminal.await("bin/barnabas doctor --bootstrap-server localhost:9093", "127.0.0.1:9093");
   }

@@ -50,6 +50,9 @@ public record Command(int exitCode, String output, String errors) {
     List<String> command = ofJava(jars, mainClass, arguments);
     command.addAll(1, SharedClasses.of(mainClass + Integer.toHexString(jars.hashCode())));
     command.add(1, "-Xlog:disable");
+    if (!mainClass.startsWith("io.barnabas.")) {
+      command.add(1, "-Dstdout.encoding=UTF-8"); // Kafka's tools follow the locale, ours do not
+    }
     return run(input, command);
   }
 
