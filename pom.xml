@@ -62,7 +62,8 @@
 
     <!-- The newest release whose native jars (epoll for x86-64 and Arm) are published too. -->
     <netty.version>4.2.22.Final</netty.version>
-    <zstd.version>1.6.0-3</zstd.version>
+    <!-- 1.6.0-3 validated batches more slowly in three runs of five. -->
+    <zstd.version>1.5.7-28</zstd.version>
     <lz4.version>1.16.0</lz4.version>
     <snappy.version>1.1.10.12</snappy.version>
     <hash4j.version>0.31.0</hash4j.version>
