@@ -6,6 +6,7 @@ import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsResponse.DescribeShareGroupOffsetsResponsePartition;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorState;
@@ -79,14 +80,15 @@ final class ShareSync {
                         new TreeMap<>(known).entrySet(),
                         AT_ONCE,
                         it ->
-                            new Turn(it.getKey(), it.getValue(), topics, logs, skipped)
-                                .run(groups)));
+                            new Turn(it.getKey(), it.getValue(), groups, topics, logs, skipped)
+                                .run()));
   }
 
   /** Copies one group once. */
   private final class Turn {
     private final String group;
     private final Copies copies;
+    private final SourceGroups groups;
     private final Map<String, MirrorTopic> topics;
     private final Map<TopicPartition, MirrorProgress> logs;
     private final Map<String, Note> skipped;
@@ -96,11 +98,13 @@ final class ShareSync {
     Turn(
         String group,
         Copies copies,
+        SourceGroups groups,
         Map<String, MirrorTopic> topics,
         Map<TopicPartition, MirrorProgress> logs,
         Map<String, Note> skipped) {
       this.group = group;
       this.copies = copies;
+      this.groups = groups;
       this.topics = topics;
       this.logs = logs;
       this.skipped = skipped;
@@ -108,7 +112,7 @@ final class ShareSync {
       copies.missed.clear();
     }
 
-    CompletionStage<Void> run(SourceGroups groups) {
+    CompletionStage<Void> run() {
       return groups
           .shareStarts(group, copies.coordinator)
           .thenCompose(
@@ -122,9 +126,14 @@ final class ShareSync {
           .exceptionally(
               recovery(
                   failure -> {
-                    skip("its start offsets are not copied: " + Responses.messageOf(failure));
+                    String reason =
+                        "its start offsets are not copied: " + Responses.messageOf(failure);
+                    skip(reason);
                     if (!groups.shareGroups().containsKey(group)) {
                       known.remove(group);
+                    } else if (!(Stages.causeOf(failure) instanceof RefusedException refused)
+                        || refused.error().isRetriable()) {
+                      retry(reason);
                     }
                     return null;
                   }));
@@ -143,6 +152,12 @@ final class ShareSync {
                 .isPresent()) {
           skip("its start offset in %s waits until that partition is being copied".formatted(name));
         }
+        return Stages.done();
+      }
+      if (theirs != null && Responses.error(theirs.errorCode()).isRetriable()) {
+        retry(
+            "the source responds with %s for %s"
+                .formatted(Responses.error(theirs.errorCode()), name));
         return Stages.done();
       }
       long start = log.logStartOffset();
@@ -199,6 +214,11 @@ final class ShareSync {
       return MirrorTopic.of(local.image(), topic.name())
           .map(MirrorTopic::seen)
           .equals(Optional.of(topic.seen()));
+    }
+
+    /** Alerts if it lasts. */
+    private void retry(String reason) {
+      groups.pending().add(new Note("share group", group, reason));
     }
 
     private void skip(String reason) {

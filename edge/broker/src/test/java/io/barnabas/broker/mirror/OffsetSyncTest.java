@@ -175,4 +175,22 @@ class OffsetSyncTest {
     assertThat(shareStarts()).containsOnly(-1L);
     assertThat(both.report().notCopied()).anyMatch(it -> it.toString().startsWith("share group c"));
   }
+
+  @Test
+  void shareStartsThatCannotBeStoredHereAreAProblem() {
+    start(
+        Map.of(
+            "share.coordinator.state.topic.replication.factor",
+            "1",
+            "default.replication.factor",
+            "2"));
+    IntStream.range(0, 10).forEach(it -> both.setShareStart(both.source, "q" + it, "t", 4));
+    both.settle();
+    assertThat(both.report().problem()).isEmpty();
+
+    both.cluster.kill(2);
+    both.passMs(300_000);
+
+    assertThat(both.report().problem()).startsWith("offsets of share group");
+  }
 }
