@@ -124,13 +124,10 @@ public final class DirectorySurvey {
         roster.addAll(its);
         return new Folder(owner, Content.ROSTER, volume.mountOf(path));
       }
-      boolean hasFiles =
-          volume.exists(path)
-              && volume.list(path).stream()
-                  .map(Volume.Entry::name)
-                  .anyMatch(DirectoryContent::isBrokersFile);
-      if (owner.isEmpty() && !hasFiles && volume.exists(path)) {
-        volume.list(path).stream()
+      List<Volume.Entry> entries = volume.exists(path) ? volume.list(path) : List.of();
+      boolean hasFiles = entries.stream().anyMatch(it -> DirectoryContent.isBrokersFile(it.name()));
+      if (owner.isEmpty() && !hasFiles) {
+        entries.stream()
             .filter(Volume.Entry::isFolder)
             .map(it -> path.resolve(it.name()))
             .filter(it -> !logDirs.contains(it) && !metadataDir.equals(Optional.of(it)))

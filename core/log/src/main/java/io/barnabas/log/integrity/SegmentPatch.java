@@ -101,7 +101,7 @@ public final class SegmentPatch {
   }
 
   /** The sizes of a folder's segments, by base offset. */
-  static NavigableMap<Long, Long> logFiles(Volume volume, Path folder) throws IOException {
+  public static NavigableMap<Long, Long> logFiles(Volume volume, Path folder) throws IOException {
     NavigableMap<Long, Long> sizes = new TreeMap<>();
     for (Volume.Entry entry : volume.list(folder)) {
       SegmentPaths.baseOffsetOf(entry.name(), SegmentPaths.LOG)

@@ -3,6 +3,7 @@ package io.barnabas.metadata.controller;
 import static io.barnabas.metadata.image.ClusterState.SCHEMA_DELETIONS;
 
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.DeletedMirrors;
 import io.barnabas.protocol.ErrorCode;
@@ -47,7 +48,7 @@ record TopicDeletion(boolean isEnabled) {
         }
         TopicImage topic = find(image, state);
         records.addAll(mirrors.note(topic.name()));
-        if (topic.name().equals("_schemas")) {
+        if (topic.name().equals(SchemasTopic.NAME)) {
           records.add(SCHEMA_DELETIONS.record(SCHEMA_DELETIONS.get(image) + 1));
         }
         records.add(new RemoveTopicRecord().topicId(topic.id()));

@@ -12,6 +12,7 @@ import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.image.StateFormat;
 import io.barnabas.metadata.image.StateKey;
 import io.barnabas.protocol.ErrorCode;
@@ -147,7 +148,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
   /** The topics that its settings ask for, deleted ones too. */
   public Predicate<String> chosenTopics() {
     return new NameFilter(list(LinkSettings.TOPICS_INCLUDE), list(LinkSettings.TOPICS_EXCLUDE))
-        .or(it -> copiesSchemas() && it.equals("_schemas"));
+        .or(it -> copiesSchemas() && it.equals(SchemasTopic.NAME));
   }
 
   public boolean excludes(String topic) {

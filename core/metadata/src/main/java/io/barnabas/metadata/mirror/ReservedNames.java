@@ -1,6 +1,7 @@
 package io.barnabas.metadata.mirror;
 
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.SchemasTopic;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -50,7 +51,7 @@ public final class ReservedNames {
       known = now;
     }
     // A link takes the registry's empty topic over, and copies no internal one.
-    return topic.equals("_schemas") || topic.startsWith("__")
+    return topic.equals(SchemasTopic.NAME) || topic.startsWith("__")
         ? Optional.empty()
         : now.byLink.entrySet().stream()
             .filter(it -> it.getValue().test(topic))

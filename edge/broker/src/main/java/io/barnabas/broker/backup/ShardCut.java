@@ -8,6 +8,7 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.replication.remote.LogCut;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 
 /** The leaders of one shard in a cut. To be used on that shard. */
 final class ShardCut {
-  private static final String SCHEMAS = "_schemas";
 
   /** It leaves turns for tiering, and for a log whose deletion waits. */
   private static final int PARALLEL = 12;
@@ -40,7 +40,7 @@ final class ShardCut {
       if (step
           == (InternalTopics.contains(topic)
               ? Step.GROUPS
-              : topic.equals(SCHEMAS) ? Step.RELEASE : Step.RECORDS)) {
+              : topic.equals(SchemasTopic.NAME) ? Step.RELEASE : Step.RECORDS)) {
         cut.note();
       }
     }

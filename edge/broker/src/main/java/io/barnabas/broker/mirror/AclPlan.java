@@ -5,6 +5,7 @@ import io.barnabas.metadata.acl.HostPattern;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.DescribeAclsResponse.DescribeAclsResource;
 import java.util.ArrayList;
@@ -164,7 +165,7 @@ final class AclPlan {
     boolean reachesOwn =
         isTopic
             ? !covered(resource, scope.own).isEmpty() || !covered(resource, denied).isEmpty()
-            : isWide(resource) && !scope.own.stream().allMatch(Selection.SCHEMAS::equals);
+            : isWide(resource) && !scope.own.stream().allMatch(SchemasTopic.NAME::equals);
     Set<String> names =
         resource.type() == ResourceType.TRANSACTIONAL_ID
             ? Set.of()

@@ -7,6 +7,7 @@ import io.barnabas.metadata.config.ConfigSource;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Support;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
 import java.util.ArrayList;
@@ -66,7 +67,7 @@ final class CopiedSettings {
     Outcome outcome = new Outcome(new TreeMap<>(current), new ArrayList<>());
     // What stays unknown deletes nothing. The mirror still follows the source's log start.
     RETENTION.forEach(it -> outcome.overrides.put(it, "-1"));
-    outcome.overrides.putIfAbsent(POLICY, topic.equals(Selection.SCHEMAS) ? "compact" : "delete");
+    outcome.overrides.putIfAbsent(POLICY, topic.equals(SchemasTopic.NAME) ? "compact" : "delete");
     if (!values.containsKey(POLICY) || !values.keySet().containsAll(RETENTION)) {
       outcome.notCopied.add(
           new Note(

@@ -5,6 +5,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.NameFilter;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The topics that a link's settings ask for. */
 final class Selection {
-  static final String SCHEMAS = "_schemas";
 
   private final MirrorLink link;
   private final NameFilter filter;
@@ -44,7 +44,7 @@ final class Selection {
     named = new TreeSet<>(filter.names());
     named.addAll(deleted);
     if (link.copiesSchemas()) {
-      named.add(SCHEMAS);
+      named.add(SchemasTopic.NAME);
     }
   }
 
@@ -75,18 +75,22 @@ final class Selection {
             .sorted()
             .map(it -> difference(it, source.topics().get(it), local.image()))
             .toList();
-    if (named.contains(SCHEMAS) || all.stream().noneMatch(it -> it.topic().equals(SCHEMAS))) {
+    if (named.contains(SchemasTopic.NAME)
+        || all.stream().noneMatch(it -> it.topic().equals(SchemasTopic.NAME))) {
       return CompletableFuture.completedStage(all);
     }
     // A registry creates its topic when it starts, though nobody may use it.
-    TopicPartition log = new TopicPartition(SCHEMAS, 0);
+    TopicPartition log = new TopicPartition(SchemasTopic.NAME, 0);
     return source
         .offsets(LogBound.LATEST, List.of(log))
         .exceptionally(recovery(_ -> Map.of()))
         .thenApply(
             ends ->
                 all.stream()
-                    .filter(it -> !it.topic().equals(SCHEMAS) || ends.getOrDefault(log, -1L) != 0)
+                    .filter(
+                        it ->
+                            !it.topic().equals(SchemasTopic.NAME)
+                                || ends.getOrDefault(log, -1L) != 0)
                     .toList());
   }
 
@@ -103,7 +107,7 @@ final class Selection {
           name,
           "it was deleted here; --start mirrors it again");
     }
-    if (!named.contains(name) && name.equals(SCHEMAS)) {
+    if (!named.contains(name) && name.equals(SchemasTopic.NAME)) {
       return of(
           Severity.OMITTED,
           name,
@@ -124,7 +128,7 @@ final class Selection {
           "the source responds with " + Responses.error(origin.errorCode()));
     }
     return image.topics().find(name) == null
-            || (name.equals(SCHEMAS) && MirrorTopic.of(image, name).isEmpty())
+            || (name.equals(SchemasTopic.NAME) && MirrorTopic.of(image, name).isEmpty())
         ? of(Severity.PASSING, name, "it has no mirror here yet")
         : of(
             Severity.LASTING,

@@ -1,6 +1,5 @@
 package io.barnabas.broker.mirror;
 
-import static io.barnabas.broker.mirror.Selection.SCHEMAS;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
@@ -10,6 +9,7 @@ import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.node.Drains;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
@@ -85,7 +85,8 @@ final class TopicSync {
   }
 
   CompletionStage<Void> create(Source source, List<String> names) {
-    TopicImage schemas = names.contains(SCHEMAS) ? local.image().topics().find(SCHEMAS) : null;
+    TopicImage schemas =
+        names.contains(SchemasTopic.NAME) ? local.image().topics().find(SchemasTopic.NAME) : null;
     List<String> absent =
         names.stream().filter(it -> local.image().topics().find(it) == null).toList();
     int widest =
@@ -96,7 +97,10 @@ final class TopicSync {
             Math.clamp(MAX_NEW_PARTITIONS / widest, 1, BATCH),
             batch -> describe(source, batch).thenCompose(it -> createDescribed(source, it)))
         .thenCompose(
-            _ -> schemas == null ? Stages.done() : adopt(schemas, origin(source, SCHEMAS)));
+            _ ->
+                schemas == null
+                    ? Stages.done()
+                    : adopt(schemas, origin(source, SchemasTopic.NAME)));
   }
 
   private CompletionStage<Void> createDescribed(
@@ -166,12 +170,12 @@ final class TopicSync {
   /** The registry creates its topic at its start. The cut sets a write aside that races with it. */
   private CompletionStage<Void> adopt(TopicImage schemas, MetadataResponseTopic origin) {
     return local
-        .endOffset(new TopicPartition(SCHEMAS, 0))
+        .endOffset(new TopicPartition(SchemasTopic.NAME, 0))
         .thenCompose(
             end -> {
               if (end > 0 || schemas.partitions().size() > 1) {
                 note(
-                    SCHEMAS,
+                    SchemasTopic.NAME,
                     "this cluster has schemas of its own, which only a failback or deleting the topic replaces");
                 return Stages.done();
               }

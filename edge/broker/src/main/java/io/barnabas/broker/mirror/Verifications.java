@@ -12,6 +12,7 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.mirror.MirrorAnswer;
@@ -86,7 +87,7 @@ public final class Verifications implements MirrorRequests.Answers {
 
   private static Predicate<String> choice(MirrorQuestion.Compare question) {
     List<String> topics = new ArrayList<>(question.topics());
-    topics.add(Selection.SCHEMAS);
+    topics.add(SchemasTopic.NAME);
     return new NameFilter(topics, question.excluded());
   }
 

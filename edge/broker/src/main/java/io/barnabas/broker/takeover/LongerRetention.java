@@ -5,7 +5,9 @@ import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
 import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.PartitionFolder;
+import io.barnabas.log.integrity.SegmentPatch;
 import io.barnabas.log.segment.BatchScanner;
+import io.barnabas.log.segment.IndexFile;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
@@ -15,11 +17,10 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
@@ -33,7 +34,6 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
   private static final Logger log = LoggerFactory.getLogger(LongerRetention.class);
   private static final String RETENTION = "retention.ms";
   private static final long DEFAULT_MS = Duration.ofDays(7).toMillis();
-  private static final int TIME_ENTRY_BYTES = Long.BYTES + Integer.BYTES;
 
   /** The image with unlimited retention for those topics. */
   ClusterImage keptIn(ClusterImage image, List<DirectorySummary> directories) throws IOException {
@@ -76,24 +76,18 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
 
   /** Kafka's time index ends with the segment's largest timestamp, except after a crash. */
   private boolean hasExpiredSegment(Path folder) throws IOException {
-    Optional<SegmentPaths> first =
-        volume.list(folder).stream()
-            .flatMap(it -> SegmentPaths.baseOffsetOf(it.name(), SegmentPaths.LOG).stream().boxed())
-            .min(Long::compare)
-            .map(it -> new SegmentPaths(folder, it));
-    if (first.isEmpty()) {
+    NavigableMap<Long, Long> segments = SegmentPatch.logFiles(volume, folder);
+    if (segments.isEmpty()) {
       return false;
     }
+    SegmentPaths first = new SegmentPaths(folder, segments.firstKey());
     long newestMs;
-    try (VolumeFile file = volume.open(first.get().log(), OpenMode.READ)) {
+    try (VolumeFile file = volume.open(first.log(), OpenMode.READ)) {
       RecordBatch batch = new BatchScanner(file, 0, file.size()).next();
       newestMs = batch == null || batch.isLegacy() ? -1 : batch.maxTimestamp();
     }
-    if (newestMs >= 0 && newestMs < nowMs - DEFAULT_MS && volume.exists(first.get().timeIndex())) {
-      ByteBuffer index = volume.readFully(first.get().timeIndex());
-      for (int at = 0; at + TIME_ENTRY_BYTES <= index.limit(); at += TIME_ENTRY_BYTES) {
-        newestMs = Math.max(newestMs, index.getLong(at));
-      }
+    if (volume.exists(first.timeIndex())) {
+      newestMs = Math.max(newestMs, IndexFile.largestTimestamp(volume, first));
     }
     return newestMs >= 0 && newestMs < nowMs - DEFAULT_MS;
   }

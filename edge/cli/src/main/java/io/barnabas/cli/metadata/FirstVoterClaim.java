@@ -2,6 +2,7 @@ package io.barnabas.cli.metadata;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.environment.ObjectStore;
+import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.task.Stages;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -20,13 +21,14 @@ record FirstVoterClaim(ObjectStore store, String clusterId) {
         wantsIt
             ? store.putIfAbsent(key, StandardCharsets.UTF_8.encode("" + nodeId))
             : Stages.done();
-    return claimed
-        .thenCompose(_ -> store.list(FOLDER, "", ObjectStore.MAX_LISTED))
-        .thenCompose(
-            all ->
-                all.stream().noneMatch(it -> it.key().equals(key))
-                    ? CompletableFuture.completedStage(false)
-                    : store.get(key, MAX_BYTES).thenApply(it -> agrees(it, nodeId, wantsIt)));
+    return claimed.thenCompose(
+        _ ->
+            ObjectStoreException.ifLost(
+                store.get(key, MAX_BYTES).thenApply(it -> agrees(it, nodeId, wantsIt)),
+                failure ->
+                    wantsIt
+                        ? CompletableFuture.failedStage(failure)
+                        : CompletableFuture.completedStage(false)));
   }
 
   private static boolean agrees(ByteBuffer claim, int nodeId, boolean wantsIt) {

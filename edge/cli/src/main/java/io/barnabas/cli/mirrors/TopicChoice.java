@@ -3,6 +3,7 @@ package io.barnabas.cli.mirrors;
 import io.barnabas.cli.UsageException;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.mirror.LinkStatus;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.mirror.NameFilter;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.Difference;
@@ -36,7 +37,7 @@ record TopicChoice(List<String> included, List<String> excluded) {
   NameFilter withSchemas() {
     return included.isEmpty()
         ? filter()
-        : filter(Stream.concat(included.stream(), Stream.of("_schemas")).toList(), excluded);
+        : filter(Stream.concat(included.stream(), Stream.of(SchemasTopic.NAME)).toList(), excluded);
   }
 
   boolean excludes(String topic) {

@@ -15,6 +15,7 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
+import io.barnabas.metadata.image.SchemasTopic;
 import java.util.Locale;
 import java.util.Set;
 
@@ -25,7 +26,6 @@ enum Role {
   GUEST;
 
   /** Whoever writes to it gets around the schema registry's permissions. */
-  private static final String SCHEMAS_TOPIC = "_schemas";
 
   /** Its rules until somebody edits them. */
   Set<Rule> firstRules() {
@@ -45,8 +45,8 @@ enum Role {
               onAll(DESCRIBE_CONFIGS, TOPIC),
               onAll(READ, GROUP),
               onAll(WRITE, TRANSACTIONAL_ID),
-              denying(CREATE, TOPIC, SCHEMAS_TOPIC),
-              denying(WRITE, TOPIC, SCHEMAS_TOPIC));
+              denying(CREATE, TOPIC, SchemasTopic.NAME),
+              denying(WRITE, TOPIC, SchemasTopic.NAME));
       case GUEST ->
           Set.of(
               onAll(DESCRIBE, CLUSTER),

@@ -1,0 +1,11 @@
+package io.barnabas.metadata.image;
+
+import io.barnabas.environment.Internal;
+
+/** The schema registry's log, which deletion, backup, mirroring and roles treat specially. */
+@Internal
+public final class SchemasTopic {
+  public static final String NAME = "_schemas";
+
+  private SchemasTopic() {}
+}
