@@ -292,17 +292,19 @@ public final class RestoreCommand implements Runnable {
     LogDirectories directories = new LogDirectories(server);
     requireUnused(directories, folder, target.clusterId());
     ClusterImage image = restore.get();
-    boolean hasFirstVoter =
-        !folder.logNamesVoters()
-            || await(
-                shard,
-                () ->
-                    new FirstVoterClaim(new ShardStore(store, shard), target.clusterId())
-                        .settle(server.nodeId(), isOnlyVoter));
     directories.format(
         directories.paths().stream().filter(it -> !LogDirectories.isFormatted(it)).toList(),
         target.clusterId());
+    boolean hasFirstVoter;
     try (Closeable _ = folder.lock()) {
+      // A claim is never given back, so it follows the steps that may refuse this node.
+      hasFirstVoter =
+          !folder.logNamesVoters()
+              || await(
+                  shard,
+                  () ->
+                      new FirstVoterClaim(new ShardStore(store, shard), target.clusterId())
+                          .settle(server.nodeId(), isOnlyVoter));
       Optional<Path> earlier =
           folder.replaceBy(
               folder.fetches(isOnlyVoter)

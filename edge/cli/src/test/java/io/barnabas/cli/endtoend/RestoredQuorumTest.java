@@ -5,6 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.cli.ToolRun;
 import io.barnabas.cli.front.BarnabasCommand;
 import io.barnabas.cli.producer.ConsoleProducerCommand;
+import io.barnabas.environment.real.NioVolume;
+import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -55,6 +57,10 @@ class RestoredQuorumTest {
       }
     }
     assertThat(restore(2, RESTORE).out()).contains("No node is the first voter yet");
+    // A run that fails, here because the node was started, leaves the choice open.
+    try (Closeable _ = new NioVolume().lock(folder.resolve("node2/.lock"))) {
+      assertThat(restore(2, RESTORE + " --standalone").err()).contains("a node runs");
+    }
     assertThat(restore(1, RESTORE + " --standalone").out()).contains("Node 1 is ready.");
     assertThat(restore(1, RESTORE + " --standalone").exitCode()).isZero();
 
