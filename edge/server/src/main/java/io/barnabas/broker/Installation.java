@@ -1,5 +1,6 @@
 package io.barnabas.broker;
 
+import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.text.ShellWord;
 import io.barnabas.log.directory.MetaProperties;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -13,15 +14,24 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/** The folder that an archive was unpacked into. */
-record Installation(Path home) {
+/**
+ * The folder that an archive was unpacked into.
+ *
+ * @param kafkaData the log directory of an Apache Kafka whose settings name none
+ */
+record Installation(Path home, Path kafkaData) {
+  Installation(Path home) {
+    this(home, Path.of("/tmp/kafka-logs"));
+  }
+
   /** The log directory of a broker whose settings name none. */
   Path data() {
     return home.resolve("data").normalize();
   }
 
   /**
-   * A release that is unpacked beside the old one would begin empty, with the same address.
+   * A release that is unpacked beside the old one would begin empty, with the same address. So
+   * would a broker with the settings of a Kafka that relies on its own default.
    *
    * @throws InvalidConfigException if the default directory is new, and a neighbour has used its
    *     own
@@ -30,15 +40,30 @@ record Installation(Path home) {
     boolean beginsEmpty =
         !config.layers().statics().containsKey("log.dirs")
             && config.storage().logDirs().equals(List.of(data().toString()))
-            && Files.notExists(data())
-            && isRelease(home);
-    List<Path> others = beginsEmpty ? dataOfNeighbours() : List.of();
+            && Files.notExists(data());
+    List<Path> others = new ArrayList<>();
+    if (beginsEmpty && isRelease(home)) {
+      others.addAll(dataOfNeighbours());
+    }
+    if (beginsEmpty && !config.cluster().isAlone() && hasKafkaRunAs(config)) {
+      others.add(kafkaData);
+    }
     if (!others.isEmpty()) {
       throw new InvalidConfigException(
           "log.dirs is not set, and another installation has data in %s. To use it, stop that broker and set log.dirs to it. To begin empty, run mkdir %s"
               .formatted(
                   others.stream().sorted().map(Path::toString).collect(Collectors.joining(", ")),
                   ShellWord.of(data().toString())));
+    }
+  }
+
+  private boolean hasKafkaRunAs(BrokerConfig node) {
+    try {
+      return MetaProperties.read(new NioVolume(), kafkaData)
+          .filter(it -> !node.namesNode() || it.nodeId() == node.nodeId())
+          .isPresent();
+    } catch (IOException e) {
+      return Files.exists(kafkaData.resolve(MetaProperties.FILE_NAME));
     }
   }
 

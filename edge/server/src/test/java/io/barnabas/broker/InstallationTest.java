@@ -27,7 +27,8 @@ class InstallationTest {
   }
 
   private void start(Map<String, String> settings) {
-    Installation second = new Installation(folder.resolve("barnabas-0.4.0"));
+    Installation second =
+        new Installation(folder.resolve("barnabas-0.4.0"), folder.resolve("kafka-logs"));
     second.requireNoDataLeftBehind(
         BrokerConfig.parse(settings, new HostDefaults(1, second.data().toString())));
   }
@@ -42,6 +43,21 @@ class InstallationTest {
     create("barnabas/bin", "barnabas");
     create("barnabas/data", "meta.properties");
     assertThatCode(() -> start(Map.of())).doesNotThrowAnyException();
+  }
+
+  @Test
+  void kafkasSettingsWithoutLogDirsDoNotPassOverItsData() throws IOException {
+    Path kafkas = Files.createDirectory(folder.resolve("kafka-logs"));
+    Files.writeString(kafkas.resolve("meta.properties"), "version=0\nbroker.id=7\n");
+    Map<String, String> settings = Map.of("zookeeper.connect", "zk:2181", "broker.id", "7");
+
+    assertThatThrownBy(() -> start(settings)).hasMessageContaining("has data in " + kafkas);
+    assertThatThrownBy(() -> start(Map.of("zookeeper.connect", "zk:2181")))
+        .hasMessageContaining("has data in " + kafkas);
+    start(Map.of("zookeeper.connect", "zk:2181", "broker.id", "8"));
+    start(Map.of("broker.id", "7"));
+    Files.createDirectory(folder.resolve("barnabas-0.4.0/data"));
+    start(settings);
   }
 
   @Test
