@@ -35,6 +35,7 @@ final class MetadataFolder {
       throw new ClientException(
           "this node's cluster keeps its metadata in ZooKeeper: save and restore them there");
     }
+    LogDirectories.requireDisks(config);
     this.config = config;
     this.directory = Path.of(config.storage().metadataLogDir()).toAbsolutePath();
   }

@@ -93,11 +93,8 @@ final class FormatCommand implements Callable<Integer> {
         "choose one of --standalone, --initial-controllers and --no-initial-controllers");
     BrokerConfig server = ServerConfigFile.read(config);
     LogDirectories directories = new LogDirectories(server);
+    LogDirectories.requireDisks(server);
     DirectorySurvey survey = LogDirectories.survey(server);
-    Optional<String> unmounted = survey.objectionToBeginning();
-    if (unmounted.isPresent()) {
-      throw new ClientException(unmounted.get());
-    }
     List<Path> unformatted = unformatted(directories);
     if (unformatted.isEmpty()) {
       console.out().println("All of the log directories are already formatted.");

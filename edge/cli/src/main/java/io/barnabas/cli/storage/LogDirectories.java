@@ -49,6 +49,15 @@ public final class LogDirectories {
         Optional.of(all.metadataDir).filter(_ -> config.cluster().zooKeeper().isEmpty()));
   }
 
+  /** Refuses a node without data whose data may be on an unmounted disk, or in a subfolder. */
+  @Internal
+  public static void requireDisks(BrokerConfig config) {
+    Optional<String> objection = survey(config).objectionToBeginning();
+    if (objection.isPresent()) {
+      throw new ClientException(objection.get());
+    }
+  }
+
   public List<Path> paths() {
     return paths;
   }

@@ -75,6 +75,15 @@ class MetadataCommandTest {
   }
 
   @Test
+  void theParentOfALogDirectoryIsNotTakenForANewMachine() throws IOException {
+    Path inner = Files.createDirectories(folder.resolve("data/kafka"));
+    Files.writeString(inner.resolve("meta.properties"), "version=1\nnode.id=1\ncluster.id=c\n");
+
+    assertThat(importing(FILE).err()).contains(inner + " is a log directory");
+    assertThat(folder.resolve("data/meta.properties")).doesNotExist();
+  }
+
+  @Test
   void aBadFileGetsOneLineAndChangesNothing() throws IOException {
     Map<String, String> complaints =
         Map.of(
