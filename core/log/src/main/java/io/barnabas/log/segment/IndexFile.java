@@ -84,15 +84,6 @@ public final class IndexFile implements Closeable {
     }
   }
 
-  /** The largest timestamp in a time index, which a crash may have left padded; -1 if none. */
-  @Internal
-  public static long largestTimestamp(Volume volume, SegmentPaths paths) throws IOException {
-    try (IndexFile index = open(volume, paths.timeIndex(), TimeIndex.ENTRY_BYTES)) {
-      int last = index.floor(0, entry -> entry.getLong() > 0 ? 0 : 1);
-      return last < 0 ? -1 : index.entry(last).getLong();
-    }
-  }
-
   static IndexFile open(Volume volume, Path path, int entryBytes) throws IOException {
     VolumeFile file = volume.open(path, OpenMode.READ);
     try {

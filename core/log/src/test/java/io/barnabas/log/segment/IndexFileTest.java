@@ -3,13 +3,10 @@ package io.barnabas.log.segment;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.VolumeFile;
-import io.barnabas.environment.real.NioVolume;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -70,19 +67,5 @@ class IndexFileTest {
     assertThat(IndexFile.cachedFloorPosition(indexOf(entries), PATHS, entries, 1999))
         .isEqualTo(33_300);
     assertThat(reads).isEqualTo(expectedReads);
-  }
-
-  @ParameterizedTest
-  @CsvSource({"0, 0, -1", "0, 5000, -1", "3, 0, 30", "3, 5000, 30", "2000, 5000, 20000"})
-  void theLargestTimestampIsFoundBeforeThePadding(
-      int entries, int padding, long expected, @TempDir Path folder) throws IOException {
-    SegmentPaths paths = new SegmentPaths(folder, 0);
-    ByteBuffer content = ByteBuffer.allocate((entries + padding) * TimeIndex.ENTRY_BYTES);
-    for (int n = 1; n <= entries; n++) {
-      content.putLong(10L * n).putInt(n);
-    }
-    Files.write(paths.timeIndex(), content.array());
-
-    assertThat(IndexFile.largestTimestamp(new NioVolume(), paths)).isEqualTo(expected);
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.takeover;
 
+import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -7,7 +8,6 @@ import io.barnabas.log.directory.DirectorySummary;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.integrity.SegmentPatch;
 import io.barnabas.log.segment.BatchScanner;
-import io.barnabas.log.segment.IndexFile;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
@@ -20,22 +20,21 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds topics that Kafka has evidently kept for longer than the default. Its retention was in its
- * own settings, and a broker without them would delete those records within minutes. Blocking.
+ * Keeps the records of a Kafka that may have had a longer retention than the default. That was in
+ * its own settings, and a broker without them would delete old records within minutes. Blocking.
  */
 record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
   private static final Logger log = LoggerFactory.getLogger(LongerRetention.class);
   private static final String RETENTION = "retention.ms";
   private static final long DEFAULT_MS = Duration.ofDays(7).toMillis();
 
-  /** The image with unlimited retention for those topics. */
+  /** The image with unlimited retention in place of the default, if any record is older. */
   ClusterImage keptIn(ClusterImage image, List<DirectorySummary> directories) throws IOException {
     // Every file of a KRaft node has this setting, and the shipped one does not.
     if (config.layers().statics().containsKey("process.roles")) {
@@ -44,28 +43,29 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
     log.warn(
         "These are not Kafka's settings, so its listeners, security and topic defaults do not apply. To keep them, start with its server.properties");
     Set<String> topics = new TreeSet<>();
+    boolean hasOldRecord = false;
     for (DirectorySummary directory : directories) {
       for (PartitionFolder folder : directory.partitionFolders()) {
         String topic = folder.topicPartition().topic();
-        if (folder.kind() == PartitionFolder.Kind.CURRENT
-            && hasDefaultRetention(image, topic)
-            && hasExpiredSegment(directory.path().resolve(folder.name()))) {
+        if (folder.kind() == PartitionFolder.Kind.CURRENT && hasDefaultRetention(image, topic)) {
           topics.add(topic);
+          hasOldRecord = hasOldRecord || beginsOld(directory.path().resolve(folder.name()));
         }
       }
     }
-    ImageDelta delta = new ImageDelta(image);
-    for (String topic : topics) {
-      log.warn(
-          "Topic {} gets retention.ms=-1: Kafka has kept its records for over seven days. Set its retention with kafka-configs.sh",
-          topic);
-      delta.replay(ConfigResource.ofTopic(topic).record(RETENTION, "-1"));
+    if (!hasOldRecord) {
+      return image;
     }
+    log.warn(
+        "Kafka has kept records for over seven days, so the topics without a retention of their own get retention.ms=-1. Set it with kafka-configs.sh before the disk fills: {}",
+        String.join(", ", topics));
+    ImageDelta delta = new ImageDelta(image);
+    topics.forEach(it -> delta.replay(ConfigResource.ofTopic(it).record(RETENTION, "-1")));
     return delta.applyUpTo(image.offset());
   }
 
   private boolean hasDefaultRetention(ClusterImage image, String topic) {
-    if (image.topics().find(topic) == null || topic.startsWith("__")) {
+    if (image.topics().find(topic) == null || InternalTopics.contains(topic)) {
       return false;
     }
     TopicConfig effective = EffectiveConfig.ofTopic(config, image, topic);
@@ -74,21 +74,16 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
         && !image.configs(ConfigResource.ofTopic(topic)).containsKey(RETENTION);
   }
 
-  /** Kafka's time index ends with the segment's largest timestamp, except after a crash. */
-  private boolean hasExpiredSegment(Path folder) throws IOException {
-    NavigableMap<Long, Long> segments = SegmentPatch.logFiles(volume, folder);
-    if (segments.isEmpty()) {
-      return false;
+  /** Compaction leaves empty segments. A batch of unknown age counts as old. */
+  private boolean beginsOld(Path folder) throws IOException {
+    for (long base : SegmentPatch.logFiles(volume, folder).keySet()) {
+      try (VolumeFile file = volume.open(new SegmentPaths(folder, base).log(), OpenMode.READ)) {
+        RecordBatch first = new BatchScanner(file, 0, file.size()).next();
+        if (first != null) {
+          return first.isLegacy() || first.maxTimestamp() < nowMs - DEFAULT_MS;
+        }
+      }
     }
-    SegmentPaths first = new SegmentPaths(folder, segments.firstKey());
-    long newestMs;
-    try (VolumeFile file = volume.open(first.log(), OpenMode.READ)) {
-      RecordBatch batch = new BatchScanner(file, 0, file.size()).next();
-      newestMs = batch == null || batch.isLegacy() ? -1 : batch.maxTimestamp();
-    }
-    if (volume.exists(first.timeIndex())) {
-      newestMs = Math.max(newestMs, IndexFile.largestTimestamp(volume, first));
-    }
-    return newestMs >= 0 && newestMs < nowMs - DEFAULT_MS;
+    return false;
   }
 }

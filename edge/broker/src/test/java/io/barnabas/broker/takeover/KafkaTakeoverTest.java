@@ -8,6 +8,7 @@ import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
+import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
@@ -120,6 +121,27 @@ class KafkaTakeoverTest {
   @Test
   void whatKafkaHasKeptForLongOutlastsTheDefaultRetention() {
     assertThat(logStartAfterTenMinutes()).isZero();
+  }
+
+  /** The default was the same for all of them. */
+  @Test
+  void anOldRecordBehindAnEmptySegmentKeepsThoseOfOtherTopicsToo() throws IOException {
+    volume.delete(METADATA.resolve("quorum-state"));
+    broker.start();
+    topics().create("__own", 1);
+    topics().produce("orders", 1, Topics.batch(10));
+    broker.stop();
+    elect(4);
+    Path folder = DATA.resolve("orders-1");
+    ByteBuffer both = volume.readFully(new SegmentPaths(folder, 0).log());
+    volume.replace(new SegmentPaths(folder, 1).log(), both.position(both.limit() / 2).slice());
+    volume.replace(new SegmentPaths(folder, 0).log(), ByteBuffer.allocate(0));
+
+    broker.start();
+    topics().produce("__own", 0, Topics.batch(10));
+    broker.runForMs(600_000);
+
+    assertThat(topics().produce("__own", 0, Topics.batch(10)).logStartOffset()).isZero();
   }
 
   @Test
