@@ -125,14 +125,17 @@ public final class DirectorySurvey {
         return new Folder(owner, Content.ROSTER, volume.mountOf(path));
       }
       List<Volume.Entry> entries = volume.exists(path) ? volume.list(path) : List.of();
-      boolean hasFiles = entries.stream().anyMatch(it -> DirectoryContent.isBrokersFile(it.name()));
-      if (owner.isEmpty() && !hasFiles) {
-        entries.stream()
-            .filter(Volume.Entry::isFolder)
-            .map(it -> path.resolve(it.name()))
-            .filter(it -> !logDirs.contains(it) && !metadataDir.equals(Optional.of(it)))
-            .filter(it -> hasMetaProperties(volume, it))
-            .forEach(nested::add);
+      boolean hasFiles = false;
+      for (Volume.Entry entry : entries) {
+        Path inner = path.resolve(entry.name());
+        // A log directory may be named like a partition, as kafka-0 is.
+        if (owner.isPresent() || !entry.isFolder() || !hasMetaProperties(volume, inner)) {
+          hasFiles = hasFiles || DirectoryContent.isBrokersFile(entry.name());
+        } else if (!logDirs.contains(inner)
+            && !metadataDir.equals(Optional.of(inner))
+            && MetaProperties.read(volume, inner).filter(this::isForeign).isEmpty()) {
+          nested.add(inner);
+        }
       }
       return new Folder(owner, hasFiles ? Content.FILES : Content.NOTHING, volume.mountOf(path));
     } catch (IOException e) {

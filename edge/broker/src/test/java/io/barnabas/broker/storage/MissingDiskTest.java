@@ -243,16 +243,20 @@ class MissingDiskTest {
     assertThat(objectionToBeginning()).isEmpty();
   }
 
-  @Test
-  void dataThatWasMovedIntoAFolderOfALogDirectoryIsNotPassedOver() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"data", "kafka-0"})
+  void dataThatWasMovedIntoAFolderOfALogDirectoryIsNotPassedOver(String name) throws IOException {
     volume.createDirectories(A.resolve("lost+found"));
     assertThat(objectionToBeginning()).isEmpty();
 
-    volume.createDirectories(A.resolve("data"));
-    volume.replace(
-        A.resolve("data/meta.properties"),
-        new MetaProperties(Optional.empty(), 1, Optional.empty()).encode());
-    assertThat(objectionToBeginning().orElseThrow()).contains(A.resolve("data") + " is a log");
+    Path inner = A.resolve(name);
+    volume.createDirectories(inner);
+    Path file = inner.resolve("meta.properties");
+    volume.replace(file, new MetaProperties(Optional.empty(), 1, Optional.empty()).encode());
+    assertThat(objectionToBeginning().orElseThrow()).contains(inner + " is a log");
+
+    volume.replace(file, new MetaProperties(Optional.empty(), 2, Optional.empty()).encode());
+    assertThat(objectionToBeginning()).as("another node's").isEmpty();
   }
 
   private Optional<String> objectionToBeginning() {
