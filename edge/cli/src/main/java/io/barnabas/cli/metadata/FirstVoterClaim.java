@@ -10,33 +10,31 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Lets one node of a restored cluster begin its dynamic quorum. Two would each lead their own. */
-record FirstVoterClaim(ObjectStore store, String clusterId) {
+record FirstVoterClaim(ObjectStore store, String restoreId) {
   private static final String FOLDER = "first-voter/";
   private static final int MAX_BYTES = 64;
 
   /** Completes with whether any node is the first voter; fails if another one is, as this wants. */
-  CompletionStage<Boolean> settle(int nodeId, boolean wantsIt) {
-    String key = FOLDER + clusterId;
+  CompletionStage<Boolean> settle(String voter, boolean wantsIt) {
+    String key = FOLDER + restoreId;
     CompletionStage<?> claimed =
-        wantsIt
-            ? store.putIfAbsent(key, StandardCharsets.UTF_8.encode("" + nodeId))
-            : Stages.done();
+        wantsIt ? store.putIfAbsent(key, StandardCharsets.UTF_8.encode(voter)) : Stages.done();
     return claimed.thenCompose(
         _ ->
             ObjectStoreException.ifLost(
-                store.get(key, MAX_BYTES).thenApply(it -> agrees(it, nodeId, wantsIt)),
+                store.get(key, MAX_BYTES).thenApply(it -> agrees(it, voter, wantsIt)),
                 failure ->
                     wantsIt
                         ? CompletableFuture.failedStage(failure)
                         : CompletableFuture.completedStage(false)));
   }
 
-  private static boolean agrees(ByteBuffer claim, int nodeId, boolean wantsIt) {
+  private static boolean agrees(ByteBuffer claim, String voter, boolean wantsIt) {
     String first = StandardCharsets.UTF_8.decode(claim).toString();
-    if (first.equals("" + nodeId) != wantsIt) {
+    if (first.equals(voter) != wantsIt) {
       throw new ClientException(
-          "node %s is the first voter of this restore, so --standalone is for that node, and only for it"
-              .formatted(first));
+          "node %s is the first voter of this restore, so --standalone is for that node, and only while it has directory id %s. To choose anew, empty the directories of all nodes, and take a new cluster id"
+              .formatted((Object[]) first.split(" ", 2)));
     }
     return true;
   }

@@ -123,7 +123,7 @@ final class MetadataFolder {
     return prepared;
   }
 
-  private Uuid directoryId() throws IOException {
+  Uuid directoryId() throws IOException {
     return MetaProperties.read(volume, formatted())
         .flatMap(MetaProperties::directoryId)
         .orElseThrow(

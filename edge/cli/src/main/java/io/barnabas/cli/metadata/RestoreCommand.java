@@ -25,6 +25,7 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.placement.ReplicaSpread;
 import io.barnabas.metadata.takeover.MetadataCopy;
@@ -298,13 +299,15 @@ public final class RestoreCommand implements Runnable {
     boolean hasFirstVoter;
     try (Closeable _ = folder.lock()) {
       // A claim is never given back, so it follows the steps that may refuse this node.
+      String voter = folder.logNamesVoters() ? server.nodeId() + " " + folder.directoryId() : "";
+      String restoreId = target.clusterId() + "-" + BucketClaim.of(image).generation();
       hasFirstVoter =
           !folder.logNamesVoters()
               || await(
                   shard,
                   () ->
-                      new FirstVoterClaim(new ShardStore(store, shard), target.clusterId())
-                          .settle(server.nodeId(), isOnlyVoter));
+                      new FirstVoterClaim(new ShardStore(store, shard), restoreId)
+                          .settle(voter, isOnlyVoter));
       Optional<Path> earlier =
           folder.replaceBy(
               folder.fetches(isOnlyVoter)

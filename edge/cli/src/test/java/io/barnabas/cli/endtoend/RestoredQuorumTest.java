@@ -10,6 +10,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,5 +70,17 @@ class RestoredQuorumTest {
     assertThat(second.err()).contains("node 1 is the first voter");
     assertThat(restore(1, RESTORE).exitCode()).isOne();
     assertThat(restore(3, RESTORE).out()).contains("ready to join").doesNotContain("No node");
+
+    // The others may have formed a quorum with it by now.
+    new NioVolume().deleteRecursively(folder.resolve("node1"));
+    assertThat(restore(1, RESTORE + " --standalone").err()).contains("while it has directory id");
+    assertThat(restore(1, RESTORE).out()).contains("ready to join");
+
+    // A cluster id that comes back belongs to a new restore.
+    for (String id : List.of("RestoredRestoredRestoQ", "RestoredRestoredRestoA")) {
+      new NioVolume().deleteRecursively(folder.resolve("node3"));
+      String options = RESTORE.replace("RestoredRestoredRestoA", id) + " --standalone";
+      assertThat(restore(3, options).out()).contains("Node 3 is ready.");
+    }
   }
 }
