@@ -18,7 +18,6 @@ import java.util.concurrent.CompletionStage;
 
 /** The leaders of one shard in a cut. To be used on that shard. */
 final class ShardCut {
-
   /** It leaves turns for tiering, and for a log whose deletion waits. */
   private static final int PARALLEL = 12;
 

@@ -29,7 +29,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The topics that a link's settings ask for. */
 final class Selection {
-
   private final MirrorLink link;
   private final NameFilter filter;
   private final Predicate<String> chosen;

@@ -25,8 +25,6 @@ enum Role {
   DEVELOPER,
   GUEST;
 
-  /** Whoever writes to it gets around the schema registry's permissions. */
-
   /** Its rules until somebody edits them. */
   Set<Rule> firstRules() {
     return switch (this) {
@@ -45,6 +43,7 @@ enum Role {
               onAll(DESCRIBE_CONFIGS, TOPIC),
               onAll(READ, GROUP),
               onAll(WRITE, TRANSACTIONAL_ID),
+              // Whoever writes to it gets around the schema registry's permissions.
               denying(CREATE, TOPIC, SchemasTopic.NAME),
               denying(WRITE, TOPIC, SchemasTopic.NAME));
       case GUEST ->
