@@ -14,8 +14,8 @@ WORKDIR /src
 COPY --from=target /processor /processor
 COPY . .
 RUN ./mvnw --batch-mode --no-transfer-progress -Dquick -Dmaven.test.skip=true "-Dassembly.processor=$(cat /processor)" \
-      -pl edge/cli -am package && uname -m > /builder
-RUN java -cp 'edge/cli/target/jars/*' io.barnabas.cli.apache.JarsCommand /apache-kafka > /dev/null
+      -pl app/cli -am package && uname -m > /builder
+RUN java -cp 'app/cli/target/jars/*' io.barnabas.cli.apache.JarsCommand /apache-kafka > /dev/null
 
 # The runtime and its ahead-of-time caches can only be made on their processor.
 FROM target AS archive

@@ -22,24 +22,24 @@
     <module>core/config</module>
     <module>core/metadata</module>
     <module>core/coordinator</module>
-    <module>edge/security</module>
-    <module>edge/network</module>
-    <module>edge/client</module>
+    <module>io/security</module>
+    <module>io/network</module>
+    <module>client/library</module>
     <module>adapters/kafka-clients</module>
     <module>examples</module>
-    <module>edge/object-store</module>
-    <module>edge/quorum</module>
-    <module>edge/plugin</module>
-    <module>edge/zookeeper</module>
-    <module>edge/observability</module>
-    <module>edge/http</module>
-    <module>edge/schema</module>
-    <module>edge/console</module>
-    <module>edge/registry</module>
-    <module>edge/broker</module>
-    <module>edge/server</module>
+    <module>io/object-store</module>
+    <module>broker/quorum</module>
+    <module>broker/plugin</module>
+    <module>broker/zookeeper</module>
+    <module>broker/observability</module>
+    <module>web/http</module>
+    <module>web/schema</module>
+    <module>web/console</module>
+    <module>web/registry</module>
+    <module>broker/node</module>
+    <module>app/server</module>
     <module>adapters/test-kit</module>
-    <module>edge/cli</module>
+    <module>app/cli</module>
     <module>examples/log-pipeline</module>
     <module>proof/simulator</module>
     <module>proof/conformance</module>

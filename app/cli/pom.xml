@@ -113,7 +113,7 @@
                 <argument>${project.build.directory}/jars</argument>
                 <argument>${project.build.directory}/assembly/libs</argument>
                 <argument>${project.basedir}/../../build/archive/licenses/README.md</argument>
-                <argument>${project.basedir}/../object-store/target/stores</argument>
+                <argument>${project.basedir}/../../io/object-store/target/stores</argument>
               </arguments>
             </configuration>
           </execution>

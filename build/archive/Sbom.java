@@ -21,11 +21,11 @@ import java.util.zip.ZipFile;
  * scripts, and the build repacks the jars, which changes their hashes.
  */
 record Sbom(Path checkout, Path archive, ArrayNode components) {
-  private static final String COORDINATES = "edge/cli/target/jars/coordinates";
-  private static final String STORE_COORDINATES = "edge/object-store/target/stores/coordinates";
+  private static final String COORDINATES = "app/cli/target/jars/coordinates";
+  private static final String STORE_COORDINATES = "io/object-store/target/stores/coordinates";
   private static final String LICENCES = "build/archive/licenses/README.md";
   private static final String SCRIPTS =
-      "edge/console/src/main/resources/io/barnabas/console/pages/lib/README.md";
+      "web/console/src/main/resources/io/barnabas/console/pages/lib/README.md";
 
   public static void main(String[] arguments) throws IOException, NoSuchAlgorithmException {
     ObjectNode bom = new ObjectMapper().createObjectNode();

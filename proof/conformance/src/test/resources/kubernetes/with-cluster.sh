@@ -17,7 +17,7 @@ mount --bind hosts /etc/hosts
 mount --bind nsswitch.conf /etc/nsswitch.conf
 
 mkdir image
-cp -RLp "$checkout"/{bin,config} "$checkout"/edge/cli/target/assembly/{libs,runtime} image
+cp -RLp "$checkout"/{bin,config} "$checkout"/app/cli/target/assembly/{libs,runtime} image
 touch image/libs/complete
 chmod -R a+rX image
 ln -s "$(command -v busybox)" image/bin/nc

@@ -1,19 +1,23 @@
 package io.barnabas.checker;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.stream.Collectors.toSet;
 
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.codehaus.plexus.compiler.CompilerMessage;
 import org.codehaus.plexus.compiler.CompilerMessage.Kind;
 import org.codehaus.plexus.compiler.CompilerResult;
 
 /** {@code -Werror} for the files that were added after a commit. A renamed file stays exempt. */
 final class NewFileWarnings {
+  /** By commit and checkout. Reading the history takes seconds, so all modules share the result. */
+  private static final Map<String, Set<Path>> ADDED = new ConcurrentHashMap<>();
+
   private final Path module;
   private final String exemptUpTo;
 
@@ -61,34 +65,13 @@ final class NewFileWarnings {
   }
 
   private Set<Path> addedFiles() throws IOException {
-    Path root = Path.of(git(module, "rev-parse", "--show-toplevel").strip()).toRealPath();
-    String names =
-        git(
-                root,
-                "diff",
-                "-z",
-                "--name-only",
-                "--find-renames",
-                "--diff-filter=A",
-                exemptUpTo,
-                "--")
-            + git(root, "ls-files", "-z", "--others", "--exclude-standard");
-    Set<Path> files = new HashSet<>();
-    for (String name : names.split("\0", -1)) {
-      files.add(root.resolve(name));
+    Path root = AddedFiles.rootOf(module);
+    String key = exemptUpTo + " " + root;
+    Set<Path> files = ADDED.get(key);
+    if (files == null) {
+      files = AddedFiles.after(exemptUpTo, root).stream().map(root::resolve).collect(toSet());
+      ADDED.put(key, files);
     }
     return files;
-  }
-
-  private static String git(Path folder, String... arguments) throws IOException {
-    List<String> command = new ArrayList<>(List.of("git", "-C", folder.toString()));
-    command.addAll(List.of(arguments));
-    Process git =
-        new ProcessBuilder(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    String output = new String(git.getInputStream().readAllBytes(), UTF_8);
-    if (git.onExit().join().exitValue() != 0) {
-      throw new IOException(String.join(" ", command) + " failed");
-    }
-    return output;
   }
 }

@@ -21,8 +21,10 @@ class NewFileWarningsTest {
     String script =
         """
         git init -q; mkdir module; cd module
-        echo old > Old.java; echo moved > Before.java
-        git add .; git -c user.name=test -c user.email=test -c commit.gpgsign=false commit -qm old
+        commit() { git add .; git -c user.name=test -c user.email=test -c commit.gpgsign=false commit -qm "$1"; }
+        echo old > Old.java; echo moved > Before.java; echo first > First.java; commit old; git tag old
+        git mv First.java Rewritten.java; commit move
+        echo second > Rewritten.java; echo later > Later.java; commit edit
         git mv Before.java Renamed.java
         echo added > Added.java; git add Added.java
         echo untracked > Untracked.java
@@ -33,9 +35,9 @@ class NewFileWarningsTest {
 
   @Test
   void aWarningFailsOnlyANewFile() {
-    assertThat(Stream.of("Old", "Renamed", "Added", "Untracked"))
-        .filteredOn(name -> !compiled(name, "HEAD").isSuccess())
-        .containsExactly("Added", "Untracked");
+    assertThat(Stream.of("Old", "Renamed", "Rewritten", "Later", "Added", "Untracked"))
+        .filteredOn(name -> !compiled(name, "old").isSuccess())
+        .containsExactly("Later", "Added", "Untracked");
   }
 
   @Test

@@ -16,7 +16,9 @@ import java.util.stream.Collectors;
 final class DocumentRule {
   private static final Pattern QUOTED = Pattern.compile("`([^`\\n]+)`|\\]\\(([^)#\\s]+)");
   private static final Pattern PATH =
-      Pattern.compile("(core|edge|proof|build|bin|config|docs)/[\\w./-]*[\\w/]|[\\w./-]+\\.md");
+      Pattern.compile(
+          "(core|io|client|broker|web|app|edge|proof|build|bin|config|docs)/[\\w./-]*[\\w/]"
+              + "|[\\w./-]+\\.md");
   private static final Pattern CLASS =
       Pattern.compile("[A-Z][a-z0-9]+(?:[A-Z][a-z0-9]*)+(?:\\.java)?");
 

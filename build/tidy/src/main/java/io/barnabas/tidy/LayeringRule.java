@@ -8,14 +8,14 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks who sees whom (design §2): core sees core, edge sees core and edge, proof sees all; the
- * coordinator and metadata never see the log; at run time only the quorum and the host of plugins
- * see Kafka's own classes; and the core sees no Netty.
+ * Checks imports. The core imports only the core, and no Netty. The product imports no test code.
+ * The coordinator and metadata never import the log. Only the quorum and the host of plugins import
+ * Kafka's own classes. {@code ArchitectureTest} has the rules for each module.
  */
 final class LayeringRule implements JavaRule {
   private static final Set<String> CORE =
       Set.of("environment", "protocol", "record", "log", "replication", "coordinator", "metadata");
-  private static final Set<String> EDGE =
+  private static final Set<String> OUTSIDE_CORE =
       Set.of(
           "network",
           "broker",
@@ -55,11 +55,11 @@ final class LayeringRule implements JavaRule {
 
   private static @Nullable String complaint(String file, String imported) {
     boolean isCore = file.startsWith("core/");
-    boolean isProduct = isCore || file.startsWith("edge/");
+    boolean isProduct = file.matches("(core|io|client|broker|web|app)/.*");
     if (isProduct
-        && !file.matches("edge/(quorum|plugin)/.*")
+        && !file.matches("broker/(quorum|plugin)/.*")
         && imported.startsWith("org.apache.kafka.")) {
-      return "only edge/quorum and edge/plugin see classes of Apache Kafka: " + imported;
+      return "only broker/quorum and broker/plugin see classes of Apache Kafka: " + imported;
     }
     if (isCore && imported.startsWith("io.netty.")) {
       return "core knows no Netty: " + imported;
@@ -71,8 +71,8 @@ final class LayeringRule implements JavaRule {
     if (isCore && !CORE.contains(module)) {
       return "core sees only core: " + imported;
     }
-    if (isProduct && !CORE.contains(module) && !EDGE.contains(module)) {
-      return "edge sees only core and edge: " + imported;
+    if (isProduct && !CORE.contains(module) && !OUTSIDE_CORE.contains(module)) {
+      return "the product sees only the product: " + imported;
     }
     String own = file.split("/", -1)[1];
     return NEVER.getOrDefault(own, Set.of()).contains(module)

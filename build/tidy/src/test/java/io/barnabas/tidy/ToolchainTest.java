@@ -36,7 +36,7 @@ class ToolchainTest {
   /** A JDK of links to this one. Its home is the link that fetch makes. */
   private static final String PIN_JDK =
       """
-      cp -Rs "$JAVA_HOME" jdk; rm jdk/bin/java; ln -s "$CHECKOUT/edge" .
+      cp -Rs "$JAVA_HOME" jdk; rm jdk/bin/java; ln -s "$CHECKOUT/app" .
       printf '#!/bin/sh\\nexec "%s" -XX:TieredStopAtLevel=1 "-Djava.home=${0%%/bin/java}" "$@"\\n' "$JAVA_HOME/bin/java" > jdk/bin/java
       chmod +x jdk/bin/java; tar -czf jdk.tgz jdk
       echo "jdk any $(sha256sum < jdk.tgz | cut -d ' ' -f 1) file://$PWD/jdk.tgz" > build/toolchain/pins

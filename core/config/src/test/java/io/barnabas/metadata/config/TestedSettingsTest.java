@@ -47,7 +47,7 @@ class TestedSettingsTest {
                 "\"\"\"\nnum.partitions=3\n\"\"\"",
                 "\"\"\"\nnum.partitions | 3\n\"\"\"",
                 "set(\"listener.name.ssl.num.partitions\", \"3\")"))
-        .allMatch(source -> changesPartitions("edge/broker/TopicTest.java", source));
+        .allMatch(source -> changesPartitions("broker/node/TopicTest.java", source));
     assertThat(
             List.of(
                 "// num.partitions=3",
@@ -58,7 +58,7 @@ class TestedSettingsTest {
                 "hasMessageContaining(\"num.partitions\")",
                 "contains(\"a\", \"num.partitions=3\")",
                 "fail(\"raise num.partitions first\")"))
-        .noneMatch(source -> changesPartitions("edge/broker/TopicTest.java", source));
+        .noneMatch(source -> changesPartitions("broker/node/TopicTest.java", source));
   }
 
   @Test
@@ -77,7 +77,7 @@ class TestedSettingsTest {
     List<Path> folders = new ArrayList<>();
     folders.add(ROOT.resolve("proof/simulator/src/main/java"));
     folders.add(ROOT.resolve("proof/conformance/src/test/resources/answers"));
-    for (String layer : List.of("core", "edge", "proof")) {
+    for (String layer : List.of("core", "io", "client", "broker", "web", "app", "proof")) {
       try (Stream<Path> modules = Files.list(ROOT.resolve(layer))) {
         modules.map(it -> it.resolve("src/test/java")).filter(Files::exists).forEach(folders::add);
       }

@@ -21,7 +21,7 @@ class BsdTarTest {
             """
         set -e; checkout='%s'; mkdir build path
         for part in bin conf config LICENSE NOTICE build/archive; do cp -a "$checkout/$part" $part; done
-        ln -s "$checkout/edge" .; ln -sf "$checkout/bin/barnabas" bin; ln -s /usr/bin/bsdtar path/tar
+        ln -s "$checkout"/app "$checkout"/io "$checkout"/web .; ln -sf "$checkout/bin/barnabas" bin; ln -s /usr/bin/bsdtar path/tar
         PATH=$PWD/path:$PATH build/archive/make
         """
                 .formatted(Archive.checkout().home()))

@@ -34,7 +34,7 @@ public record Terminal(Path home, Map<Integer, Integer> ports) implements AutoCl
     terminal
         .begin(
             """
-        set -e; checkout='%s'; assembly=$checkout/edge/cli/target/assembly
+        set -e; checkout='%s'; assembly=$checkout/app/cli/target/assembly
         "$checkout/bin/barnabas" --version
         cp -a "$checkout/bin" "$checkout/config" .; cp -Rs "$assembly/libs" .
         ln -s "$assembly/runtime" runtime; touch libs/complete

@@ -52,7 +52,7 @@ class LoginPluginTest {
           plugins.resolve("msk"), Path.of("target/login-plugins").toAbsolutePath());
       Files.createSymbolicLink(
           plugins.resolve("sdk"),
-          Path.of("../../edge/object-store/target/stores").toAbsolutePath());
+          Path.of("../../io/object-store/target/stores").toAbsolutePath());
       String iam =
           page.with("old:9092", gated).with("SASL_SSL", "SASL_PLAINTEXT").block("AWS_MSK_IAM");
       Files.writeString(page.home().resolve("iam.properties"), iam);

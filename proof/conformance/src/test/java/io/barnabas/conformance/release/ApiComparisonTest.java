@@ -22,7 +22,7 @@ class ApiComparisonTest {
 
   private record Checkout(Path root) {
     static Checkout in(Path root) throws IOException {
-      for (String layer : List.of("core", "edge", "adapters")) {
+      for (String layer : Artifacts.FOLDERS) {
         Files.createDirectories(root.resolve(layer));
       }
       return new Checkout(root);
@@ -232,11 +232,11 @@ class ApiComparisonTest {
   @Test
   void aDroppedDependencyAndARenamedArtifactAreNoticed() throws IOException {
     old.server("");
-    old.module("edge/user", on("a", ""), "");
-    old.module("edge/before", on("a", ""), "");
+    old.module("io/user", on("a", ""), "");
+    old.module("io/before", on("a", ""), "");
     current.server("");
-    current.module("edge/user", "", "");
-    current.module("edge/after", on("a", ""), "");
+    current.module("io/user", "", "");
+    current.module("io/after", on("a", ""), "");
 
     assertThat(breaks())
         .containsExactly("before lost classes that are in a", "user lost classes that are in a");

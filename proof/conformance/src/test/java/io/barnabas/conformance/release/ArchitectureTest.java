@@ -33,21 +33,21 @@ class ArchitectureTest {
           entry("core/coordinator", List.of()),
           entry("core/metadata", List.of("config")),
           entry("core/replication", List.of("log")),
-          entry("edge/security", List.of()),
-          entry("edge/network", List.of("security")),
+          entry("io/security", List.of()),
+          entry("io/network", List.of("security")),
           // Of network only NettyTransport, which a deprecated method of ClientSecurity takes.
-          entry("edge/client", List.of("network", "security")),
-          entry("edge/plugin", List.of("config", "metadata", "security")),
-          entry("edge/object-store", List.of("config", "security")),
-          entry("edge/quorum", List.of("config", "metadata")),
-          entry("edge/zookeeper", List.of("config", "metadata")),
-          entry("edge/observability", List.of("client", "config")),
-          entry("edge/http", List.of("config", "network", "observability")),
-          entry("edge/schema", List.of()),
+          entry("client/library", List.of("network", "security")),
+          entry("broker/plugin", List.of("config", "metadata", "security")),
+          entry("io/object-store", List.of("config", "security")),
+          entry("broker/quorum", List.of("config", "metadata")),
+          entry("broker/zookeeper", List.of("config", "metadata")),
+          entry("broker/observability", List.of("config", "library")),
+          entry("web/http", List.of("config", "network", "observability")),
+          entry("web/schema", List.of()),
           entry(
-              "edge/console",
+              "web/console",
               List.of(
-                  "client",
+                  "library",
                   "config",
                   "http",
                   "metadata",
@@ -56,13 +56,13 @@ class ArchitectureTest {
                   "schema",
                   "security")),
           entry(
-              "edge/registry",
+              "web/registry",
               List.of(
-                  "client", "config", "http", "network", "observability", "schema", "security")),
+                  "library", "config", "http", "network", "observability", "schema", "security")),
           entry(
-              "edge/broker",
+              "broker/node",
               List.of(
-                  "client",
+                  "library",
                   "config",
                   "coordinator",
                   "log",
@@ -80,7 +80,8 @@ class ArchitectureTest {
       List.of("core/environment", "core/protocol", "core/record");
 
   /** They put the others together, and may use all. */
-  private static final List<String> TOP = List.of("edge/server", "edge/cli");
+  private static final List<String> TOP =
+      List.of("app/server", "app/cli", "adapters/kafka-clients", "adapters/test-kit");
 
   private JavaClasses shipped;
 
@@ -117,9 +118,18 @@ class ArchitectureTest {
   }
 
   @Test
+  void noDependencyRunsBackUpTheFolders() throws IOException {
+    List<String> all = modules();
+    for (String module : all) {
+      List<String> above = all.stream().filter(it -> levelOf(it) > levelOf(module)).toList();
+      noClasses().that(in(List.of(module))).should().dependOnClassesThat(in(above)).check(shipped);
+    }
+  }
+
+  @Test
   void onlyTheConsoleUsesItsLibraries() {
     noClasses()
-        .that(DescribedPredicate.not(in(List.of("edge/console"))))
+        .that(DescribedPredicate.not(in(List.of("web/console"))))
         .should()
         .dependOnClassesThat(resideInAnyPackage("org.h2..", "jakarta.mail.."))
         .check(shipped);
@@ -128,7 +138,7 @@ class ArchitectureTest {
   @Test
   void onlySchemasAndTheConsoleUseAvroAndProtobuf() {
     noClasses()
-        .that(DescribedPredicate.not(in(List.of("edge/schema", "edge/console"))))
+        .that(DescribedPredicate.not(in(List.of("web/schema", "web/console"))))
         .should()
         .dependOnClassesThat(resideInAnyPackage("org.apache.avro..", "com.google.protobuf.."))
         .check(shipped);
@@ -159,13 +169,14 @@ class ArchitectureTest {
                 .isPresent());
   }
 
+  private static int levelOf(String module) {
+    return Artifacts.FOLDERS.indexOf(module.substring(0, module.indexOf('/')));
+  }
+
   private static List<String> modules() throws IOException {
-    try (Stream<Path> core = Files.list(ROOT.resolve("core"));
-        Stream<Path> edge = Files.list(ROOT.resolve("edge"))) {
-      return Stream.concat(core, edge)
-          .filter(it -> Files.exists(it.resolve("pom.xml")))
-          .map(it -> ROOT.relativize(it).toString())
-          .toList();
-    }
+    return Artifacts.modules(ROOT).stream()
+        .map(it -> ROOT.relativize(it).toString())
+        .filter(it -> !it.startsWith("proof/"))
+        .toList();
   }
 }

@@ -27,13 +27,17 @@ import org.xml.sax.SAXException;
  * @param contents by artifact: its classes, and those of our artifacts that it passes on
  */
 record Artifacts(Map<String, Set<String>> contents) {
+  /** The top folders of the product. A module uses only modules of its own or an earlier folder. */
+  static final List<String> FOLDERS =
+      List.of("core", "io", "client", "broker", "web", "app", "adapters");
+
   private static final String PASSED_ON =
       "/project/dependencies/dependency[groupId='io.barnabas' and not(optional='true')"
           + " and (not(scope) or scope='compile')]/artifactId";
 
   static List<Path> modules(Path checkout) throws IOException {
     List<Path> modules = new ArrayList<>(List.of(checkout.resolve("proof/simulated-environment")));
-    for (String layer : List.of("core", "edge", "adapters")) {
+    for (String layer : FOLDERS) {
       try (Stream<Path> folders = Files.list(checkout.resolve(layer))) {
         folders.sorted().forEach(modules::add);
       }

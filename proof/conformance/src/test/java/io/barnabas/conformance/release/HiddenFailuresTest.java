@@ -20,7 +20,7 @@ class HiddenFailuresTest {
   private static final Path ROOT = Path.of("../..");
 
   /** Their failures go to the application or the terminal, which may expect any type. */
-  private static final List<String> CLIENTS = List.of("edge/client", "edge/cli", "adapters");
+  private static final List<String> CLIENTS = List.of("client/library", "app/cli", "adapters");
 
   @Test
   void noShippedClassHidesAFailureInAStage() throws IOException {
@@ -47,7 +47,7 @@ class HiddenFailuresTest {
 
   private static List<Path> shippedClasses() throws IOException {
     List<Path> classes = new ArrayList<>();
-    for (String layer : List.of("core", "edge", "adapters")) {
+    for (String layer : Artifacts.FOLDERS) {
       try (Stream<Path> files = Files.walk(ROOT.resolve(layer))) {
         files
             .filter(it -> it.toString().matches(".*/target/classes/.*\\.class"))

@@ -115,7 +115,7 @@ class KafkaToolsTest {
 
   @Test
   void apachesOwnToolsAreOfTheNewestRelease() throws IOException {
-    assertThat(Path.of("../../edge/cli/src/main/resources/io/barnabas/cli/apache/jars.txt"))
+    assertThat(Path.of("../../app/cli/src/main/resources/io/barnabas/cli/apache/jars.txt"))
         .content()
         .contains("/kafka-tools-" + NEWEST + ".", "/kafka-shell-" + NEWEST + ".");
   }

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The stores' libraries among the archive's jars. The stores are tested in edge/object-store. */
+/** The stores' libraries among the archive's jars. The stores are tested in io/object-store. */
 class ShippedStoresTest {
   private static final List<String> LIBRARIES =
       List.of("awssdk.services", "com.azure", "com.google.auth");
@@ -35,7 +35,7 @@ class ShippedStoresTest {
       throws IOException {
     List<String> command =
         Command.ofJava(
-            "../../edge/cli/target/assembly/libs/*:../../edge/object-store/target/test-classes",
+            "../../app/cli/target/assembly/libs/*:../../io/object-store/target/test-classes",
             "io.barnabas.objectstore.ReadObject",
             Stream.of(settings.formatted("http://127.0.0.1:" + Ports.free()).split(" "))
                 .map(it -> "remote.storage." + it)

@@ -32,7 +32,7 @@ record Release(Path home) {
   }
 
   private static Path assembly(Path home) {
-    return Files.exists(home.resolve("pom.xml")) ? home.resolve("edge/cli/target/assembly") : home;
+    return Files.exists(home.resolve("pom.xml")) ? home.resolve("app/cli/target/assembly") : home;
   }
 
   String config(String name) {
