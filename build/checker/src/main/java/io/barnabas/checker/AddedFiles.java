@@ -22,7 +22,7 @@ final class AddedFiles {
   private AddedFiles() {}
 
   /** Prints the files added after the given commit, for {@code build/lint/run}. */
-  static void main(String[] arguments) throws IOException {
+  public static void main(String[] arguments) throws IOException {
     after(arguments[0], rootOf(Path.of("."))).forEach(System.out::println);
   }
 

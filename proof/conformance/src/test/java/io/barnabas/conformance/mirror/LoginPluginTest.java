@@ -51,8 +51,7 @@ class LoginPluginTest {
       Files.createSymbolicLink(
           plugins.resolve("msk"), Path.of("target/login-plugins").toAbsolutePath());
       Files.createSymbolicLink(
-          plugins.resolve("sdk"),
-          Path.of("../../io/object-store/target/stores").toAbsolutePath());
+          plugins.resolve("sdk"), Path.of("../../io/object-store/target/stores").toAbsolutePath());
       String iam =
           page.with("old:9092", gated).with("SASL_SSL", "SASL_PLAINTEXT").block("AWS_MSK_IAM");
       Files.writeString(page.home().resolve("iam.properties"), iam);
