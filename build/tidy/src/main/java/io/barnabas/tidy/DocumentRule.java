@@ -17,7 +17,7 @@ final class DocumentRule {
   private static final Pattern QUOTED = Pattern.compile("`([^`\\n]+)`|\\]\\(([^)#\\s]+)");
   private static final Pattern PATH =
       Pattern.compile(
-          "(core|io|client|broker|web|app|edge|proof|build|bin|config|docs)/[\\w./-]*[\\w/]"
+          "(core|io(?!/barnabas)|client|broker|web|app|edge|proof|build|bin|config|docs)/[\\w./-]*[\\w/]"
               + "|[\\w./-]+\\.md");
   private static final Pattern CLASS =
       Pattern.compile("[A-Z][a-z0-9]+(?:[A-Z][a-z0-9]*)+(?:\\.java)?");
