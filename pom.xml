@@ -37,6 +37,9 @@
     <module>web/console</module>
     <module>web/registry</module>
     <module>broker/node</module>
+    <module>broker/backup</module>
+    <module>broker/mirror</module>
+    <module>broker/assembly</module>
     <module>app/server</module>
     <module>adapters/test-kit</module>
     <module>app/cli</module>
@@ -140,6 +143,9 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-security</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-test</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-node</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-backup</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-mirror</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-kafka-clients</artifactId><version>${project.version}</version></dependency>

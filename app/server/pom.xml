@@ -16,7 +16,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-console</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-registry</artifactId></dependency>
     <dependency><groupId>ch.qos.logback</groupId><artifactId>logback-core</artifactId></dependency>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -9,7 +9,7 @@
     <version>0.5.0</version>
     <relativePath>../../pom.xml</relativePath>
   </parent>
-  <artifactId>barnabas-broker</artifactId>
+  <artifactId>barnabas-node</artifactId>
 
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
@@ -40,7 +40,7 @@
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>
-            <!-- The tests of the server start the same simulated broker. -->
+            <!-- The tests of the features and the server start the same simulated broker. -->
             <id>tests</id>
             <goals><goal>test-jar</goal></goals>
             <configuration><skip>false</skip></configuration>

@@ -1,21 +1,18 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.feature.NodeFeatures;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
 import io.barnabas.broker.handler.ListenerNames;
-import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.metrics.CountedListener;
 import io.barnabas.broker.metrics.ShardMetrics;
-import io.barnabas.broker.mirror.Failbacks;
-import io.barnabas.broker.mirror.LinkCoordinators;
-import io.barnabas.broker.mirror.Verifications;
 import io.barnabas.broker.quota.AddressQuota;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
@@ -24,7 +21,6 @@ import io.barnabas.broker.security.ConsoleAccounts;
 import io.barnabas.broker.security.Entrance;
 import io.barnabas.broker.security.HttpAccess;
 import io.barnabas.broker.security.Network;
-import io.barnabas.broker.share.HostedShares;
 import io.barnabas.broker.storage.LogDirSizes;
 import io.barnabas.broker.storage.OwnNode;
 import io.barnabas.console.figures.ObservedBroker;
@@ -54,7 +50,6 @@ import java.util.stream.Stream;
 public final class Broker {
   private final ClusterMember member;
   private final Coordination coordination;
-  private final LinkCoordinators links;
   private final OpenListeners listeners;
   private final ControllerEndpoint controller;
   private final BrokerMetrics metrics;
@@ -66,7 +61,6 @@ public final class Broker {
   private Broker(
       ClusterMember member,
       Coordination coordination,
-      LinkCoordinators links,
       OpenListeners listeners,
       ControllerEndpoint controller,
       BrokerMetrics metrics,
@@ -75,7 +69,6 @@ public final class Broker {
     this.metrics = metrics;
     this.member = member;
     this.coordination = coordination;
-    this.links = links;
     this.listeners = listeners;
     this.controller = controller;
   }
@@ -88,7 +81,8 @@ public final class Broker {
    */
   public static CompletionStage<Broker> start(
       BrokerConfig config, List<? extends Shard> shards, Network network, String hostName) {
-    return start(config, shards, network, hostName, new CompletableFuture<>());
+    return start(
+        config, shards, network, hostName, NodeFeatures.assembled(), new CompletableFuture<>());
   }
 
   /** Once {@code abandoned} completes, a start that waits for other nodes fails. */
@@ -97,13 +91,14 @@ public final class Broker {
       List<? extends Shard> shards,
       Network network,
       String hostName,
+      List<NodeFeature.Factory> features,
       CompletionStage<?> abandoned) {
     CompletableFuture<Broker> started = new CompletableFuture<>();
     Shard home = shards.getFirst();
     Supplier<CompletionStage<Broker>> start =
         () ->
             OwnNode.identify(config, home)
-                .thenCompose(own -> startAtHome(own, shards, network, hostName, abandoned));
+                .thenCompose(own -> startAtHome(own, shards, network, hostName, features, abandoned));
     home.execute(() -> Stages.forward(Stages.attempt(start), started));
     return started;
   }
@@ -113,10 +108,11 @@ public final class Broker {
       List<? extends Shard> shards,
       Network network,
       String hostName,
+      List<NodeFeature.Factory> features,
       CompletionStage<?> abandoned) {
     ControllerEndpoint controller =
         new ControllerEndpoint(config, shards.getFirst(), network, hostName, abandoned);
-    return ClusterMember.start(config, shards, (NodeTransports) network, controller)
+    return ClusterMember.start(config, shards, network, controller, features)
         .thenCompose(
             member ->
                 // What is thrown fails the stage too, and so gives the member up.
@@ -145,20 +141,12 @@ public final class Broker {
     AccessControl access =
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
-    HostedShares shares = coordination.shares().orElseThrow();
-    var links = new LinkCoordinators(config, member, network, coordination.groups(), shares);
-    var mirrors =
-        new MirrorRequests(
-            member.mirrors()::progress,
-            links::reports,
-            new Failbacks(config, member, network, coordination.groups(), shares),
-            new Verifications(config, member, network, coordination.groups(), shares));
-    ApiTable apis = ServedApis.of(parts(config, member, access, listeners, coordination), mirrors);
+    BrokerParts parts = parts(config, member, access, listeners, coordination);
+    ApiTable apis = ServedApis.of(parts).with(member.features().attach(parts));
     BrokerMetrics metrics =
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());
     metrics.countControllerRequests(controller::metricsOf);
-    metrics.countLinks(links::reports);
     coordination.shares().ifPresent(it -> metrics.countShares(it::figures));
     Entrance entrance = new Entrance(config, member.image(), network);
     Entrance.Service service = new ClientService(apis, metrics::of, audit);
@@ -175,7 +163,7 @@ public final class Broker {
         .prepare(config, network, acceptors)
         .thenApply(_ -> views(config, member, network, apis, metrics, listeners, controller))
         .thenApply(
-            views -> new Broker(member, coordination, links, listeners, controller, metrics, views))
+            views -> new Broker(member, coordination, listeners, controller, metrics, views))
         .exceptionallyCompose(recovery(failure -> closeAfter(failure, listeners)));
   }
 
@@ -256,8 +244,7 @@ public final class Broker {
         new LogDirSizes(
             member.partitions(),
             member.logDirWatch()::states,
-            member.logDirWatch()::isCordoned,
-            member.remoteMetrics()),
+            member.logDirWatch()::isCordoned),
         member.logDirMoves()::alter,
         coordination,
         member.quorum());
@@ -286,15 +273,10 @@ public final class Broker {
     return controller
         .unlessAbandoned(member.announce(advertised, listeners::openDeferred))
         .thenRun(listeners::serve)
-        .thenRun(links::start)
         .thenCompose(_ -> plugins.ready(member.home()))
         .thenApply(_ -> this)
         .exceptionallyCompose(
-            recovery(
-                failure -> {
-                  links.close();
-                  return closeAfter(failure, listeners);
-                }));
+recovery(failure -> closeAfter(failure, listeners)));
   }
 
   /** Where it listens, in the order of the configuration. */
@@ -343,7 +325,6 @@ public final class Broker {
   private CompletionStage<Void> stopAtHome() {
     return member
         .leave()
-        .whenComplete((_, _) -> links.close())
         // Members that wait for their group are answered before connections close.
         .thenCompose(_ -> coordination.stop(member.home()))
         .thenCompose(_ -> listeners.close())

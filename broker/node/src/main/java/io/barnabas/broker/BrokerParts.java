@@ -1,10 +1,8 @@
 package io.barnabas.broker;
 
 import io.barnabas.broker.access.AccessControl;
-import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ControllerClient;
-import io.barnabas.broker.cluster.RemoteMetrics;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.AlterReplicaLogDirsHandler.LogDirChange;
@@ -60,10 +58,6 @@ public record BrokerParts(
 
   HostedCoordinators<TransactionCoordinator> transactions() {
     return coordination.transactions();
-  }
-
-  Optional<Backup> backup() {
-    return logDirs.remote().map(RemoteMetrics::backup);
   }
 
   TopicLeaders leaders() {

@@ -1,5 +1,6 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.metrics.ProcessMetrics;
 import io.barnabas.broker.security.SecuredNetwork;
 import io.barnabas.console.figures.ObservedBroker;
@@ -74,7 +75,7 @@ public final class BrokerProcess {
       NetworkLimits limits = new NetworkLimits(fitted, shards);
       network = new SecuredNetwork(config, limits.transport());
       Broker broker =
-          Broker.start(config, shards.all(), network, hostName, abandoned)
+          Broker.start(config, shards.all(), network, hostName, NodeFeatures.assembled(), abandoned)
               .toCompletableFuture()
               .join();
       broker.follow(network::follow);

@@ -115,15 +115,13 @@ public record Coordination(
     // A marker waits for its replicas; no producer's question is to wait behind it.
     OtherBrokers forMarkers = new OtherBrokers(config, shards, transport, member.image());
     OtherBrokers forQuestions = new OtherBrokers(config, shards, transport, member.image());
-    OtherBrokers forBackup = new OtherBrokers(config, shards, transport, member.image());
     List<OtherBrokers> others =
-        List.of(forMarkers, forQuestions, forShareState, forDeadLetters, forBackup);
+        List.of(forMarkers, forQuestions, forShareState, forDeadLetters);
     member
         .controller()
         .addListener((before, after, _) -> others.forEach(it -> it.onImage(before, after)));
     HostedCoordinators<TransactionCoordinator> transactions =
         HostedTransactions.start(config, shards, member, producerIds, markers, forMarkers);
-    member.remoteMetrics().ifPresent(it -> it.backup().join(transactions, forBackup));
     return new Coordination(
         groups,
         transactions,

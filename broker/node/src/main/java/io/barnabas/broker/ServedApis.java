@@ -337,7 +337,7 @@ public final class ServedApis {
               .needs(WRITE, TRANSACTIONAL_ID),
           broker(
                   ApiKey.WRITE_TXN_MARKERS,
-                  it -> new WriteTxnMarkersHandler(it.coordination().markers(), it.backup()))
+                  it -> new WriteTxnMarkersHandler(it.coordination().markers()))
               .needs(CLUSTER_ACTION, CLUSTER),
           broker(
                   ApiKey.DESCRIBE_TRANSACTIONS,
@@ -411,7 +411,7 @@ public final class ServedApis {
 
   /** All APIs that clients are served, each with the permissions that it needs. */
   public static List<ApiRow<?>> ofBrokers() {
-    return Stream.of(ROWS, configRows(MirrorRequests.NONE), GroupApis.ROWS, ShareApis.ROWS)
+    return Stream.of(ROWS, configRows(), GroupApis.ROWS, ShareApis.ROWS)
         .flatMap(List::stream)
         .filter(row -> row.server().isAssignableFrom(BrokerParts.class))
         .toList();
@@ -424,12 +424,8 @@ public final class ServedApis {
 
   /** Makes the handlers of all that a broker's or a controller's listeners serve. */
   public static ApiTable of(NodeParts node) {
-    return of(node, MirrorRequests.NONE);
-  }
-
-  static ApiTable of(NodeParts node, MirrorRequests mirrors) {
     return new ApiTable(
-        Stream.of(ROWS, configRows(mirrors), GroupApis.ROWS, ShareApis.ROWS, ControllerApis.ROWS)
+        Stream.of(ROWS, configRows(), GroupApis.ROWS, ShareApis.ROWS, ControllerApis.ROWS)
             .flatMap(List::stream)
             .filter(row -> row.isServedBy(node))
             .map(row -> row.serve(node))
@@ -439,11 +435,11 @@ public final class ServedApis {
   }
 
   /** These carry the requests about mirroring too. */
-  private static List<ApiRow<?>> configRows(MirrorRequests mirrors) {
+  private static List<ApiRow<?>> configRows() {
     return List.of(
         both(
                 ApiKey.DESCRIBE_CONFIGS,
-                it -> new DescribeConfigsHandler(it.config(), it.image(), mirrors))
+                it -> new DescribeConfigsHandler(it.config(), it.image()))
             .needs(DESCRIBE_CONFIGS, TOPIC)
             .needs(DESCRIBE_CONFIGS, GROUP)
             .needs(DESCRIBE_CONFIGS, CLUSTER),
@@ -454,7 +450,7 @@ public final class ServedApis {
                         it.controller(),
                         it.securityValidator(),
                         it.config().nodeId(),
-                        mirrors,
+                        MirrorRequests.NONE,
                         () -> it.image().get().offset()))
             .needs(ALTER_CONFIGS, TOPIC)
             .needs(ALTER_CONFIGS, GROUP)

@@ -1,5 +1,6 @@
-package io.barnabas.broker.cluster;
+package io.barnabas.broker.remote;
 
+import io.barnabas.broker.cluster.ControllerClient;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 

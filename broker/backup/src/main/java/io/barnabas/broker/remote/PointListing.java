@@ -1,4 +1,4 @@
-package io.barnabas.broker.cluster;
+package io.barnabas.broker.remote;
 
 import static io.barnabas.environment.task.Stages.recovery;
 

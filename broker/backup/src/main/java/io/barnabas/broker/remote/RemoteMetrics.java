@@ -1,10 +1,10 @@
-package io.barnabas.broker.cluster;
+package io.barnabas.broker.remote;
 
+import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.console.figures.BackupStatus;
 import io.barnabas.console.figures.RemoteStatus;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.segment.Segment;
@@ -27,8 +27,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
 /** The metrics and troubles of remote storage. Only topics that use it have series. Any thread. */
-@Internal
-public final class RemoteMetrics {
+final class RemoteMetrics implements FeatureMetrics {
   private static final MetricType TOPICS = new MetricType("kafka.server", "BrokerTopicMetrics");
   private static final MetricType OWN = new MetricType("barnabas", "RemoteStorage");
   private static final int MAX_TROUBLES = 10;
@@ -77,10 +76,6 @@ public final class RemoteMetrics {
     }
   }
 
-  public Backup backup() {
-    return backup;
-  }
-
   /** Counts are kept by topic only while it is tiered. */
   void track(String topic, boolean isTiered) {
     if (isTiered) {
@@ -112,7 +107,7 @@ public final class RemoteMetrics {
   }
 
   /** With the sizes of the wanted partitions that this broker leads. */
-  public CompletionStage<RemoteStatus> status(Shard asker, Predicate<TopicPartition> wanted) {
+  CompletionStage<RemoteStatus> status(Shard asker, Predicate<TopicPartition> wanted) {
     return sample(asker)
         .thenApply(
             samples -> {
@@ -137,12 +132,19 @@ public final class RemoteMetrics {
   }
 
   /** The last restore points up to a time. It lists the bucket. */
-  public CompletionStage<BackupStatus> points(Shard asker, long untilMs) {
+  CompletionStage<BackupStatus> points(Shard asker, long untilMs) {
     return points.page(asker, untilMs, bucket.trouble().or(backup::trouble).stream().toList());
   }
 
-  public CompletionStage<MetricSource> read(Shard asker) {
-    return sample(asker).thenApply(samples -> out -> write(out, samples));
+  @Override
+  public MetricSource read() {
+    List<Sample> samples = sample(bucket.currentImage().home()).toCompletableFuture().join();
+    return out -> write(out, samples);
+  }
+
+  @Override
+  public Map<String, String> remoteTroubles() {
+    return status(bucket.currentImage().home(), _ -> false).toCompletableFuture().join().troubles();
   }
 
   private void write(MetricWriter out, List<Sample> samples) {

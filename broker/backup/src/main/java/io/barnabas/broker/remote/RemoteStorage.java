@@ -1,5 +1,22 @@
-package io.barnabas.broker.cluster;
+package io.barnabas.broker.remote;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Set;
+import java.util.ArrayList;
+import java.util.List;
+import io.barnabas.metadata.controller.EffectiveConfig;
+import io.barnabas.metadata.image.Tiering;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.environment.Transport;
+import io.barnabas.broker.handler.DescribeLogDirsHandler;
+import io.barnabas.broker.request.RequestHook;
+import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.cluster.SharedCopyLimit;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.feature.FeatureMetrics;
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.BrokerParts;
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.environment.ResourceBudget;
@@ -26,12 +43,16 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Gives the shards' partitions the bucket, and the settings of their topics. Any thread. */
-final class RemoteStorage implements RemoteShard.Host {
+/**
+ * Tiered storage and backup as a feature of the node. It gives the shards' partitions the bucket and the settings of their topics, which any thread may read.
+ */
+final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private static final long MAX_SHARD_BYTES = 256 << 20;
 
+  private final BrokerConfig started;
   private final OwnedBucket bucket;
   private final Partitions partitions;
+  private final Transport toBrokers;
   private final Backup backup;
   private final BackupConfig backupConfig;
   private final Map<Uuid, TopicImage> topics = new ConcurrentHashMap<>();
@@ -41,7 +62,12 @@ final class RemoteStorage implements RemoteShard.Host {
   private final RemoteMetrics metrics;
   private volatile RemoteShard.Settings settings;
 
-  RemoteStorage(BrokerConfig config, OwnedBucket bucket, Partitions partitions) {
+  /** The connections for the steps of restore points. Null until the coordinators exist. */
+  private @Nullable OtherBrokers others;
+
+  RemoteStorage(BrokerConfig config, OwnedBucket bucket, Partitions partitions, Transport toBrokers) {
+    this.started = config;
+    this.toBrokers = toBrokers;
     this.bucket = bucket;
     this.partitions = partitions;
     backupConfig = config.backup();
@@ -56,7 +82,48 @@ final class RemoteStorage implements RemoteShard.Host {
         });
   }
 
-  void configure(BrokerConfig current) {
+  @Override
+  public Set<String> requiredBy() {
+    return Set.of("remote.storage.url");
+  }
+
+  @Override
+  public void onLoad(ClusterImage image) {
+    configure(EffectiveConfig.of(started, image));
+  }
+
+  @Override
+  public List<RequestHook<?>> attach(BrokerParts broker) {
+    others = new OtherBrokers(started, partitions.shards(), toBrokers, broker.image());
+    backup.join(broker.coordination().transactions(), others);
+    return new RemoteRequests(backup, metrics, new DescribeLogDirsHandler(broker.logDirs())).hooks();
+  }
+
+  @Override
+  public List<FeatureRange> supportedFeatures() {
+    List<FeatureRange> supported = new ArrayList<>();
+    if (started.canTier()) {
+      supported.add(Tiering.FEATURE);
+    }
+    if (backupConfig.isEnabled()) {
+      supported.add(Backup.FEATURE);
+    }
+    return supported;
+  }
+
+  @Override
+  public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+    if (!delta.configs().changed().isEmpty()) {
+      configure(EffectiveConfig.of(started, after));
+    }
+    // Before a new topic of the same name is announced.
+    delta.topics().deleted().forEach(gone -> metrics.track(gone.name(), false));
+    if (others != null) {
+      others.onImage(before, after);
+    }
+  }
+
+  private void configure(BrokerConfig current) {
     RemoteLogConfig config = current.remoteLog();
     copies.set(config.copyBytesPerSecond());
     fetches.set(config.fetchBytesPerSecond());
@@ -69,8 +136,13 @@ final class RemoteStorage implements RemoteShard.Host {
             fetches);
   }
 
-  void onTopic(ClusterImage image, TopicImage topic, TopicTerms current) {
+  /** Leaves out a topic that Apache Kafka tiers. */
+  @Override
+  public void onTopic(ClusterImage image, TopicImage topic, TopicTerms current) {
     TieringConfig config = current.tiering();
+    if (config.isEnabled() && !new Tiering(image).isOwn(topic)) {
+      return;
+    }
     RetentionHold hold = RetentionHold.of(image, topic.name());
     long heldUntilMs =
         hold.untilMs(
@@ -90,20 +162,25 @@ final class RemoteStorage implements RemoteShard.Host {
             new RemoteTerms.Limits(heldUntilMs, hold.maxBytes())));
   }
 
-  void onDeleted(TopicImage topic) {
+  @Override
+  public void onTopicDeleted(TopicImage topic) {
     terms.remove(topic.id());
     topics.remove(topic.id());
   }
 
-  /** The broker is in service, so its metadata is current. */
-  void start() {
+  @Override
+  public void start() {
     bucket.start();
     backup.start();
     partitions.orderAll(hosted -> hosted.remote().ifPresent(RemoteShard::start));
   }
 
-  void close() {
+  @Override
+  public void close() {
     backup.close();
+    if (others != null) {
+      others.close();
+    }
     bucket.close();
   }
 
@@ -150,7 +227,8 @@ final class RemoteStorage implements RemoteShard.Host {
     metrics.count(partition.topic(), event, amount);
   }
 
-  RemoteMetrics metrics() {
+  @Override
+  public FeatureMetrics metrics() {
     return metrics;
   }
 }

@@ -1,4 +1,4 @@
-package io.barnabas.broker.cluster;
+package io.barnabas.broker.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -6,7 +6,6 @@ import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.ImageWait;
 import io.barnabas.broker.cluster.InternalTopics;
-import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.group.EndOffsets;
@@ -63,6 +62,7 @@ final class Destination {
 
   private final BrokerConfig config;
   private final ClusterMember member;
+  private final HostedMirrors hosted;
   private final ControllerClient controller;
   private final HostedCoordinators<GroupCoordinator> groups;
   private final OtherBrokers leaders;
@@ -75,21 +75,17 @@ final class Destination {
   private final Map<String, List<MirrorTopic>> mirrors = new HashMap<>();
   private boolean isClosed;
 
-  Destination(
-      BrokerConfig config,
-      ClusterMember member,
-      NodeTransports network,
-      HostedCoordinators<GroupCoordinator> groups,
-      ShareStateAdmin shareStates) {
-    this.shareStates = shareStates;
-    this.config = config;
-    this.member = member;
-    this.groups = groups;
+  Destination(MirrorContext context) {
+    config = context.config();
+    member = context.member();
+    hosted = context.hosted();
+    groups = context.groups();
+    shareStates = context.shares().states(member.home());
     controller = new ControllerClient(member.home(), member.controller());
-    leaders = new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
-    coordinators =
-        new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
-    enforcesAcls = config.authorizer().isPresent() && network.plugins().authorizer().isEmpty();
+    leaders = context.otherBrokers();
+    coordinators = context.otherBrokers();
+    enforcesAcls =
+        config.authorizer().isPresent() && context.network().plugins().authorizer().isEmpty();
   }
 
   Shard home() {
@@ -190,7 +186,7 @@ final class Destination {
 
   private CompletionStage<List<MirrorProgress>> progressAt(int broker, String link) {
     return broker == config.nodeId()
-        ? member.mirrors().progress(home(), link)
+        ? hosted.progress(home(), link)
         : ask(
                 leaders,
                 broker,

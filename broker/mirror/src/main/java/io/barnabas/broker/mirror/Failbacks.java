@@ -3,17 +3,12 @@ package io.barnabas.broker.mirror;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.OtherBrokers;
-import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.partition.ShardQuestion;
-import io.barnabas.broker.share.HostedShares;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;
@@ -48,24 +43,15 @@ import java.util.stream.Stream;
  * cuts. It keeps no state, and a run that breaks off has at most rewound groups. Home shard.
  */
 public final class Failbacks implements MirrorRequests.Cuts {
-  private final BrokerConfig config;
+  private final MirrorContext context;
   private final ClusterMember member;
-  private final NodeTransports network;
   private final GroupRewinds rewinds;
-  private final HostedShares shares;
   private boolean isRunning;
 
-  public Failbacks(
-      BrokerConfig config,
-      ClusterMember member,
-      NodeTransports network,
-      HostedCoordinators<GroupCoordinator> groups,
-      HostedShares shares) {
-    this.config = config;
-    this.member = member;
-    this.network = network;
-    this.rewinds = new GroupRewinds(config.nodeId(), member, groups, shares.coordinators());
-    this.shares = shares;
+  public Failbacks(MirrorContext context) {
+    this.context = context;
+    this.member = context.member();
+    this.rewinds = new GroupRewinds(context.config().nodeId(), member, context.groups(), context.shares().coordinators());
   }
 
   @Override
@@ -99,13 +85,13 @@ public final class Failbacks implements MirrorRequests.Cuts {
     private final MirrorLink link;
     private final SourceCluster source;
     private final Destination local =
-        new Destination(config, member, network, rewinds.groups(), shares.states(member.home()));
+        new Destination(context);
     private final OtherBrokers others =
-        new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
+        context.otherBrokers();
 
     Run(MirrorLink link) {
       this.link = link;
-      source = member.mirrors().connect(member.home(), link);
+      source = context.hosted().connect(member.home(), link);
     }
 
     CompletionStage<Void> start(MirrorCommand command) {

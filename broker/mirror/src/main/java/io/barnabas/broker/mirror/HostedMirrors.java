@@ -1,8 +1,8 @@
-package io.barnabas.broker.cluster;
+package io.barnabas.broker.mirror;
 
-import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.cluster.SharedCopyLimit;
+import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.partition.ShardQuestion;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.log.LogIdentity;
@@ -27,8 +27,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the shards of links and mirror topics, and asks them how far their partitions are. */
-@Internal
 public final class HostedMirrors {
+  private final ClusterMember member;
   private final List<? extends Shard> shards;
   private final List<ShardMirrors> byShard;
   private final Function<MirrorLink, Transport> transports;
@@ -40,19 +40,20 @@ public final class HostedMirrors {
 
   private record Reach(MirrorLink link, SourceLink source, SharedCopyLimit limit) {}
 
-  HostedMirrors(List<? extends Shard> shards, Function<MirrorLink, Transport> transports) {
-    this.shards = shards;
+  public HostedMirrors(ClusterMember member, Function<MirrorLink, Transport> transports) {
+    this.member = member;
+    this.shards = member.partitions().shards();
     this.byShard = shards.stream().map(ShardMirrors::new).toList();
     this.transports = transports;
   }
 
-  ShardMirrors on(Shard shard) {
+  private ShardMirrors on(Shard shard) {
     return byShard.get(shard.index());
   }
 
   /** On the home shard, before the replicas hear of the image. */
   @SuppressWarnings("ReferenceEquality")
-  void onImage(ClusterImage image, Partitions partitions) {
+  public void onImage(ClusterImage image) {
     if (image.state() == followed || (followed == null && image.state().isEmpty())) {
       return;
     }
@@ -66,8 +67,12 @@ public final class HostedMirrors {
       sources.put(link.name(), reach.source());
     }
     links = current;
-    partitions.orderAll(
-        hosted -> on(hosted.shard()).configure(sources, it -> termsOf(image, current, it)));
+    member.partitions().orderAll(
+        hosted -> {
+          ShardMirrors mirrors = on(hosted.shard());
+          mirrors.configure(sources, it -> termsOf(image, current, it));
+          member.fetchersOn(hosted.shard()).use(mirrors);
+        });
   }
 
   /** All connections of a link share its TLS context and login. */
@@ -142,7 +147,7 @@ public final class HostedMirrors {
   }
 
   /** The caller closes it. */
-  public SourceCluster connect(Shard shard, MirrorLink link) {
+  SourceCluster connect(Shard shard, MirrorLink link) {
     return new SourceCluster(shard, reach(link).source());
   }
 }

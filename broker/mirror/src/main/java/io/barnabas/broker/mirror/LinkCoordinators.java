@@ -1,11 +1,6 @@
 package io.barnabas.broker.mirror;
 
 import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.broker.cluster.NodeTransports;
-import io.barnabas.broker.coordinator.HostedCoordinators;
-import io.barnabas.broker.share.HostedShares;
-import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.protocol.mirror.LinkReport;
@@ -13,7 +8,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,22 +17,16 @@ import org.jspecify.annotations.Nullable;
 public final class LinkCoordinators {
   private final ClusterMember member;
   private final int nodeId;
-  private final Supplier<Destination> destinations;
+  private final MirrorContext context;
   private final Map<String, LinkCoordinator> links = new TreeMap<>();
   private volatile List<LinkCoordinator> published = List.of();
   private @Nullable Destination destination;
   private boolean isClosed;
 
-  public LinkCoordinators(
-      BrokerConfig config,
-      ClusterMember member,
-      NodeTransports network,
-      HostedCoordinators<GroupCoordinator> groups,
-      HostedShares shares) {
-    this.member = member;
-    this.nodeId = config.nodeId();
-    this.destinations =
-        () -> new Destination(config, member, network, groups, shares.states(member.home()));
+  public LinkCoordinators(MirrorContext context) {
+    this.context = context;
+    this.member = context.member();
+    this.nodeId = context.config().nodeId();
   }
 
   /** To be called when the broker is in service. */
@@ -82,12 +70,12 @@ public final class LinkCoordinators {
       }
     }
     for (MirrorLink link : wanted) {
-      Destination local = Objects.requireNonNullElseGet(destination, destinations);
+      Destination local = Objects.requireNonNullElseGet(destination, () -> new Destination(context));
       destination = local;
       links
           .computeIfAbsent(
               link.name(),
-              _ -> new LinkCoordinator(link, member.mirrors().connect(member.home(), link), local))
+              _ -> new LinkCoordinator(link, context.hosted().connect(member.home(), link), local))
           .wake();
     }
     published = List.copyOf(links.values());

@@ -3,15 +3,10 @@ package io.barnabas.broker.mirror;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.broker.cluster.NodeTransports;
-import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.partition.ShardQuestion;
-import io.barnabas.broker.share.HostedShares;
-import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.NameFilter;
@@ -23,7 +18,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Answers questions about a link's clusters. It keeps nothing between them. Home shard. */
@@ -37,20 +31,12 @@ public final class Verifications implements MirrorRequests.Answers {
   private static final long MAX_PATIENCE_MS = 150_000;
 
   private final ClusterMember member;
-  private final HostedCoordinators<GroupCoordinator> groups;
-  private final Supplier<Destination> destinations;
+  private final MirrorContext context;
   private int running;
 
-  public Verifications(
-      BrokerConfig config,
-      ClusterMember member,
-      NodeTransports network,
-      HostedCoordinators<GroupCoordinator> groups,
-      HostedShares shares) {
-    this.member = member;
-    this.groups = groups;
-    this.destinations =
-        () -> new Destination(config, member, network, groups, shares.states(member.home()));
+  public Verifications(MirrorContext context) {
+    this.context = context;
+    this.member = context.member();
   }
 
   @Override
@@ -58,7 +44,7 @@ public final class Verifications implements MirrorRequests.Answers {
       Shard asker, String link, MirrorQuestion question) {
     return switch (question) {
       case MirrorQuestion.ReadOffsets it ->
-          groups.askPartition(
+          context.groups().askPartition(
               asker, it.coordinator(), coordinator -> coordinator.offsets().ofLink(link));
       case MirrorQuestion.Compare it ->
           look(
@@ -114,8 +100,8 @@ public final class Verifications implements MirrorRequests.Answers {
       throw CutPlan.tryAgain("Other comparisons are under way");
     }
     running++;
-    Destination local = destinations.get();
-    SourceCluster cluster = member.mirrors().connect(member.home(), link);
+    Destination local = new Destination(context);
+    SourceCluster cluster = context.hosted().connect(member.home(), link);
     return Source.of(member.home(), cluster, topics)
         .thenCompose(source -> look.at(link, local, source))
         .whenComplete(

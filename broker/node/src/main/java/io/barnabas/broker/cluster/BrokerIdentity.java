@@ -1,6 +1,5 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.LogDirectory;
@@ -13,9 +12,7 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.PartitionImage;
-import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -39,9 +36,11 @@ final class BrokerIdentity {
   private final BrokerConfig config;
   private final LogDirs logDirs;
   private final ControllerLink controller;
+  private final List<FeatureRange> optionalFeatures;
   private List<FeatureRange> diskFeatures = List.of();
 
-  BrokerIdentity(BrokerConfig config, LogDirs logDirs, ControllerLink controller) {
+  BrokerIdentity(BrokerConfig config, LogDirs logDirs, ControllerLink controller, List<FeatureRange> optionalFeatures) {
+    this.optionalFeatures = optionalFeatures;
     this.config = config;
     this.logDirs = logDirs;
     this.controller = controller;
@@ -139,9 +138,8 @@ final class BrokerIdentity {
   private List<Feature> features() {
     return Stream.of(
             FeatureRange.ofThisRelease(),
-            config.canTier() ? List.of(JOURNAL, Tiering.FEATURE) : List.of(JOURNAL),
-            List.of(MirrorLink.FEATURE, ClusterState.FEATURE),
-            config.backup().isEnabled() ? List.of(Backup.FEATURE) : List.<FeatureRange>of(),
+            List.of(JOURNAL, ClusterState.FEATURE),
+            optionalFeatures,
             diskFeatures,
             new FailureDetection(config).features())
         .flatMap(List::stream)

@@ -1,5 +1,8 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.replication.follow.ShardFetchers;
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.feature.NodeFeatures;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.partition.Partitions;
@@ -69,7 +72,7 @@ public final class ClusterMember {
   private final ControllerClient client;
   private final Heartbeats heartbeats;
   private final LocalPartitions local;
-  private final Optional<RemoteStorage> remote;
+  private final NodeFeatures features = new NodeFeatures();
   private final DirectoryReports directories;
   private final SlowDisks slowDisks;
   private final AbsentDirectories absent;
@@ -116,13 +119,7 @@ public final class ClusterMember {
             network.toBrokers(),
             logDirs,
             inSyncChanges,
-            network::toSource,
             _ -> heartbeats.epoch());
-    this.remote =
-        network
-            .openObjectStore(config)
-            .map(store -> new OwnedBucket(home, store, controller, config))
-            .map(bucket -> new RemoteStorage(config, bucket, local.partitions()));
     this.absent =
         new AbsentDirectories(
             home,
@@ -175,6 +172,13 @@ public final class ClusterMember {
    */
   public static CompletionStage<ClusterMember> start(
       BrokerConfig config, List<? extends Shard> shards, NodeTransports network, Door door) {
+    return start(config, shards, network, door, NodeFeatures.assembled());
+  }
+
+  /** Starts the member with the given features in place of those of the assembly. */
+  @Internal
+  public static CompletionStage<ClusterMember> start(
+      BrokerConfig config, List<? extends Shard> shards, NodeTransports network, Door door, List<NodeFeature.Factory> factories) {
     Shard home = shards.getFirst();
     int version =
         config.cluster().zooKeeper().isPresent()
@@ -189,8 +193,7 @@ public final class ClusterMember {
         .thenApply(logDirs -> new ClusterMember(config, shards, network, logDirs, door.address()))
         .thenCompose(
             member ->
-                member
-                    .load(door)
+                Stages.attempt(() -> member.load(door, factories, network))
                     .thenApply(_ -> member)
                     .exceptionallyCompose(recovery(member::giveBack)));
   }
@@ -211,7 +214,7 @@ public final class ClusterMember {
 
   /** A start that fails before any log is open leaves the directories as they were. */
   private CompletionStage<ClusterMember> giveBack(Throwable failure) {
-    remote.ifPresent(RemoteStorage::close);
+    features.close();
     return controller
         .close()
         .exceptionally(recovery(ClusterMember::warn))
@@ -219,7 +222,8 @@ public final class ClusterMember {
         .thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
-  private CompletionStage<Void> load(Door door) {
+  private CompletionStage<Void> load(Door door, List<NodeFeature.Factory> factories, NodeTransports network) {
+    features.create(factories, config, this, network);
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
         .thenCompose(_ -> door.unlessAbandoned(controller.open()))
@@ -250,7 +254,7 @@ public final class ClusterMember {
           }
         });
     controller.addListener((_, _, _) -> client.referrals().expire());
-    controller.addListener(local.host(controller.image(), remote));
+    controller.addListener(local.host(controller.image(), features));
   }
 
   private void cordon(ClusterImage image) {
@@ -314,7 +318,7 @@ public final class ClusterMember {
   public CompletionStage<Void> announce(
       List<Listener> advertised, Supplier<CompletionStage<Void>> onRegistered) {
     Uuid run = Uuid.of(home.randomness().nextUuid());
-    BrokerIdentity identity = new BrokerIdentity(config, logDirs, controller);
+    BrokerIdentity identity = new BrokerIdentity(config, logDirs, controller, features.supportedFeatures());
 
     return identity
         .register(home, advertised, run)
@@ -328,7 +332,7 @@ public final class ClusterMember {
               return heartbeats.start(epoch, directories::failed);
             })
         .thenRun(() -> absent.start(local.new LateDirectories()))
-        .thenRun(() -> remote.ifPresent(RemoteStorage::start))
+        .thenRun(features::start)
         .thenCompose(_ -> showInZooKeeper());
   }
 
@@ -341,7 +345,7 @@ public final class ClusterMember {
 
   /** Hands over what this broker leads, before it closes; completes when others lead it. */
   public CompletionStage<Void> leave() {
-    return heartbeats.leave();
+    return heartbeats.leave().whenComplete((_, _) -> features.stop());
   }
 
   /**
@@ -364,13 +368,14 @@ public final class ClusterMember {
   }
 
   @Internal
-  public Optional<RemoteMetrics> remoteMetrics() {
-    return remote.map(RemoteStorage::metrics);
+  public NodeFeatures features() {
+    return features;
   }
 
+  /** The fetchers of a shard's replicas, to be used on that shard. */
   @Internal
-  public HostedMirrors mirrors() {
-    return local.mirrors();
+  public ShardFetchers fetchersOn(Shard shard) {
+    return local.fetchersOn(shard);
   }
 
   public Shard home() {
@@ -420,6 +425,7 @@ public final class ClusterMember {
    * else from being closed.
    */
   public CompletionStage<Void> stop() {
+    features.stop();
     heartbeats.end();
     directories.close();
     slowDisks.close();
@@ -446,7 +452,7 @@ public final class ClusterMember {
           (directory.path().equals(metadataDir) ? metadata.thenCompose(_ -> logs) : logs)
               .thenCompose(isInOrder -> logDirs.release(directory, isInOrder)));
     }
-    Stages.runAfter(Stages.all(closes), () -> remote.ifPresent(RemoteStorage::close));
+    Stages.runAfter(Stages.all(closes), features::close);
     return Stages.all(ends);
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.partition.ClosedPartition;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
@@ -27,7 +28,6 @@ import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.controller.ImageListener;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.replication.CopyLimits;
 import io.barnabas.replication.InSyncChanges;
 import io.barnabas.replication.ReplicaWorld;
@@ -38,11 +38,9 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -64,7 +62,7 @@ public final class LocalPartitions {
   private final PublishedImage image;
   private final ImageBrokers brokers;
   private final Partitions partitions;
-  private final HostedMirrors mirrors;
+  private final List<ShardFetchers> fetchers;
   private final CheckpointKeeper checkpoints;
   private final LogDirWatch logDirWatch;
   private final LogDirMoves logDirMoves;
@@ -88,7 +86,7 @@ public final class LocalPartitions {
       Transport transport,
       LogDirs logDirs,
       InSyncChanges inSyncChanges) {
-    this(config, shards, transport, logDirs, inSyncChanges, _ -> transport, epoch -> epoch);
+    this(config, shards, transport, logDirs, inSyncChanges, epoch -> epoch);
   }
 
   LocalPartitions(
@@ -97,19 +95,18 @@ public final class LocalPartitions {
       Transport transport,
       LogDirs logDirs,
       InSyncChanges inSyncChanges,
-      Function<MirrorLink, Transport> toSource,
       LongUnaryOperator ownEpoch) {
-    this.mirrors = new HostedMirrors(shards, toSource);
     this.config = config;
     this.home = shards.getFirst();
     this.tasks = new Tasks(home);
     this.logDirs = logDirs;
     this.image = new PublishedImage(ClusterImage.empty(logDirs.clusterId()));
     this.brokers = new ImageBrokers(config.nodeId(), config.interBrokerListener(), image, ownEpoch);
+    this.fetchers = shards.stream().map(shard -> newFetchers(shard, transport)).toList();
     this.partitions =
         new Partitions(
             shards.stream()
-                .map(shard -> worldOf(shard, transport, inSyncChanges))
+                .map(shard -> worldOf(shard, inSyncChanges))
                 .map(ShardPartitions::new)
                 .toList());
     DiskReserve reserve = new DiskReserve(config.storage().diskReserveBytes());
@@ -121,7 +118,7 @@ public final class LocalPartitions {
     this.logDirMoves = new LogDirMoves(home, logDirs, logDirWatch, partitions, files, image);
   }
 
-  private ReplicaWorld worldOf(Shard shard, Transport transport, InSyncChanges inSyncChanges) {
+  private ShardFetchers newFetchers(Shard shard, Transport transport) {
     ReplicationConfig replication = config.replication();
     FetchSettings settings =
         new FetchSettings(
@@ -130,11 +127,16 @@ public final class LocalPartitions {
             replication.fetchResponseMaxBytes(),
             replication.fetchMaxBytes(),
             replication.socketTimeoutMs());
+    return new ShardFetchers(shard, transport, brokers, settings);
+  }
+
+  private ReplicaWorld worldOf(Shard shard, InSyncChanges inSyncChanges) {
+    ReplicationConfig replication = config.replication();
     return new ReplicaWorld(
         shard,
         brokers,
         inSyncChanges,
-        new ShardFetchers(shard, transport, brokers, settings, mirrors.on(shard)),
+        fetchersOn(shard),
         replication.lagTimeMaxMs(),
         replication.sendsConsumersToNearest(),
         new CopyLimits(sending, getting, arriving, betweenDirectories));
@@ -144,14 +146,14 @@ public final class LocalPartitions {
    * Begins to host what an image gives to this node.
    *
    * @return who is to be told of every later image, on the home shard
-   * @deprecated a {@link ClusterMember} hosts its partitions, with their remote storage
+   * @deprecated a {@link ClusterMember} hosts its partitions, with the node's features
    */
   @Deprecated
   public ImageListener host(ClusterImage loaded) {
-    return host(loaded, Optional.empty());
+    return host(loaded, new NodeFeatures());
   }
 
-  ImageListener host(ClusterImage loaded, Optional<RemoteStorage> remote) {
+  ImageListener host(ClusterImage loaded, NodeFeatures features) {
     Journals opened = logDirs.journals();
     logDirs.directories().forEach(this::beginRun);
     useJournals(opened.byDirectory());
@@ -162,14 +164,14 @@ public final class LocalPartitions {
         new PartitionUpdates(
             tasks,
             brokers,
-            new TopicSettings(config, remote),
+            new TopicSettings(config, features),
             logDirs,
             checkpoints.files(),
             partitions,
             image);
     hosting = updates;
     logDirWatch.start();
-    mirrors.onImage(loaded, partitions);
+    features.onLoad(loaded);
     updates.hostAll(loaded);
     logDirs.losses().clearWhenSettled(partitions);
     new OpeningReport(home, partitions).start(tasks);
@@ -177,22 +179,17 @@ public final class LocalPartitions {
     logDirMoves.start();
     beginHousekeeping();
     limitCopies(loaded);
-    remote.ifPresent(it -> it.configure(EffectiveConfig.of(config, loaded)));
     Cleaners cleaners = new Cleaners(home, partitions, config.storage());
     cleaners.configure(EffectiveConfig.of(config, loaded).storage());
     cleaners.start();
     return (before, after, delta) -> {
       if (!delta.configs().changed().isEmpty()) {
         limitCopies(after);
-        remote.ifPresent(it -> it.configure(EffectiveConfig.of(config, after)));
         cleaners.configure(EffectiveConfig.of(config, after).storage());
       }
-      // Before a new topic of the same name is announced.
-      remote.ifPresent(
-          it -> delta.topics().deleted().forEach(gone -> it.metrics().track(gone.name(), false)));
-      mirrors.onImage(after, partitions);
+      features.onImage(before, after, delta);
       updates.onImage(before, after, delta);
-      remote.ifPresent(it -> delta.topics().deleted().forEach(it::onDeleted));
+      delta.topics().deleted().forEach(features::onTopicDeleted);
     };
   }
 
@@ -285,8 +282,8 @@ public final class LocalPartitions {
     return keys;
   }
 
-  HostedMirrors mirrors() {
-    return mirrors;
+  ShardFetchers fetchersOn(Shard shard) {
+    return fetchers.get(shard.index());
   }
 
   public LogDirMoves logDirMoves() {

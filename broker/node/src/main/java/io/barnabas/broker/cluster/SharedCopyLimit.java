@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.replication.CopyLimit;
 import java.util.concurrent.atomic.AtomicLong;
 
@@ -7,7 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
  * Limits copying for all shards together. A second's worth may go out at once; what was counted
  * beyond the rate is waited for.
  */
-final class SharedCopyLimit implements CopyLimit {
+@Internal
+public final class SharedCopyLimit implements CopyLimit {
   private static final long SECOND_NS = 1_000_000_000;
 
   /** When all that was counted would have been copied at the rate. */
@@ -16,7 +18,7 @@ final class SharedCopyLimit implements CopyLimit {
   private volatile long bytesPerSecond = Long.MAX_VALUE;
 
   /** Takes another rate over; what was copied at the old one is forgotten. */
-  void set(long newBytesPerSecond) {
+  public void set(long newBytesPerSecond) {
     if (newBytesPerSecond != bytesPerSecond) {
       bytesPerSecond = newBytesPerSecond;
       paidUntilNs.set(Long.MIN_VALUE);

@@ -1,17 +1,16 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ConfigTable;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
-import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import java.util.HashSet;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -27,14 +26,14 @@ final class TopicSettings {
 
   private final BrokerConfig started;
   private final ConfigResource self;
-  private final Optional<RemoteStorage> remote;
+  private final NodeFeatures features;
   private @Nullable BrokerLayers layers;
   private BrokerConfig broker;
   private @Nullable Map<String, String> topicLayer;
   private @Nullable TopicTerms terms;
 
-  TopicSettings(BrokerConfig config, Optional<RemoteStorage> remote) {
-    this.remote = remote;
+  TopicSettings(BrokerConfig config, NodeFeatures features) {
+    this.features = features;
     this.started = config;
     this.broker = config;
     this.self = ConfigResource.ofBroker(config.nodeId());
@@ -43,12 +42,10 @@ final class TopicSettings {
   /** What was set at run time for this broker, and for all. */
   private record BrokerLayers(Map<String, String> own, Map<String, String> all) {}
 
-  /** Remote storage hears of them before the topic's replicas do, unless Apache Kafka tiers it. */
+  /** The features receive the terms before the topic's replicas do. */
   TopicTerms announce(ClusterImage image, TopicImage topic) {
     TopicTerms current = of(image, topic.name());
-    remote
-        .filter(_ -> !current.tiering().isEnabled() || new Tiering(image).isOwn(topic))
-        .ifPresent(it -> it.onTopic(image, topic, current));
+    features.onTopic(image, topic, current);
     return current;
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogConfig.Compaction;
 import io.barnabas.log.LogConfig.Flush;
@@ -21,7 +22,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Translates a topic's configs into the settings of its partitions. */
-record TopicTerms(
+@Internal
+public record TopicTerms(
     int minInsyncReplicas,
     LogConfig logConfig,
     List<String> limitedSenders,

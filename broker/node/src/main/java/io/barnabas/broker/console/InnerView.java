@@ -1,5 +1,6 @@
 package io.barnabas.broker.console;
 
+import java.util.TreeMap;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
@@ -134,12 +135,9 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Override
   public Map<String, String> remoteTroubles() {
-    return metrics
-        .health(config)
-        .member()
-        .remoteMetrics()
-        .map(it -> it.status(shard, _ -> false).toCompletableFuture().join().troubles())
-        .orElse(Map.of());
+    Map<String, String> troubles = new TreeMap<>();
+    metrics.features().forEach(it -> troubles.putAll(it.remoteTroubles()));
+    return troubles;
   }
 
   @Internal
@@ -163,7 +161,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
   @Internal
   @Override
   public List<MirrorFigures> mirrors() {
-    return metrics.mirrors();
+    return metrics.features().stream().flatMap(it -> it.mirrors().stream()).toList();
   }
 
   @Override

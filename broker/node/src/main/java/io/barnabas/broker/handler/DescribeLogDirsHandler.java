@@ -1,5 +1,7 @@
 package io.barnabas.broker.handler;
 
+import java.util.function.Function;
+import io.barnabas.environment.Internal;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.broker.handler.LogDirReport.LogDir;
@@ -8,8 +10,6 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.client.metadata.ByTopic;
-import io.barnabas.console.figures.BackupStatus;
-import io.barnabas.console.figures.RemoteStatus;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;
@@ -38,33 +38,27 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
 
   @Override
   public void handle(Call<DescribeLogDirsRequest> call) {
+    handle(call, CompletableFuture::completedStage);
+  }
+
+  /** Lets a feature add to the response, if the client is authorized. */
+  @Internal
+  public void handle(
+      Call<DescribeLogDirsRequest> call,
+      Function<DescribeLogDirsResponse, CompletionStage<DescribeLogDirsResponse>> amend) {
     Predicate<TopicPartition> asked = asked(call.request().topics());
     call.answer(
         call.rights()
             .ifAllowed(DESCRIBE, () -> logDirs.report(call.shard()))
             .thenApply(all -> all.stream().map(dir -> result(dir, asked)).toList())
             .thenApply(results -> new DescribeLogDirsResponse().results(results))
-            .thenCompose(response -> withRemote(call, asked, response))
+            .thenCompose(amend)
             .exceptionally(Failure.coded(code -> new DescribeLogDirsResponse().errorCode(code))));
   }
 
-  private CompletionStage<DescribeLogDirsResponse> withRemote(
-      Call<DescribeLogDirsRequest> call,
-      Predicate<TopicPartition> asked,
-      DescribeLogDirsResponse response) {
-    boolean isWanted =
-        call.request().unknownTaggedFields().stream().anyMatch(it -> it.tag() == RemoteStatus.TAG);
-    if (!isWanted || logDirs.remote().isEmpty()) {
-      return CompletableFuture.completedStage(response);
-    }
-    var remote = logDirs.remote().get();
-    return BackupStatus.askedIn(call.request().unknownTaggedFields())
-        .map(untilMs -> remote.points(call.shard(), untilMs).thenApply(BackupStatus::encode))
-        .orElseGet(() -> remote.status(call.shard(), asked).thenApply(RemoteStatus::encode))
-        .thenApply(field -> response.unknownTaggedFields(List.of(field)));
-  }
-
-  private static Predicate<TopicPartition> asked(@Nullable List<DescribableLogDirTopic> topics) {
+  /** Whether a request with these topics asks for a partition. */
+  @Internal
+  public static Predicate<TopicPartition> asked(@Nullable List<DescribableLogDirTopic> topics) {
     if (topics == null) {
       return _ -> true;
     }

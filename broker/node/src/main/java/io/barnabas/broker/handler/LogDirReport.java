@@ -1,12 +1,10 @@
 package io.barnabas.broker.handler;
 
-import io.barnabas.broker.cluster.RemoteMetrics;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Knows what lies in this broker's log directories. Any shard may ask. */
@@ -14,12 +12,6 @@ import java.util.concurrent.CompletionStage;
 public interface LogDirReport {
   /** All log directories; completes on the asking shard. */
   CompletionStage<List<LogDir>> report(Shard asker);
-
-  /** Empty without a bucket. */
-  @Internal
-  default Optional<RemoteMetrics> remote() {
-    return Optional.empty();
-  }
 
   /** Whether the directory of a report takes no new partitions. */
   @Internal

@@ -4,12 +4,10 @@ import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 
 import io.barnabas.broker.access.Rights;
-import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Markers;
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.ErrorCode;
@@ -21,7 +19,6 @@ import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerPar
 import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerResult;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse.WritableTxnMarkerTopicResult;
 import io.barnabas.record.TransactionMarker;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -34,29 +31,14 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
   private static final int FIRST_VERSION_THAT_RAISES_EPOCH = 2;
 
   private final Markers markers;
-  private final Optional<Backup> backup;
 
   public WriteTxnMarkersHandler(Markers markers) {
-    this(markers, Optional.empty());
-  }
-
-  /** The request also carries the steps of restore points. */
-  @Internal
-  public WriteTxnMarkersHandler(Markers markers, Optional<Backup> backup) {
     this.markers = markers;
-    this.backup = backup;
   }
 
   @Override
   public void handle(Call<WriteTxnMarkersRequest> call) {
-    call.answer(
-        backup
-            .filter(
-                _ ->
-                    call.request().markers().isEmpty()
-                        && call.rights().allowOnCluster(CLUSTER_ACTION))
-            .flatMap(it -> it.serve(call.shard(), call.request()))
-            .orElseGet(() -> write(call)));
+    call.answer(write(call));
   }
 
   private CompletionStage<WriteTxnMarkersResponse> write(Call<WriteTxnMarkersRequest> call) {

@@ -1,5 +1,6 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.LastResult;
@@ -11,7 +12,6 @@ import io.barnabas.console.figures.BrokerFigures;
 import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.GroupCount;
-import io.barnabas.console.figures.MirrorFigures;
 import io.barnabas.console.figures.NodeMetrics;
 import io.barnabas.console.figures.ReplicaFigures;
 import io.barnabas.console.figures.ShareFigures;
@@ -28,12 +28,9 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.plugin.Plugins;
-import io.barnabas.protocol.mirror.LinkReport;
-import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.quorum.RaftStatus;
 import io.barnabas.replication.repair.ReplicaFault;
@@ -76,7 +73,6 @@ public final class BrokerMetrics {
   private volatile MetricSource process = _ -> {};
   private volatile MetricSource plugins = _ -> {};
   private volatile Supplier<ShareFigures> shares = () -> ShareFigures.NONE;
-  private volatile Supplier<List<LinkReport>> linkReports = List::of;
 
   public BrokerMetrics(
       BrokerConfig config,
@@ -141,28 +137,10 @@ public final class BrokerMetrics {
     return shares.get();
   }
 
-  /** Adds the reports of the links that this broker coordinates. Any thread asks for them. */
+  /** What the node's features report. Any thread. */
   @Internal
-  public void countLinks(Supplier<List<LinkReport>> reports) {
-    linkReports = reports;
-  }
-
-  /** As {@link #figures}, for mirroring. */
-  @Internal
-  public List<MirrorFigures> mirrors() {
-    List<MirrorLink> links =
-        config.cluster().isBroker() ? MirrorLink.all(member.image().get()) : List.of();
-    return links.stream()
-        .map(it -> MirrorMetrics.figures(it.name(), progressOf(it.name()), linkReports.get()))
-        .toList();
-  }
-
-  /** Asked from the home shard, which answers for itself in the caller's thread. */
-  private List<MirrorProgress> progressOf(String link) {
-    return CompletableFuture.supplyAsync(
-            () -> member.mirrors().progress(member.home(), link), member.home())
-        .thenCompose(it -> it)
-        .join();
+  public List<FeatureMetrics> features() {
+    return member.features().metrics();
   }
 
   /** The counters of a shard, to be used on it. */
@@ -218,11 +196,8 @@ public final class BrokerMetrics {
     List<MetricSource> sources = new ArrayList<>(List.of(controller, process, limits, plugins));
     sources.add(out -> totals.writeTo(out, isBroker));
     if (isBroker) {
-      member
-          .remoteMetrics()
-          .ifPresent(it -> sources.add(it.read(member.home()).toCompletableFuture().join()));
       sources.add(new LogDirMetrics(member.logDirWatch(), member.slowDisks(), totals.uncleanable));
-      sources.add(new MirrorMetrics(mirrors()));
+      features().forEach(it -> sources.add(it.read()));
       sources.add(out -> writeBrokerEvents(out, controller.events()));
     }
     return new BrokerFigures(

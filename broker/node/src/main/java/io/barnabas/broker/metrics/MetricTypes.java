@@ -30,7 +30,6 @@ final class MetricTypes {
   static final MetricType TASKS = new MetricType("barnabas", "Tasks");
   static final MetricType LOGGING = new MetricType("barnabas", "Logging");
   static final MetricType LIMIT = new MetricType("barnabas", "Limit");
-  static final MetricType MIRROR = new MetricType("barnabas", "Mirror");
   static final MetricType LOG_DIRECTORY = new MetricType("barnabas", "LogDirectory");
 
   private MetricTypes() {}

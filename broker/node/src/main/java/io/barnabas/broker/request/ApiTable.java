@@ -1,5 +1,6 @@
 package io.barnabas.broker.request;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.environment.Outbound;
@@ -50,6 +51,16 @@ public final class ApiTable {
   /** The same APIs for who may do everything. */
   public ApiTable forEverybody() {
     return new ApiTable(apis.values());
+  }
+
+  /** The same APIs behind the hooks of features. The first hook of an API sees a request first. */
+  @Internal
+  public ApiTable with(List<RequestHook<?>> hooks) {
+    Map<ApiKey, ServedApi<?>> hooked = new EnumMap<>(apis);
+    for (RequestHook<?> hook : hooks.reversed()) {
+      hooked.computeIfPresent(hook.key(), (_, api) -> hook.around(api));
+    }
+    return new ApiTable(hooked.values(), access, quotas);
   }
 
   AccessControl access() {

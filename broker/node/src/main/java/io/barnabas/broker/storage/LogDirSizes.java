@@ -2,7 +2,6 @@ package io.barnabas.broker.storage;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.broker.cluster.RemoteMetrics;
 import io.barnabas.broker.handler.LogDirReport;
 import io.barnabas.broker.handler.LogDirReport.LogDir;
 import io.barnabas.broker.handler.LogDirReport.LogSize;
@@ -23,7 +22,6 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -38,16 +36,15 @@ public final class LogDirSizes implements LogDirReport {
   private final Partitions partitions;
   private final Supplier<Collection<DirectoryState>> directories;
   private final Predicate<Path> cordoned;
-  private final Optional<RemoteMetrics> remote;
 
   /**
    * @param directories which there are, and whether they can be used; asked on any thread
-   * @deprecated use {@link #LogDirSizes(Partitions, Supplier, Predicate, Optional)}
+   * @deprecated use {@link #LogDirSizes(Partitions, Supplier, Predicate)}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public LogDirSizes(Partitions partitions, Supplier<Collection<DirectoryState>> directories) {
-    this(partitions, directories, _ -> false, Optional.empty());
+    this(partitions, directories, _ -> false);
   }
 
   /** Both functions are asked on any thread. */
@@ -55,18 +52,10 @@ public final class LogDirSizes implements LogDirReport {
   public LogDirSizes(
       Partitions partitions,
       Supplier<Collection<DirectoryState>> directories,
-      Predicate<Path> cordoned,
-      Optional<RemoteMetrics> remote) {
-    this.remote = remote;
+      Predicate<Path> cordoned) {
     this.cordoned = cordoned;
     this.partitions = partitions;
     this.directories = directories;
-  }
-
-  @Internal
-  @Override
-  public Optional<RemoteMetrics> remote() {
-    return remote;
   }
 
   /** A log and the directory it is in. */

@@ -9,11 +9,6 @@ import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
-import io.barnabas.protocol.message.FindCoordinatorRequest;
-import io.barnabas.protocol.message.FindCoordinatorResponse;
-import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
-import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
-import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
@@ -24,10 +19,6 @@ import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestParti
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 import io.barnabas.protocol.message.OffsetFetchResponse;
-import io.barnabas.protocol.message.ShareFetchRequest;
-import io.barnabas.protocol.message.ShareFetchResponse;
-import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
-import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -41,12 +32,11 @@ import org.junit.jupiter.params.provider.ValueSource;
  * While the state of a log is open, clients are told nothing that makes them skip or share work.
  */
 class ClientsInAccidentsTest {
-  private static final String GROUP = "g";
-  private static final byte GROUP_RESOURCE = 32;
+  private static final String GROUP = AccidentClient.GROUP;
   private static final long EARLIEST = -2;
   private static final long LATEST = -1;
 
-  private ReplicatedTopic topic =
+  private final ReplicatedTopic topic =
       new ReplicatedTopic(
           Map.of("segment.ms", "1000"),
           Map.of(
@@ -54,59 +44,38 @@ class ClientsInAccidentsTest {
               "share.coordinator.state.topic.num.partitions", "1",
               "share.coordinator.state.topic.replication.factor", "1",
               "share.coordinator.state.topic.min.isr", "1"));
+  private final AccidentClient member = new AccidentClient(topic);
 
   @Test
   void aShareGroupWaitsForAFirstSegmentThatAnotherReplicaHas() throws IOException {
     Uuid id = shareWithoutFirstSegment("earliest");
-    assertThat(shareFetch(id).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
+    assertThat(member.shareFetch(id).errorCode()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR.code());
 
     topic.start(2, 3);
     topic.assertHealed();
 
-    assertThat(shareFetch(id).acquiredRecords().getFirst().firstOffset()).isZero();
+    assertThat(member.shareFetch(id).acquiredRecords().getFirst().firstOffset()).isZero();
   }
 
   @Test
   void aShareGroupGoesOnWhenNoReplicaBringsTheFirstSegment() throws IOException {
     Uuid id = shareWithoutFirstSegment("earliest");
-    shareFetch(id);
+    member.shareFetch(id);
 
     topic.pass(31);
 
-    assertThat(shareFetch(id).acquiredRecords().getFirst().firstOffset()).isEqualTo(3);
+    assertThat(member.shareFetch(id).acquiredRecords().getFirst().firstOffset()).isEqualTo(3);
   }
 
   @Test
   void aShareGroupThatBeginsAtATimeWaitsForTheFirstSegmentToo() throws IOException {
     Uuid id = shareWithoutFirstSegment("by_duration:P36500D");
-    assertThat(shareFetch(id).acquiredRecords()).isEmpty();
+    assertThat(member.shareFetch(id).acquiredRecords()).isEmpty();
 
     topic.start(2, 3);
     topic.assertHealed();
 
-    assertThat(shareFetch(id).acquiredRecords().getFirst().firstOffset()).isZero();
-  }
-
-  @Test
-  void aShareGroupSkipsDeletedRemoteRecordsWhileTheFirstSegmentIsAwaited() throws IOException {
-    TieredTopic tiered =
-        new TieredTopic(
-            "offsets.topic.num.partitions=1",
-            "share.coordinator.state.topic.num.partitions=1",
-            "share.coordinator.state.topic.replication.factor=1",
-            "share.coordinator.state.topic.min.isr=1");
-    topic = tiered.topic;
-    tiered.fill(31).deleteRecords(9);
-    topic.stop(3, 2, 1);
-    Path first = ReplicatedTopic.FOLDER.resolve("%020d.log".formatted(tiered.localStart(1)));
-    topic.damage(1, first, "delete");
-    topic.start(1);
-    topic.cluster.await(() -> topic.partition().leader() == 1);
-
-    ShareFetchResponse.PartitionData fetched = shareFetch(share("earliest"));
-
-    assertThat(fetched.errorCode()).isZero();
-    assertThat(fetched.acquiredRecords().getFirst().firstOffset()).isEqualTo(9);
+    assertThat(member.shareFetch(id).acquiredRecords().getFirst().firstOffset()).isZero();
   }
 
   @ParameterizedTest
@@ -141,7 +110,7 @@ class ClientsInAccidentsTest {
     topic.start(2, 3);
     topic.pass(10);
 
-    assertThat(committed(coordinator(), GROUP).topics()).hasSize(1);
+    assertThat(committed(member.coordinator(), GROUP).topics()).hasSize(1);
   }
 
   @Test
@@ -170,7 +139,7 @@ class ClientsInAccidentsTest {
 
   @Test
   void aMemberWhoseLeaveMayStillBeCommittedIsNotGivenItsPartitionsBack() {
-    int node = coordinator();
+    int node = member.coordinator();
     WireClient client = topic.cluster.connect(node);
     assertThat(heartbeat(client, 0).assignment().topicPartitions()).isNotEmpty();
     for (int other : List.of(1, 2, 3, 4, SimulatedCluster.CONTROLLER)) {
@@ -196,13 +165,6 @@ class ClientsInAccidentsTest {
       request.topicPartitions(List.of());
     }
     return client.ask(1, request.memberEpoch(epoch));
-  }
-
-  private int coordinator() {
-    var request = new FindCoordinatorRequest().key(GROUP);
-    topic.cluster.connect(4).ask(3, request);
-    topic.pass(2);
-    return topic.cluster.connect(4).<FindCoordinatorResponse>ask(3, request).nodeId();
   }
 
   /** Broker 1 coordinates alone, and lacks the commit of {@link #GROUP}. */
@@ -252,37 +214,6 @@ class ClientsInAccidentsTest {
 
   private Uuid shareWithoutFirstSegment(String reset) throws IOException {
     loseFirstSegment();
-    return share(reset);
-  }
-
-  /** Returns the topic's id. */
-  private Uuid share(String reset) {
-    var setting = new AlterableConfig().name("share.auto.offset.reset").value(reset);
-    var group = new AlterConfigsResource().resourceType(GROUP_RESOURCE).resourceName(GROUP);
-    topic
-        .cluster
-        .connect(4)
-        .ask(
-            1,
-            new IncrementalAlterConfigsRequest()
-                .resources(List.of(group.configs(List.of(setting)))));
-    var join = new ShareGroupHeartbeatRequest().groupId(GROUP).memberId("m");
-    ShareGroupHeartbeatResponse joined =
-        topic.cluster.connect(coordinator()).ask(1, join.subscribedTopicNames(List.of("t")));
-    return joined.assignment().topicPartitions().getFirst().topicId();
-  }
-
-  private ShareFetchResponse.PartitionData shareFetch(Uuid topicId) {
-    var wanted =
-        new ShareFetchRequest.FetchTopic()
-            .topicId(topicId)
-            .partitions(List.of(new ShareFetchRequest.FetchPartition()));
-    var request = new ShareFetchRequest().groupId(GROUP).memberId("m").topics(List.of(wanted));
-    ShareFetchResponse response =
-        topic
-            .cluster
-            .connect(topic.partition().leader())
-            .ask(2, request.maxWaitMs(1_000).maxRecords(100));
-    return response.responses().getFirst().partitions().getFirst();
+    return member.share(reset);
   }
 }

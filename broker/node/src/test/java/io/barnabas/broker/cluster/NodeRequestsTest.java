@@ -2,7 +2,6 @@ package io.barnabas.broker.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.SimulatedQuorum;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -10,17 +9,11 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.channel.MisroutedException;
 import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
-import io.barnabas.protocol.message.ListOffsetsRequest;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
-import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.barnabas.protocol.message.ListOffsetsResponse;
-import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.UnregisterControllerRequest;
 import io.barnabas.protocol.message.UnregisterControllerResponse;
 import io.barnabas.replication.Brokers;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -62,24 +55,5 @@ class NodeRequestsTest {
       assertThat(response.errorCode()).isEqualTo(ErrorCode.INVALID_REQUEST.code());
       assertThat(response.errorMessage()).contains("is a voter");
     }
-  }
-
-  private static ListOffsetsPartitionResponse listOffset(
-      SimulatedCluster cluster, long timestamp, ListOffsetsRequest request) {
-    var wanted = List.of(new ListOffsetsPartition().timestamp(timestamp));
-    request.topics(List.of(new ListOffsetsTopic().name("t").partitions(wanted)));
-    ListOffsetsResponse response = cluster.connect(1).ask(11, request);
-    return response.topics().getFirst().partitions().getFirst();
-  }
-
-  @Test
-  void aTieredLookUpEndsWithTheTimeOutOfItsRequest() {
-    TieredTopic tiered = new TieredTopic().fill(31);
-    tiered.bucket.delay(150_000_000, 150_000_000);
-
-    var request = new ListOffsetsRequest().replicaId(-1);
-    assertThat(listOffset(tiered.cluster, 0, request.timeoutMs(100)).errorCode())
-        .isEqualTo(ErrorCode.REQUEST_TIMED_OUT.code());
-    assertThat(listOffset(tiered.cluster, 0, request.timeoutMs(10_000)).errorCode()).isZero();
   }
 }

@@ -8,8 +8,6 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.simulated.FaultPlan;
 import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Operation;
-import io.barnabas.log.producer.ProducerSnapshot;
-import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
@@ -440,50 +438,5 @@ class MovedLogTest {
     } catch (IOException e) {
       throw new AssertionError(e);
     }
-  }
-
-  /** An upload takes the producer state from an earlier snapshot than the one at the log's end. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void everySnapshotOfAMovedLogHasTheProducersOfItsRemotePart(boolean isOvertaken)
-      throws IOException {
-    broker
-        .set("remote.storage.url", "s3://bucket")
-        .set("remote.log.manager.task.interval.ms", "500")
-        .set("replica.alter.log.dirs.io.max.bytes.per.second", "200000")
-        .start();
-    topics()
-        .create(
-            TOPIC,
-            1,
-            Map.of(
-                "remote.storage.enable",
-                "true",
-                "retention.ms",
-                "-1",
-                "local.retention.bytes",
-                "" + 2 * MB,
-                "segment.bytes",
-                "" + MB));
-    topics().produce(TOPIC, 0, Topics.batch(7, 0));
-    IntStream.range(0, 14).forEach(_ -> produce());
-    broker.runForMs(3_000);
-    assertThat(broker.volume().exists(new SegmentPaths(A.resolve("orders-0"), 0).log())).isFalse();
-
-    alter(TOPIC, B);
-    IntStream.range(0, isOvertaken ? 12 : 0).forEach(_ -> produce());
-    broker.runForMs(40_000);
-
-    assertIsIn(B);
-    assertThat(broker.volume().fileSizes().keySet())
-        .filteredOn(
-            it -> it.startsWith(B.resolve("orders-0")) && it.toString().endsWith(".snapshot"))
-        .hasSizeGreaterThan(2)
-        .allSatisfy(
-            it ->
-                assertThat(
-                        ProducerSnapshot.decode(it, broker.volume().readFully(it))
-                            .activeProducers())
-                    .hasSize(1));
   }
 }

@@ -24,21 +24,9 @@ public final class ShardFetchers implements LeaderFetches {
   private final Map<Integer, LeaderFetcher> byLeader = new HashMap<>();
   private final Map<Integer, PeerReader> readers = new HashMap<>();
 
-  private final Mirrors mirrors;
+  private Mirrors mirrors = Mirrors.NONE;
 
-  /**
-   * @deprecated a broker's fetchers have mirrors
-   */
-  @Deprecated
-  @SuppressWarnings("InlineMeSuggester")
   public ShardFetchers(Shard shard, Transport transport, Brokers brokers, FetchSettings settings) {
-    this(shard, transport, brokers, settings, Mirrors.NONE);
-  }
-
-  @Internal
-  public ShardFetchers(
-      Shard shard, Transport transport, Brokers brokers, FetchSettings settings, Mirrors mirrors) {
-    this.mirrors = mirrors;
     this.shard = shard;
     this.transport = transport;
     this.brokers = brokers;
@@ -81,6 +69,12 @@ public final class ShardFetchers implements LeaderFetches {
     if (fetcher != null) {
       fetcher.onChange(follower);
     }
+  }
+
+  /** From now on, the leaders of mirror topics fetch from their source clusters. */
+  @Internal
+  public void use(Mirrors sources) {
+    mirrors = sources;
   }
 
   @Internal

@@ -1,5 +1,6 @@
-package io.barnabas.broker.metrics;
+package io.barnabas.broker.mirror.feature;
 
+import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.console.figures.MirrorFigures;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricWriter;
@@ -13,6 +14,8 @@ import java.util.stream.Stream;
 
 /** A few series for each link, however many topics it has. */
 record MirrorMetrics(List<MirrorFigures> links) implements MetricSource {
+  private static final MetricType TYPE = new MetricType("barnabas", "Mirror");
+
   static MirrorFigures figures(String link, List<MirrorProgress> led, List<LinkReport> reports) {
     Optional<LinkReport> report = reports.stream().filter(it -> it.link().equals(link)).findAny();
     List<MirrorProgress> active = led.stream().filter(it -> it.phase() != Phase.PAUSED).toList();
@@ -54,6 +57,6 @@ record MirrorMetrics(List<MirrorFigures> links) implements MetricSource {
 
   private void gauge(MetricWriter out, String name, ToLongFunction<MirrorFigures> value) {
     links.forEach(
-        it -> out.gauge(MetricTypes.MIRROR, name, value.applyAsLong(it), "mirror", it.link()));
+        it -> out.gauge(TYPE, name, value.applyAsLong(it), "mirror", it.link()));
   }
 }

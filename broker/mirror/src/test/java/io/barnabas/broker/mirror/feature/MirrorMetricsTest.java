@@ -1,4 +1,4 @@
-package io.barnabas.broker.metrics;
+package io.barnabas.broker.mirror.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

@@ -1,0 +1,56 @@
+package io.barnabas.broker.remote;
+
+import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
+
+import io.barnabas.broker.backup.Backup;
+import io.barnabas.broker.handler.DescribeLogDirsHandler;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.broker.request.RequestHook;
+import io.barnabas.console.figures.BackupStatus;
+import io.barnabas.console.figures.RemoteStatus;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.message.WriteTxnMarkersRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** Serves the requests about the bucket, which travel in tagged fields of Kafka's APIs. */
+record RemoteRequests(Backup backup, RemoteMetrics metrics, DescribeLogDirsHandler logDirs) {
+  List<RequestHook<?>> hooks() {
+    return List.of(
+        new RequestHook<>(ApiKey.WRITE_TXN_MARKERS, this::takeRestorePointStep),
+        new RequestHook<>(ApiKey.DESCRIBE_LOG_DIRS, this::describeLogDirs));
+  }
+
+  private void takeRestorePointStep(
+      Call<WriteTxnMarkersRequest> call, ApiHandler<WriteTxnMarkersRequest> next) {
+    Optional.of(call.request())
+        .filter(it -> it.markers().isEmpty() && call.rights().allowOnCluster(CLUSTER_ACTION))
+        .flatMap(it -> backup.serve(call.shard(), it))
+        .ifPresentOrElse(call::answer, () -> next.handle(call));
+  }
+
+  private void describeLogDirs(
+      Call<DescribeLogDirsRequest> call, ApiHandler<DescribeLogDirsRequest> next) {
+    if (call.request().unknownTaggedFields().stream().anyMatch(it -> it.tag() == RemoteStatus.TAG)) {
+      logDirs.handle(call, response -> withStatus(call, response));
+    } else {
+      next.handle(call);
+    }
+  }
+
+  private CompletionStage<DescribeLogDirsResponse> withStatus(
+      Call<DescribeLogDirsRequest> call, DescribeLogDirsResponse response) {
+    return BackupStatus.askedIn(call.request().unknownTaggedFields())
+        .map(untilMs -> metrics.points(call.shard(), untilMs).thenApply(BackupStatus::encode))
+        .orElseGet(
+            () ->
+                metrics
+                    .status(call.shard(), DescribeLogDirsHandler.asked(call.request().topics()))
+                    .thenApply(RemoteStatus::encode))
+        .thenApply(field -> response.unknownTaggedFields(List.of(field)));
+  }
+}

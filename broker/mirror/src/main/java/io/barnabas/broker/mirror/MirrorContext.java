@@ -1,0 +1,25 @@
+package io.barnabas.broker.mirror;
+
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.share.HostedShares;
+import io.barnabas.coordinator.group.GroupCoordinator;
+import io.barnabas.metadata.config.BrokerConfig;
+import java.util.List;
+
+/** The parts of this broker that mirroring works with. */
+public record MirrorContext(
+    BrokerConfig config,
+    ClusterMember member,
+    NodeTransports network,
+    HostedMirrors hosted,
+    HostedCoordinators<GroupCoordinator> groups,
+    HostedShares shares) {
+
+  /** New connections from the home shard, which the caller closes. */
+  OtherBrokers otherBrokers() {
+    return new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
+  }
+}

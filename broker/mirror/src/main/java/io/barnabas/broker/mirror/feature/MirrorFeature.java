@@ -1,0 +1,161 @@
+package io.barnabas.broker.mirror.feature;
+
+import io.barnabas.broker.BrokerParts;
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.feature.FeatureMetrics;
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.handler.DescribeConfigsHandler;
+import io.barnabas.broker.handler.IncrementalAlterConfigsHandler;
+import io.barnabas.broker.handler.mirror.MirrorRequests;
+import io.barnabas.broker.mirror.Failbacks;
+import io.barnabas.broker.mirror.HostedMirrors;
+import io.barnabas.broker.mirror.LinkCoordinators;
+import io.barnabas.broker.mirror.MirrorContext;
+import io.barnabas.broker.mirror.Verifications;
+import io.barnabas.broker.request.RequestHook;
+import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.mirror.LinkReport;
+import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorWire;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Copies partitions from other clusters, and coordinates the links to them. */
+public final class MirrorFeature implements NodeFeature, FeatureMetrics {
+  private final BrokerConfig config;
+  private final ClusterMember member;
+  private final NodeTransports network;
+  private final HostedMirrors hosted;
+
+  /** Null until the group coordinators exist. */
+  private volatile @Nullable LinkCoordinators links;
+
+  /** Links are metadata, so every node has the feature whatever its settings are. */
+  public static final class Factory implements NodeFeature.Factory {
+    @Override
+    public Optional<NodeFeature> create(
+        BrokerConfig config, ClusterMember member, NodeTransports network) {
+      return Optional.of(new MirrorFeature(config, member, network));
+    }
+  }
+
+  private MirrorFeature(BrokerConfig config, ClusterMember member, NodeTransports network) {
+    this.config = config;
+    this.member = member;
+    this.network = network;
+    this.hosted = new HostedMirrors(member, network::toSource);
+  }
+
+  @Override
+  public void onLoad(ClusterImage image) {
+    hosted.onImage(image);
+  }
+
+  @Override
+  public List<RequestHook<?>> attach(BrokerParts broker) {
+    var context =
+        new MirrorContext(
+            config,
+            member,
+            network,
+            hosted,
+            broker.coordination().groups(),
+            broker.coordination().shares().orElseThrow());
+    links = new LinkCoordinators(context);
+    return hooks(
+        broker,
+        new MirrorRequests(
+            hosted::progress, this::reports, new Failbacks(context), new Verifications(context)));
+  }
+
+  /** Mirror requests travel in the config APIs, whose handlers authorize and audit them. */
+  private static List<RequestHook<?>> hooks(BrokerParts broker, MirrorRequests requests) {
+    var describe = new DescribeConfigsHandler(broker.config(), broker.image(), requests);
+    var alter =
+        new IncrementalAlterConfigsHandler(
+            broker.controller(),
+            broker.securityValidator(),
+            broker.config().nodeId(),
+            requests,
+            () -> broker.image().get().offset());
+    return List.of(
+        new RequestHook<DescribeConfigsRequest>(
+            ApiKey.DESCRIBE_CONFIGS,
+            (call, next) -> (namesLink(call.request()) ? describe : next).handle(call)),
+        new RequestHook<IncrementalAlterConfigsRequest>(
+            ApiKey.INCREMENTAL_ALTER_CONFIGS,
+            (call, next) -> (namesLink(call.request()) ? alter : next).handle(call)));
+  }
+
+  private static boolean namesLink(DescribeConfigsRequest request) {
+    return request.resources().stream()
+        .anyMatch(it -> it.resourceType() == MirrorWire.RESOURCE_TYPE);
+  }
+
+  private static boolean namesLink(IncrementalAlterConfigsRequest request) {
+    return request.resources().stream()
+        .anyMatch(it -> it.resourceType() == MirrorWire.RESOURCE_TYPE);
+  }
+
+  @Override
+  public List<FeatureRange> supportedFeatures() {
+    return List.of(MirrorLink.FEATURE);
+  }
+
+  @Override
+  public void start() {
+    Optional.ofNullable(links).ifPresent(LinkCoordinators::start);
+  }
+
+  @Override
+  public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+    hosted.onImage(after);
+  }
+
+  @Override
+  public void stop() {
+    Optional.ofNullable(links).ifPresent(LinkCoordinators::close);
+  }
+
+  @Override
+  public FeatureMetrics metrics() {
+    return this;
+  }
+
+  @Override
+  public MetricSource read() {
+    return new MirrorMetrics(mirrors());
+  }
+
+  @Override
+  public List<MirrorFigures> mirrors() {
+    List<MirrorLink> all =
+        config.cluster().isBroker() ? MirrorLink.all(member.image().get()) : List.of();
+    return all.stream()
+        .map(it -> MirrorMetrics.figures(it.name(), progressOf(it.name()), reports()))
+        .toList();
+  }
+
+  private List<LinkReport> reports() {
+    return Optional.ofNullable(links).map(LinkCoordinators::reports).orElse(List.of());
+  }
+
+  /** The home shard answers its own question inline, so the question is asked from there. */
+  private List<MirrorProgress> progressOf(String link) {
+    return CompletableFuture.supplyAsync(() -> hosted.progress(member.home(), link), member.home())
+        .thenCompose(it -> it)
+        .join();
+  }
+}

@@ -1,0 +1,25 @@
+package io.barnabas.broker.feature;
+
+import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.observability.metrics.MetricSource;
+import java.util.List;
+import java.util.Map;
+
+/** What a feature reports. These methods wait for the shards, so a shard must not call them. */
+@FunctionalInterface
+public interface FeatureMetrics {
+  FeatureMetrics NONE = () -> _ -> {};
+
+  /** The current values, for Prometheus and JMX. */
+  MetricSource read();
+
+  /** For the console's alerts: errors of remote storage by topic, or under "" for the bucket. */
+  default Map<String, String> remoteTroubles() {
+    return Map.of();
+  }
+
+  /** For the console's alerts: the state of each mirror link on this broker. */
+  default List<MirrorFigures> mirrors() {
+    return List.of();
+  }
+}

@@ -1,0 +1,79 @@
+package io.barnabas.broker.feature;
+
+import io.barnabas.broker.BrokerParts;
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.request.RequestHook;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.TopicImage;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * An optional part of a node, in a module of its own. The node calls it on the home shard, in the
+ * order of the methods below. Features start in the order of the assembly, and stop in reverse.
+ */
+public interface NodeFeature {
+  /** The assembly lists the factories in {@code META-INF/services}. */
+  interface Factory {
+    /**
+     * Called when the log directories are open, before the metadata is loaded.
+     *
+     * @return empty if the node's settings do not turn the feature on
+     */
+    Optional<NodeFeature> create(BrokerConfig config, ClusterMember member, NodeTransports network);
+  }
+
+  /** The settings that need this feature. A node without it refuses to start if they are set. */
+  default Set<String> requiredBy() {
+    return Set.of();
+  }
+
+  /** Receives the metadata that the node starts with, before any replica is opened. */
+  default void onLoad(ClusterImage image) {}
+
+  /**
+   * Called when the coordinators exist, before the first client connects.
+   *
+   * @return the hooks of the feature in the APIs that clients and brokers use
+   */
+  default List<RequestHook<?>> attach(BrokerParts broker) {
+    return List.of();
+  }
+
+  /** What the broker adds to its registration, so that other nodes know that it has the feature. */
+  default List<FeatureRange> supportedFeatures() {
+    return List.of();
+  }
+
+  /** The broker is unfenced, so its metadata is current. Never called on a dedicated controller. */
+  default void start() {}
+
+  /** Receives each metadata change after {@link #onLoad}, before the replicas do. */
+  default void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {}
+
+  /** Receives the configs of a new, loaded or changed topic before its replicas do. */
+  default void onTopic(ClusterImage image, TopicImage topic, TopicTerms terms) {}
+
+  /** Receives a deleted topic after its replicas were told to delete themselves. */
+  default void onTopicDeleted(TopicImage topic) {}
+
+  /** Any thread may call this. */
+  default FeatureMetrics metrics() {
+    return FeatureMetrics.NONE;
+  }
+
+  /**
+   * The broker has handed over its leaderships; its coordinators and logs are still open. Called
+   * once, and only after {@link #start}.
+   */
+  default void stop() {}
+
+  /** All logs are closed. Called once, also if the node has failed to start. */
+  default void close() {}
+}

@@ -1,0 +1,126 @@
+package io.barnabas.broker.feature;
+
+import io.barnabas.broker.BrokerParts;
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.request.RequestHook;
+import io.barnabas.environment.task.Defects;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.TopicImage;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.ServiceLoader;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
+
+/** The features of one node. Calls them in the order that {@link NodeFeature} promises. */
+public final class NodeFeatures {
+  private static final String BUCKET_SETTING = "remote.storage.url";
+
+  /** Threads that read metrics iterate over it too. */
+  private final List<NodeFeature> all = new CopyOnWriteArrayList<>();
+
+  private final List<NodeFeature> started = new ArrayList<>();
+  private boolean isStopped;
+  private boolean isClosed;
+
+  /** The factories that the assembly lists; none if the node's module runs without an assembly. */
+  public static List<NodeFeature.Factory> assembled() {
+    return Assembly.FACTORIES;
+  }
+
+  private static final class Assembly {
+    static final List<NodeFeature.Factory> FACTORIES =
+        ServiceLoader.load(NodeFeature.Factory.class, NodeFeature.class.getClassLoader()).stream()
+            .map(ServiceLoader.Provider::get)
+            .toList();
+  }
+
+  /** If this throws, the caller must still {@link #close} the features that were created. */
+  public void create(
+      List<NodeFeature.Factory> factories,
+      BrokerConfig config,
+      ClusterMember member,
+      NodeTransports network) {
+    factories.forEach(factory -> factory.create(config, member, network).ifPresent(all::add));
+    if (config.objectStore().isPresent()
+        && all.stream().noneMatch(it -> it.requiredBy().contains(BUCKET_SETTING))) {
+      throw new InvalidConfigException(
+          BUCKET_SETTING
+              + " is set, but this node was assembled without tiered storage and backup."
+              + " Put barnabas-broker and its dependencies on the class path, or remove the setting.");
+    }
+  }
+
+  public void onLoad(ClusterImage image) {
+    all.forEach(it -> it.onLoad(image));
+  }
+
+  public List<RequestHook<?>> attach(BrokerParts broker) {
+    return all.stream().flatMap(it -> it.attach(broker).stream()).toList();
+  }
+
+  public List<FeatureRange> supportedFeatures() {
+    return all.stream().flatMap(it -> it.supportedFeatures().stream()).toList();
+  }
+
+  /** Does nothing after a shutdown, which can overtake a start that waits for the controller. */
+  public void start() {
+    if (!isStopped) {
+      for (NodeFeature feature : all) {
+        started.add(feature);
+        feature.start();
+      }
+    }
+  }
+
+  public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+    all.forEach(it -> it.onImage(before, after, delta));
+  }
+
+  public void onTopic(ClusterImage image, TopicImage topic, TopicTerms terms) {
+    all.forEach(it -> it.onTopic(image, topic, terms));
+  }
+
+  public void onTopicDeleted(TopicImage topic) {
+    all.forEach(it -> it.onTopicDeleted(topic));
+  }
+
+  /** Any thread may call this. */
+  public List<FeatureMetrics> metrics() {
+    return all.stream().map(NodeFeature::metrics).toList();
+  }
+
+  /** May be repeated. */
+  public void stop() {
+    if (!isStopped) {
+      isStopped = true;
+      inReverse(started, NodeFeature::stop);
+    }
+  }
+
+  /** May be repeated. */
+  public void close() {
+    stop();
+    if (!isClosed) {
+      isClosed = true;
+      inReverse(all, NodeFeature::close);
+    }
+  }
+
+  /** A defect in one feature must not prevent the clean shutdown of the others or of the logs. */
+  private static void inReverse(List<NodeFeature> features, Consumer<NodeFeature> step) {
+    for (NodeFeature feature : features.reversed()) {
+      try {
+        step.accept(feature);
+      } catch (RuntimeException e) {
+        Defects.report(e);
+      }
+    }
+  }
+}
