@@ -13,7 +13,6 @@ import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
-import io.barnabas.replication.mirror.Arrivals;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

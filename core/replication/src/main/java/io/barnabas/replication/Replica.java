@@ -16,7 +16,6 @@ import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.mirror.Arrivals;
 import io.barnabas.replication.remote.RemoteSeed;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.TieredLog;

@@ -3,14 +3,12 @@ package io.barnabas.replication.mirror;
 import io.barnabas.environment.Clock;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.replication.Arrivals;
 import io.barnabas.replication.MirrorTerms;
 import java.util.List;
 
 /** What a partition has heard of its source's end, and when. */
 final class SourceContact {
-  /** Elections and reconnects take less. */
-  private static final long MIN_OUTAGE_MS = 5_000;
-
   /** A copy that goes on is as good as any consumer, unless it lags for this long. */
   private static final long MIN_LAG_MS = 3_600_000;
 
@@ -62,10 +60,6 @@ final class SourceContact {
     progressMs = nowMs();
   }
 
-  static long maxOutageMs(PartitionLog log) {
-    return Math.max(log.config().compaction().deleteRetentionMs(), MIN_OUTAGE_MS);
-  }
-
   /** Takes over from earlier leaders, unless this one has had a response. */
   void inherit(Arrivals arrivals, long lastTimestampMs, MirrorTerms terms) {
     if (endOffset < 0) {
@@ -80,7 +74,7 @@ final class SourceContact {
     long nowMs = nowMs();
     long keptMs = log.config().compaction().deleteRetentionMs();
     boolean isLate =
-        nowMs - contactMs + earlierOutageMs > maxOutageMs(log)
+        nowMs - contactMs + earlierOutageMs > Arrivals.maxOutageMs(log)
             || nowMs - caughtUpMs + earlierLagMs > Math.max(keptMs, MIN_LAG_MS);
     if (Math.max(log.logStartOffset(), startOffset) >= log.logEndOffset()) {
       unsafeEndOffset = 0; // no value stays here whose tombstone could be missed

@@ -9,6 +9,7 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.CopyLimit;
+import io.barnabas.replication.Permits;
 import io.barnabas.replication.backup.SavedBatches;
 import java.util.LinkedHashSet;
 import java.util.Set;

@@ -1,5 +1,6 @@
-package io.barnabas.replication.remote;
+package io.barnabas.replication;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import java.util.ArrayDeque;
 import java.util.Queue;
@@ -8,6 +9,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Lets so many pieces of work run at a time, in order of arrival. One shard. */
+@Internal
 public final class Permits {
   private final Shard shard;
   private final Queue<CompletableFuture<Void>> waiting = new ArrayDeque<>();
