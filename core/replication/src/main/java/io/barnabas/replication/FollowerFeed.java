@@ -6,7 +6,6 @@ import io.barnabas.log.read.ReadResult;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.remote.TieredLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntConsumer;
@@ -84,7 +83,7 @@ final class FollowerFeed {
 
   CompletionStage<ReplicaRead> readWritten(FetchPartition wanted, Reading reading) {
     PartitionLog log = replica.log();
-    if (replica.whole() instanceof TieredLog tiered
+    if (replica.whole() instanceof RemoteLog tiered
         && tiered.startOffset() < log.logStartOffset()
         && wanted.fetchOffset() < log.logStartOffset()) {
       tiered.confirm(); // the follower will begin by the catalog, which may have a diverged end

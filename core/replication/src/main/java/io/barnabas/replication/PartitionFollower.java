@@ -18,8 +18,6 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.remote.RemoteSeed;
-import io.barnabas.replication.remote.TieredLog;
 import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -342,7 +340,7 @@ public final class PartitionFollower implements Role {
   public void beginFromRemote(long leadersLocalStart) {
     if (!isExpected()
         || leadersLocalStart <= log().logEndOffset()
-        || !(whole() instanceof TieredLog tiered)) {
+        || !(whole() instanceof RemoteLog tiered)) {
       pause();
       return;
     }
@@ -355,7 +353,7 @@ public final class PartitionFollower implements Role {
         });
   }
 
-  private CompletionStage<Void> beginAt(Optional<RemoteSeed> seed) {
+  private CompletionStage<Void> beginAt(Optional<RemoteLog.Seed> seed) {
     if (seed.isEmpty() || ended || replica.isHeldBack() || log().unavailable().isPresent()) {
       pause(SEED_RETRY_MS);
       return Stages.done();

@@ -16,9 +16,6 @@ import io.barnabas.log.write.ShardJournal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.remote.RemoteSeed;
-import io.barnabas.replication.remote.RemoteShard;
-import io.barnabas.replication.remote.TieredLog;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
@@ -109,7 +106,7 @@ public final class Replica {
 
     /** Null where the broker has no bucket. */
     @Internal
-    default @Nullable RemoteShard remote() {
+    default @Nullable RemoteLogs remote() {
       return null;
     }
   }
@@ -154,21 +151,21 @@ public final class Replica {
   }
 
   private static CompletionStage<WholeLog> wholeOf(PartitionLog log, Owner owner) {
-    RemoteShard remote = owner.remote();
+    RemoteLogs remote = owner.remote();
     return remote == null
         ? CompletableFuture.completedStage(new WholeLog(log))
-        : TieredLog.open(log, remote, owner::mayHaveLostStart);
+        : remote.open(log, owner::mayHaveLostStart);
   }
 
   private void configureRemote() {
-    if (whole instanceof TieredLog tiered && !ended) {
+    if (whole instanceof RemoteLog tiered && !ended) {
       tiered.configure(
-          role instanceof PartitionLeader leader ? leader.leaderEpoch() : TieredLog.FOLLOWING);
+          role instanceof PartitionLeader leader ? leader.leaderEpoch() : RemoteLog.FOLLOWING);
     }
   }
 
   private void closeRemote() {
-    if (whole instanceof TieredLog tiered) {
+    if (whole instanceof RemoteLog tiered) {
       tiered.close();
     }
   }
@@ -401,7 +398,7 @@ public final class Replica {
           offset,
           log.highWatermark());
     }
-    if (whole instanceof TieredLog tiered
+    if (whole instanceof RemoteLog tiered
         && tiered.isTiered()
         && offset < Math.max(log.logStartOffset(), tiered.promisedStartOffset())) {
       return beginAt(0); // the producer state of that offset is not on this disk
@@ -439,7 +436,7 @@ public final class Replica {
   }
 
   /** Lets all of the local log go, and begins it anew behind records in remote storage. */
-  CompletionStage<Void> beginAt(RemoteSeed seed) {
+  CompletionStage<Void> beginAt(RemoteLog.Seed seed) {
     LogIdentity identity = log.identity();
     Lane lane =
         world.shard().disk().of(identity.directory()).lane(identity.topicPartition().hashCode());

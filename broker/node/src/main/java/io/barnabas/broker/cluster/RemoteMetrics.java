@@ -105,7 +105,7 @@ public final class RemoteMetrics {
             owner ->
                 CompletableFuture.completedStage(
                     owner.remote().stream()
-                        .flatMap(it -> it.logs().stream())
+                        .flatMap(it -> ((RemoteShard) it).logs().stream())
                         .map(Sample::of)
                         .toList()))
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList());

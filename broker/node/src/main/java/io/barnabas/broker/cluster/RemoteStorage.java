@@ -99,7 +99,7 @@ final class RemoteStorage implements RemoteShard.Host {
   void start() {
     bucket.start();
     backup.start();
-    partitions.orderAll(hosted -> hosted.remote().ifPresent(RemoteShard::start));
+    partitions.orderAll(hosted -> hosted.remote().ifPresent(it -> ((RemoteShard) it).start()));
   }
 
   void close() {

@@ -8,7 +8,7 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.ReplicaSet;
-import io.barnabas.replication.remote.TieredLog;
+import io.barnabas.replication.RemoteLog;
 import java.util.Set;
 
 /**
@@ -72,8 +72,8 @@ record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBefor
             Math.min(replica.terms().minInsyncReplicas(), replicas),
             log.highWatermark() - log.lastStableOffset(),
             log.segmentCount(),
-            replica.whole() instanceof TieredLog tiered && tiered.isTiered()
-                ? tiered.terms().localRetention().bytes()
+            replica.whole() instanceof RemoteLog tiered && tiered.isTiered()
+                ? tiered.localRetentionBytes()
                 : log.config().retention().bytes()));
   }
 }

@@ -12,13 +12,13 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.RemoteLog;
+import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.WholeLog;
-import io.barnabas.replication.remote.RemoteShard;
-import io.barnabas.replication.remote.TieredLog;
 import io.barnabas.replication.repair.ReplicaFault;
 import io.barnabas.replication.repair.ReplicaLifecycle;
 import io.barnabas.replication.repair.Standing;
@@ -219,7 +219,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     return intact == null || hasFault
         ? new Inventory.Folder(identity().folder(), null)
         : Inventory.Folder.of(
-            intact.local(), !(intact instanceof TieredLog tiered) || tiered.mayHaveCheckpoint());
+            intact.local(), !(intact instanceof RemoteLog remote) || remote.mayHaveCheckpoint());
   }
 
   /** Moves the log to another directory, when it is open. */
@@ -370,7 +370,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
   }
 
   @Override
-  public @Nullable RemoteShard remote() {
+  public @Nullable RemoteLogs remote() {
     return owner.remote();
   }
 }

@@ -4,8 +4,8 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.write.ShardJournal;
 import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
-import io.barnabas.replication.remote.RemoteShard;
 import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -49,5 +49,5 @@ interface PartitionOwner {
 
   ReplicatedBytes replicated();
 
-  @Nullable RemoteShard remote();
+  @Nullable RemoteLogs remote();
 }

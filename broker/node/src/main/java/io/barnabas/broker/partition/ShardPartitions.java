@@ -18,12 +18,12 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.FutureReplica;
 import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.WholeLog;
-import io.barnabas.replication.remote.RemoteShard;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -76,7 +76,7 @@ public final class ShardPartitions {
   private final Map<Path, ShardJournal> journals = new HashMap<>();
 
   private Runnable onLogStartOffset = () -> {};
-  private @Nullable RemoteShard remote;
+  private @Nullable RemoteLogs remote;
 
   /** Those that were here at the close: a checkpoint that is written meanwhile must have them. */
   private final Map<HostedPartition, CompletionStage<ClosedPartition>> closed =
@@ -117,12 +117,12 @@ public final class ShardPartitions {
 
   /** Partitions that come from now on can use the bucket. */
   @Internal
-  public void use(RemoteShard storage) {
+  public void use(RemoteLogs storage) {
     remote = storage;
   }
 
   @Internal
-  public Optional<RemoteShard> remote() {
+  public Optional<RemoteLogs> remote() {
     return Optional.ofNullable(remote);
   }
 
@@ -289,7 +289,7 @@ public final class ShardPartitions {
   /** A partition's shard, which is told what happens to it, tells others. */
   private final class Listening implements PartitionOwner {
     @Override
-    public @Nullable RemoteShard remote() {
+    public @Nullable RemoteLogs remote() {
       return remote;
     }
 

@@ -3,7 +3,6 @@ package io.barnabas.replication.remote;
 import static io.barnabas.environment.task.Stages.recovery;
 import static java.util.concurrent.CompletableFuture.completedStage;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
@@ -15,6 +14,7 @@ import io.barnabas.log.StartPoint;
 import io.barnabas.log.directory.PartitionFolder;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.backup.CatalogSeal;
 import io.barnabas.replication.backup.SavedBatches;
 import java.io.IOException;
@@ -31,8 +31,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Makes the folder of a restored replica from its sealed catalog, before the log opens. One shard.
  */
-@Internal
-public final class LogDownload {
+final class LogDownload implements RemoteLogs.Download {
   private static final Logger LOG = LoggerFactory.getLogger(LogDownload.class);
   private static final long REPORT_NS = 10_000_000_000L;
 
@@ -45,8 +44,7 @@ public final class LogDownload {
   private boolean isFinishing;
   private long reportedNs;
 
-  public LogDownload(
-      RemoteShard remote, LogIdentity log, LogConfig config, LongSupplier roomBytes) {
+  LogDownload(RemoteShard remote, LogIdentity log, LogConfig config, LongSupplier roomBytes) {
     this.remote = remote;
     this.log = log;
     this.config = config;
@@ -54,22 +52,8 @@ public final class LogDownload {
     objects = RemotePartition.of(remote.store(), log);
   }
 
-  /** Whether a restore may have made the partition, so that a replica must not begin empty. */
-  public static boolean isDue(RemoteShard remote, LogIdentity log) {
-    return remote.host().isRestored(log);
-  }
-
-  /** Whether the bucket may have records of the partition. */
-  public static boolean isKept(RemoteShard remote, LogIdentity log) {
-    RemoteTerms terms = remote.host().termsOf(log.topicId());
-    return terms.isBackedUp() || terms.isTiered();
-  }
-
-  /**
-   * For an empty leader: seals the newest that the bucket has. Completes with whether there is
-   * anything to download.
-   */
-  public static CompletionStage<Boolean> seal(
+  /** As {@link RemoteLogs#seal}. */
+  static CompletionStage<Boolean> seal(
       RemoteShard remote, LogIdentity log, int leaderEpoch, boolean isMirror) {
     var ending =
         isMirror
@@ -95,7 +79,7 @@ public final class LogDownload {
                     : remote.downloads().run(() -> seal.apply(saved)));
   }
 
-  /** Completes with nothing if the replica has files, or a leader has written since the restore. */
+  @Override
   public CompletionStage<Optional<StartPoint>> run() {
     CompletionStage<Void> done =
         lane()
@@ -110,7 +94,7 @@ public final class LogDownload {
         && volume.list(log.folder()).stream().anyMatch(it -> it.name().endsWith(SegmentPaths.LOG));
   }
 
-  /** Fails it without waiting for the store. */
+  @Override
   public void cancel() {
     if (!isFinishing) {
       result.completeExceptionally(new LogException.Unavailable("the restore was interrupted"));

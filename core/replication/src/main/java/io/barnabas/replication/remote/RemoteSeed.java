@@ -4,6 +4,7 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LocalTier;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.replication.RemoteLog;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -14,7 +15,8 @@ import java.util.concurrent.CompletionStage;
  *
  * @param producers the snapshot as of the offset
  */
-public record RemoteSeed(Catalog catalog, long offset, ByteBuffer producers) {
+public record RemoteSeed(Catalog catalog, long offset, ByteBuffer producers)
+    implements RemoteLog.Seed {
   /** The first at or after an offset; empty if the catalog has none. */
   public static CompletionStage<Optional<RemoteSeed>> find(
       RemotePartition objects, Catalog catalog, long offset) {
@@ -41,7 +43,7 @@ public record RemoteSeed(Catalog catalog, long offset, ByteBuffer producers) {
                                                 new RemoteSeed(catalog, it.endOffset(), bytes))))));
   }
 
-  /** Makes the log's folder. Blocking. */
+  @Override
   public void write(Volume volume, LogIdentity log) throws IOException {
     var checkpoint = new RemoteCheckpoint(catalog, catalog.startOffset(), 0);
     LocalTier.seed(volume, log, offset, producers, it -> checkpoint.write(it, log));

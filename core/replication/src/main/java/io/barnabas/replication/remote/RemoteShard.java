@@ -5,19 +5,25 @@ import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
+import io.barnabas.log.LogConfig;
 import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.CopyLimit;
 import io.barnabas.replication.Permits;
+import io.barnabas.replication.RemoteLogs;
+import io.barnabas.replication.WholeLog;
 import io.barnabas.replication.backup.SavedBatches;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
 
 /** What the partitions of one shard share for remote storage: memory, turns and settings. */
-public final class RemoteShard {
+public final class RemoteShard implements RemoteLogs {
   private static final long THROTTLE_MS = 50;
   private static final int MAX_TASKS = 16;
   private static final int DOWNLOAD_BYTES = 32 << 20;
@@ -124,6 +130,32 @@ public final class RemoteShard {
       host.onAppends();
     }
     return CompletableFuture.completedStage(host.settings().taskIntervalMs());
+  }
+
+  @Override
+  public CompletionStage<WholeLog> open(PartitionLog local, BooleanSupplier mayHaveLostStart) {
+    return TieredLog.open(local, this, mayHaveLostStart);
+  }
+
+  @Override
+  public boolean mayHaveRecords(LogIdentity log) {
+    RemoteTerms terms = host.termsOf(log.topicId());
+    return terms.isBackedUp() || terms.isTiered();
+  }
+
+  @Override
+  public boolean isRestored(LogIdentity log) {
+    return host.isRestored(log);
+  }
+
+  @Override
+  public CompletionStage<Boolean> seal(LogIdentity log, int leaderEpoch, boolean isMirror) {
+    return LogDownload.seal(this, log, leaderEpoch, isMirror);
+  }
+
+  @Override
+  public Download download(LogIdentity log, LogConfig config, LongSupplier roomBytes) {
+    return new LogDownload(this, log, config, roomBytes);
   }
 
   Backoff backoff() {

@@ -15,6 +15,7 @@ import io.barnabas.log.read.ReadResult;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Reading;
+import io.barnabas.replication.RemoteLog;
 import io.barnabas.replication.WholeLog;
 import java.nio.file.Path;
 import java.util.Optional;
@@ -29,10 +30,7 @@ import org.jspecify.annotations.Nullable;
  * start offset are remote only. While it is tiered, what it knows of them changes only after its
  * {@link RemoteCheckpoint} has. A log that is merely backed up has no such file.
  */
-public final class TieredLog extends WholeLog {
-  /** In place of a leader epoch. */
-  public static final int FOLLOWING = -1;
-
+public final class TieredLog extends RemoteLog {
   private static final Catalog.Summary NOTHING = Catalog.EMPTY.summary();
 
   private final RemoteShard remote;
@@ -62,7 +60,7 @@ public final class TieredLog extends WholeLog {
   }
 
   /** Reads the checkpoint of a log that was just opened. It needs no object store. */
-  public static CompletionStage<WholeLog> open(
+  static CompletionStage<WholeLog> open(
       PartitionLog local, RemoteShard remote, BooleanSupplier mayHaveLostStart) {
     Path folder = local.identity().folder();
     long endOffset = local.logEndOffset();
@@ -95,9 +93,7 @@ public final class TieredLog extends WholeLog {
     return Stages.settled(local.close()).thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
-  /**
-   * Takes over the topic's current settings, and the replica's leader epoch or {@link #FOLLOWING}.
-   */
+  @Override
   public void configure(int leaderEpoch) {
     terms = remote.host().termsOf(local().identity().topicId());
     boolean isEnabled = terms.isTiered() && !isTiered;
@@ -119,12 +115,12 @@ public final class TieredLog extends WholeLog {
     }
   }
 
-  /** Whether its folder has a {@link RemoteCheckpoint}, or may get one from work under way. */
+  @Override
   public boolean mayHaveCheckpoint() {
     return isTiered;
   }
 
-  /** Ends its uploads and deletions. */
+  @Override
   public void close() {
     if (task != null) {
       task.end();
@@ -140,7 +136,7 @@ public final class TieredLog extends WholeLog {
     }
   }
 
-  /** Has the catalog read again; true if this is the leader, and has read it before. */
+  @Override
   public boolean confirm() {
     return task != null && task.confirm();
   }
@@ -165,6 +161,11 @@ public final class TieredLog extends WholeLog {
     return terms;
   }
 
+  @Override
+  public long localRetentionBytes() {
+    return terms.localRetention().bytes();
+  }
+
   /** Of the last catalog that this replica has seen. */
   public Catalog.Summary summary() {
     return summary;
@@ -175,7 +176,7 @@ public final class TieredLog extends WholeLog {
     return isTiered ? Math.min(startOffset, local().logStartOffset()) : local().logStartOffset();
   }
 
-  /** The start offset, also where the local log has yet to follow it. */
+  @Override
   public long promisedStartOffset() {
     return isTiered ? startOffset : local().logStartOffset();
   }
@@ -309,8 +310,8 @@ public final class TieredLog extends WholeLog {
     return backup().flatMap(LogBackup::cut).map(LogCut::beforeDeletion).orElseGet(Stages::done);
   }
 
-  /** For a follower whose leader has nothing on its disk below an offset. */
-  public CompletionStage<Optional<RemoteSeed>> findSeed(long offset) {
+  @Override
+  public CompletionStage<Optional<Seed>> findSeed(long offset) {
     RemoteTask current = task;
     if (current == null || !terms.isTiered()) {
       return CompletableFuture.completedStage(Optional.empty());
@@ -319,6 +320,7 @@ public final class TieredLog extends WholeLog {
     return remote
         .rounds()
         .run(() -> objects().latest().thenCompose(it -> RemoteSeed.find(objects(), it, offset)))
+        .thenApply(found -> found.map(Seed.class::cast))
         .exceptionally(
             recovery(
                 failure -> {

@@ -30,13 +30,13 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.Assignment;
 import io.barnabas.replication.Reader;
+import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaRead;
 import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.fetch.FetchPartition;
-import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.repair.CopySearch.Result;
 import io.barnabas.replication.repair.Verdict.Finding;
 import java.io.IOException;
@@ -179,7 +179,7 @@ public final class ReplicaLifecycle {
     void onReplicated(int bytes);
 
     /** Null where the broker has no bucket. */
-    default @Nullable RemoteShard remote() {
+    default @Nullable RemoteLogs remote() {
       return null;
     }
   }
@@ -621,7 +621,7 @@ public final class ReplicaLifecycle {
   /** Hears of the open log and its role. */
   private final class Events implements Replica.Owner {
     @Override
-    public @Nullable RemoteShard remote() {
+    public @Nullable RemoteLogs remote() {
       return host.remote();
     }
 

@@ -13,10 +13,9 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaWorld;
-import io.barnabas.replication.remote.LogDownload;
-import io.barnabas.replication.remote.RemoteShard;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.Objects;
@@ -41,7 +40,7 @@ final class Restore {
   private final ReplicaLifecycle.Host host;
 
   /** Until the log is open, which takes too long for requests to wait. */
-  private @Nullable LogDownload download;
+  private RemoteLogs.@Nullable Download download;
 
   /** Whether an empty log is no proof of an empty partition. */
   private boolean isSuspect;
@@ -70,8 +69,8 @@ final class Restore {
   }
 
   private boolean isKept() {
-    RemoteShard remote = host.remote();
-    return remote != null && LogDownload.isKept(remote, life.identity());
+    RemoteLogs remote = host.remote();
+    return remote != null && remote.mayHaveRecords(life.identity());
   }
 
   private boolean isInSync() {
@@ -135,7 +134,8 @@ final class Restore {
       // The bucket may still have what a failback has made void, and the source has the rest.
       return completedStage(onAnswer(epoch, false));
     }
-    return LogDownload.seal(Objects.requireNonNull(host.remote()), life.identity(), epoch, isMirror)
+    return Objects.requireNonNull(host.remote())
+        .seal(life.identity(), epoch, isMirror)
         .exceptionallyCompose(recovery(this::onNoAnswer))
         .thenApply(hasRecords -> onAnswer(epoch, hasRecords));
   }
@@ -176,7 +176,7 @@ final class Restore {
   }
 
   CompletionStage<?> downloadIfDue() {
-    RemoteShard remote = host.remote();
+    RemoteLogs remote = host.remote();
     Path folder = life.identity().folder();
     return (isKept() ? life.onLane(it -> it.exists(folder.resolve(MARKER))) : completedStage(false))
         .thenAccept(exists -> isMarked = exists)
@@ -184,7 +184,7 @@ final class Restore {
         .thenAccept(exists -> isSuspect |= isMarked || !exists)
         .thenCompose(
             _ ->
-                remote != null && LogDownload.isDue(remote, life.identity())
+                remote != null && remote.isRestored(life.identity())
                     ? download()
                     : Stages.done());
   }
@@ -206,8 +206,8 @@ final class Restore {
     if (life.tasks().isClosed()) {
       return failedStage(new LogException.Unavailable("the restore was interrupted"));
     }
-    RemoteShard remote = Objects.requireNonNull(host.remote());
-    download = new LogDownload(remote, life.identity(), life.terms().logConfig(), host::roomBytes);
+    RemoteLogs remote = Objects.requireNonNull(host.remote());
+    download = remote.download(life.identity(), life.terms().logConfig(), host::roomBytes);
     CompletionStage<Optional<StartPoint>> downloaded = download.run();
     life.askWaiting();
     return downloaded.thenAccept(start -> start.ifPresent(this::onDownloaded));

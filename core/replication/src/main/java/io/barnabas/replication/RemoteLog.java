@@ -1,0 +1,56 @@
+package io.barnabas.replication;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Volume;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
+import java.io.IOException;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * What a replica needs of a log that may have segments in remote storage. A class, so that the
+ * fetch path's type check stays one comparison. To be used on the partition's shard.
+ */
+@Internal
+public abstract class RemoteLog extends WholeLog {
+  /** In place of a leader epoch. */
+  public static final int FOLLOWING = -1;
+
+  /** The state with which a local log starts at the end of a remote segment. */
+  public interface Seed {
+    /** The new local log start offset. */
+    long offset();
+
+    /** Creates the log's folder, with the producer snapshot of that offset. Blocking. */
+    void write(Volume volume, LogIdentity log) throws IOException;
+  }
+
+  protected RemoteLog(PartitionLog local) {
+    super(local);
+  }
+
+  /** Applies the topic's current settings, and the replica's leader epoch or {@link #FOLLOWING}. */
+  public abstract void configure(int leaderEpoch);
+
+  /** Ends the log's uploads and deletions. */
+  public abstract void close();
+
+  /** Has the remote metadata read again; true if this is the leader, and has read it before. */
+  public abstract boolean confirm();
+
+  /** The log start offset, also where the local log has yet to follow it. */
+  public abstract long promisedStartOffset();
+
+  /** The effective {@code local.retention.bytes}, which applies while the log is tiered. */
+  public abstract long localRetentionBytes();
+
+  /** Whether the log's folder has a remote log checkpoint, or may get one from work under way. */
+  public abstract boolean mayHaveCheckpoint();
+
+  /**
+   * Finds the first seed at or after an offset, for a follower that got
+   * OFFSET_MOVED_TO_TIERED_STORAGE. Empty if there is none, or remote storage fails.
+   */
+  public abstract CompletionStage<Optional<Seed>> findSeed(long offset);
+}

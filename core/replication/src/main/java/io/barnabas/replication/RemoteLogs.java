@@ -1,0 +1,53 @@
+package io.barnabas.replication;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.log.LogConfig;
+import io.barnabas.log.LogIdentity;
+import io.barnabas.log.PartitionLog;
+import io.barnabas.log.StartPoint;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+
+/** Remote storage, as the replicas of one shard need it. To be used on that shard. */
+@Internal
+public interface RemoteLogs {
+  /**
+   * Completes with the {@link RemoteLog} of a log that was just opened. It needs no object store.
+   * After a failure the local log is closed.
+   *
+   * @param mayHaveLostStart whether the local log start offset may come from a lost segment
+   */
+  CompletionStage<WholeLog> open(PartitionLog local, BooleanSupplier mayHaveLostStart);
+
+  /** Whether remote storage may have records of the partition: it is tiered or backed up. */
+  boolean mayHaveRecords(LogIdentity log);
+
+  /** Whether a restore may have created the partition, so that a replica must not start empty. */
+  boolean isRestored(LogIdentity log);
+
+  /**
+   * For a leader with an empty log: fences earlier leaders, and seals the newest remote records.
+   * Completes with whether there is anything to download.
+   *
+   * @param isMirror whether the transaction markers are to come from a source cluster
+   */
+  CompletionStage<Boolean> seal(LogIdentity log, int leaderEpoch, boolean isMirror);
+
+  /**
+   * Prepares the download of a sealed log.
+   *
+   * @param roomBytes the free space of the log directory
+   */
+  Download download(LogIdentity log, LogConfig config, LongSupplier roomBytes);
+
+  /** Creates the folder of a restored replica, before its log opens. To be run once. */
+  interface Download {
+    /** Empty if the replica has files, or a leader has written since the restore. */
+    CompletionStage<Optional<StartPoint>> run();
+
+    /** Fails the run without waiting for the object store. */
+    void cancel();
+  }
+}
