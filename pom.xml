@@ -19,6 +19,8 @@
     <module>core/record</module>
     <module>core/log</module>
     <module>core/replication</module>
+    <module>core/remote-log</module>
+    <module>core/mirror-source</module>
     <module>core/config</module>
     <module>core/metadata</module>
     <module>core/coordinator</module>
@@ -135,6 +137,8 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-record</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-log</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-replication</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-remote-log</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-mirror-source</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-coordinator</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-security</artifactId><version>${project.version}</version></dependency>

@@ -29,6 +29,7 @@
     <dependency><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.version}</version><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-log</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-replication</artifactId></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-remote-log</artifactId></dependency>
     <dependency><groupId>org.openjdk.jmh</groupId><artifactId>jmh-core</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-property</artifactId><scope>test</scope></dependency>
   </dependencies>

@@ -32,6 +32,8 @@ class ArchitectureTest {
           entry("core/coordinator", List.of()),
           entry("core/metadata", List.of("config")),
           entry("core/replication", List.of("log")),
+          entry("core/remote-log", List.of("log", "replication")),
+          entry("core/mirror-source", List.of("log", "replication")),
           entry("io/security", List.of()),
           entry("io/network", List.of("security")),
           // Of network only NettyTransport, which a deprecated method of ClientSecurity takes.
@@ -66,11 +68,13 @@ class ArchitectureTest {
                   "coordinator",
                   "log",
                   "metadata",
+                  "mirror-source",
                   "network",
                   "object-store",
                   "observability",
                   "plugin",
                   "quorum",
+                  "remote-log",
                   "replication",
                   "security",
                   "zookeeper")));
