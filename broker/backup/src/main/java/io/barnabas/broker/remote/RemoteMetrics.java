@@ -100,7 +100,7 @@ final class RemoteMetrics implements FeatureMetrics {
             owner ->
                 CompletableFuture.completedStage(
                     owner.remote().stream()
-                        .flatMap(it -> it.logs().stream())
+                        .flatMap(it -> ((RemoteShard) it).logs().stream())
                         .map(Sample::of)
                         .toList()))
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList());

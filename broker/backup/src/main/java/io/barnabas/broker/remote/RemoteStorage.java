@@ -172,7 +172,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   public void start() {
     bucket.start();
     backup.start();
-    partitions.orderAll(hosted -> hosted.remote().ifPresent(RemoteShard::start));
+    partitions.orderAll(hosted -> hosted.remote().ifPresent(it -> ((RemoteShard) it).start()));
   }
 
   @Override
