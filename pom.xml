@@ -114,7 +114,15 @@
     <test.compiler>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m</test.compiler>
     <!-- For the others. Less inlining saves more in compiling than it costs in running. -->
     <test.both.compilers>-XX:MaxInlineLevel=9 -XX:InlineSmallCode=1000 -XX:FreqInlineSize=150</test.both.compilers>
+
+    <!-- The tiers, as JUnit tag expressions. `test` runs the quick tests, and `verify` adds the others. -->
+    <quick.tests>!slow</quick.tests>
+    <test.groups>(${quick.tests}) &amp; !long</test.groups>
+    <verify.groups>!(${quick.tests})</verify.groups>
     <excludedGroups>long</excludedGroups>
+    <!-- A module with slow tests sets integration-test here. The others save the start of a JVM. -->
+    <slow.tests.phase>none</slow.tests.phase>
+    <verify.phase>${slow.tests.phase}</verify.phase>
   </properties>
 
   <dependencyManagement>
@@ -278,7 +286,25 @@
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
+          <!-- Into target/surefire-reports/CLASS-output.txt. -->
+          <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
+        <executions>
+          <execution>
+            <id>default-test</id>
+            <configuration><groups>${test.groups}</groups></configuration>
+          </execution>
+          <execution>
+            <id>slow-tests</id>
+            <phase>${verify.phase}</phase>
+            <goals><goal>test</goal></goals>
+            <configuration>
+              <groups>${verify.groups}</groups>
+              <!-- A class can have tests in both tiers. -->
+              <reportsDirectory>${project.build.directory}/surefire-reports/slow</reportsDirectory>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <groupId>com.diffplug.spotless</groupId>
@@ -378,6 +404,19 @@
       </activation>
       <properties>
         <excludedGroups/>
+        <verify.groups>!(${quick.tests}) | long</verify.groups>
+        <verify.phase>integration-test</verify.phase>
+      </properties>
+    </profile>
+    <profile>
+      <!-- Tests that -Dtest names run in the test phase, whatever their tier. Must follow the profile long. -->
+      <id>named-tests</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <test.groups/>
+        <verify.phase>none</verify.phase>
       </properties>
     </profile>
     <profile>

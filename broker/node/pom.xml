@@ -14,8 +14,6 @@
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-replication</artifactId></dependency>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-remote-log</artifactId></dependency>
-    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-mirror-source</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-metadata</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-coordinator</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-object-store</artifactId></dependency>

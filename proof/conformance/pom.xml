@@ -12,6 +12,10 @@
   <artifactId>barnabas-conformance</artifactId>
 
   <properties>
+    <quick.tests>quick</quick.tests>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+    <!-- The quick tests need none of the other clients, servers and plugins. -->
+    <fixtures.phase>pre-integration-test</fixtures.phase>
     <clients.folder>${project.build.directory}/clients</clients.folder>
     <connect.folder>${project.build.directory}/kafka-connect</connect.folder>
     <streams.folder>${project.build.directory}/kafka-streams</streams.folder>
@@ -46,7 +50,7 @@
           <execution>
             <!-- Official clients, each with the libraries it was released with, for a class loader of its own. -->
             <id>clients</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -94,7 +98,7 @@
           <execution>
             <!-- Kafka Connect with its file connector, for a process of its own; no more than what it loads. -->
             <id>kafka-connect</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -144,7 +148,7 @@
           <execution>
             <!-- Public plugins for Kafka's broker. -->
             <id>broker-plugins</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -163,7 +167,7 @@
           <execution>
             <!-- The recipe of docs/plugins.md. -->
             <id>opa-plugin</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -184,7 +188,7 @@
           <execution>
             <!-- A vendor's login for Kafka's clients. -->
             <id>login-plugins</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -196,7 +200,7 @@
           <execution>
             <!-- A connector for a database, as its makers pack it for plugin.path. -->
             <id>connectors</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>unpack</goal></goals>
             <configuration>
               <artifactItems>
@@ -208,7 +212,7 @@
           <execution>
             <!-- Kafka Streams, for a process of its own; without RocksDB, as it keeps its state in memory. -->
             <id>kafka-streams</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -224,7 +228,7 @@
           <execution>
             <!-- What Apache Kafka's DumpLogSegments and console consumer need, to run them as processes. -->
             <id>kafka-tools</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -254,7 +258,7 @@
           <execution>
             <!-- Apache Kafka's servers, each with what it was released with, to leave directories that are taken over. -->
             <id>kafka-servers</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -408,7 +412,7 @@
           <execution>
             <!-- With the jars of a release's server, these are the programs of its bin folder. -->
             <id>kafka-programs</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -432,7 +436,7 @@
           </execution>
           <execution>
             <id>s3proxy</id>
-            <phase>generate-test-resources</phase>
+            <phase>${fixtures.phase}</phase>
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
@@ -481,6 +485,15 @@
       </build>
     </profile>
     <profile>
+      <id>named-tests</id>
+      <activation>
+        <property><name>test</name></property>
+      </activation>
+      <properties>
+        <fixtures.phase>generate-test-resources</fixtures.phase>
+      </properties>
+    </profile>
+    <profile>
       <!-- Any tool rehearses first. Alone that takes half a minute; beside the tests it holds them up for minutes. -->
       <id>all-tests</id>
       <activation>
@@ -494,7 +507,7 @@
             <executions>
               <execution>
                 <id>rehearse</id>
-                <phase>process-test-classes</phase>
+                <phase>pre-integration-test</phase>
                 <goals><goal>exec</goal></goals>
                 <configuration>
                   <skip>${skipTests}</skip>

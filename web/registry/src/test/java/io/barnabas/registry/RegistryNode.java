@@ -41,7 +41,7 @@ public final class RegistryNode implements AutoCloseable {
     settings.put("log.journal.file.bytes", "1048576");
     settings.put("schema.registry.port", "0");
     settings.putAll(more);
-    config = BrokerConfig.parse(settings, new HostDefaults(1, folder.toString()));
+    config = BrokerConfig.parse(settings, new HostDefaults(3, folder.toString()));
     broker = BrokerProcess.start(config);
     endpoint = config.schemaRegistry().orElseThrow();
     cluster = connect();

@@ -41,7 +41,7 @@ class BootstrapControllerTest {
             "authorizer.class.name", "org.apache.kafka.metadata.authorizer.StandardAuthorizer",
             "super.users", "User:ANONYMOUS");
     controller =
-        BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(1, folder.toString())));
+        BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(3, folder.toString())));
   }
 
   @AfterAll

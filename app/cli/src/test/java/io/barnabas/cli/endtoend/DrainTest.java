@@ -115,7 +115,7 @@ class DrainTest {
     Map<String, String> own = node(9, "controller", address);
     own.put("listeners", "C://" + address);
     return BrokerProcess.start(
-        BrokerConfig.parse(own, new HostDefaults(1, folder.resolve("9").toString())));
+        BrokerConfig.parse(own, new HostDefaults(3, folder.resolve("9").toString())));
   }
 
   private static Map<String, String> node(int id, String role, String controller) {

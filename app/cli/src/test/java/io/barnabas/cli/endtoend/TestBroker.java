@@ -30,7 +30,7 @@ public final class TestBroker implements AutoCloseable {
     properties.put("listeners", "PLAINTEXT://127.0.0.1:0");
     properties.put("log.dirs", folder.toString());
     properties.put("group.initial.rebalance.delay.ms", "0");
-    HostDefaults defaults = new HostDefaults(1, folder.toString());
+    HostDefaults defaults = new HostDefaults(3, folder.toString());
     return new TestBroker(BrokerProcess.start(BrokerConfig.parse(properties, defaults)));
   }
 

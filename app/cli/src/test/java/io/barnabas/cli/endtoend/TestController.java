@@ -23,7 +23,7 @@ final class TestController implements AutoCloseable {
     }
     Map<String, String> settings = node(9, "controller");
     settings.put("listeners", "C://" + address);
-    HostDefaults defaults = new HostDefaults(1, folder.resolve("9").toString());
+    HostDefaults defaults = new HostDefaults(3, folder.resolve("9").toString());
     process = BrokerProcess.start(BrokerConfig.parse(settings, defaults));
   }
 

@@ -25,7 +25,7 @@ class ConsoleHostTest {
             "listeners", "PLAINTEXT://127.0.0.1:0",
             "console.port", "0",
             "console.host", "127.0.0.2");
-    BrokerConfig config = BrokerConfig.parse(settings, new HostDefaults(1, folder.toString()));
+    BrokerConfig config = BrokerConfig.parse(settings, new HostDefaults(3, folder.toString()));
     BrokerProcess broker = BrokerProcess.start(config);
     try (var console =
         ConsoleStart.beside(

@@ -71,7 +71,7 @@ class DeadLetterResendTest {
             "log.retention.ms", "-1",
             "offsets.topic.num.partitions", "1");
     BrokerProcess broker =
-        BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(1, folder.toString())));
+        BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(3, folder.toString())));
     try (Cluster cluster = broker.observed().connect()) {
       TopicAdmin topics = new TopicAdmin(cluster);
       topics.create(NewTopic.of("dlq.jobs", 1, 1));

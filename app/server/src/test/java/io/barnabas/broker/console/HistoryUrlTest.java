@@ -26,7 +26,7 @@ class HistoryUrlTest {
             "console.port", "0",
             "console.history.url", "jdbc:h2:file:" + folder.resolve("named"));
     BrokerConfig config =
-        BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString()));
+        BrokerConfig.parse(settings, new HostDefaults(3, folder.resolve("data").toString()));
     BrokerProcess broker = BrokerProcess.start(config);
     try (var console =
         ConsoleStart.beside(

@@ -1,5 +1,6 @@
 package io.barnabas.broker.remote;
 
+import java.util.function.Function;
 import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.partition.Partitions;
@@ -36,11 +37,13 @@ final class RemoteMetrics implements FeatureMetrics {
   private final OwnedBucket bucket;
   private final Partitions partitions;
   private final Backup backup;
+  private final Function<Shard, RemoteShard> shards;
   private final PointListing points;
   private final AtomicLongArray total = new AtomicLongArray(EVENTS.size());
   private final Map<String, AtomicLongArray> byTopic = new ConcurrentHashMap<>();
 
-  RemoteMetrics(OwnedBucket bucket, Partitions partitions, Backup backup) {
+  RemoteMetrics(OwnedBucket bucket, Partitions partitions, Backup backup, Function<Shard, RemoteShard> shards) {
+    this.shards = shards;
     this.backup = backup;
     this.bucket = bucket;
     this.partitions = partitions;
@@ -99,8 +102,7 @@ final class RemoteMetrics implements FeatureMetrics {
             asker,
             owner ->
                 CompletableFuture.completedStage(
-                    owner.remote().stream()
-                        .flatMap(it -> ((RemoteShard) it).logs().stream())
+                    shards.apply(owner.shard()).logs().stream()
                         .map(Sample::of)
                         .toList()))
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList());

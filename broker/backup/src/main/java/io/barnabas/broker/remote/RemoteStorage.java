@@ -1,5 +1,6 @@
 package io.barnabas.broker.remote;
 
+import io.barnabas.environment.Shard;
 import org.jspecify.annotations.Nullable;
 import java.util.Set;
 import java.util.ArrayList;
@@ -60,6 +61,10 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private final SharedCopyLimit copies = new SharedCopyLimit();
   private final SharedCopyLimit fetches = new SharedCopyLimit();
   private final RemoteMetrics metrics;
+
+  /** Each element is set and used only on its shard. */
+  private final RemoteShard[] byShard;
+
   private volatile RemoteShard.Settings settings;
 
   /** The connections for the steps of restore points. Null until the coordinators exist. */
@@ -72,14 +77,20 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
     this.partitions = partitions;
     backupConfig = config.backup();
     backup = new Backup(config, bucket.currentImage(), partitions);
-    metrics = new RemoteMetrics(bucket, partitions, backup);
+    metrics = new RemoteMetrics(bucket, partitions, backup, this::on);
     configure(config);
+    byShard = new RemoteShard[partitions.shards().size()];
     partitions.orderAll(
         hosted -> {
           ResourceBudget budget = hosted.shard().budget();
           long memoryBytes = Math.min(MAX_SHARD_BYTES, budget.heapBytes() / 10 / budget.shards());
-          hosted.use(new RemoteShard(hosted.shard(), this, memoryBytes));
+          byShard[hosted.shard().index()] = new RemoteShard(hosted.shard(), this, memoryBytes);
+          hosted.use(on(hosted.shard()));
         });
+  }
+
+  private RemoteShard on(Shard shard) {
+    return byShard[shard.index()];
   }
 
   @Override
@@ -172,7 +183,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   public void start() {
     bucket.start();
     backup.start();
-    partitions.orderAll(hosted -> hosted.remote().ifPresent(it -> ((RemoteShard) it).start()));
+    partitions.orderAll(hosted -> on(hosted.shard()).start());
   }
 
   @Override

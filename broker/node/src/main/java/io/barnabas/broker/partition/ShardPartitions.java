@@ -31,7 +31,6 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -119,11 +118,6 @@ public final class ShardPartitions {
   @Internal
   public void use(RemoteLogs storage) {
     remote = storage;
-  }
-
-  @Internal
-  public Optional<RemoteLogs> remote() {
-    return Optional.ofNullable(remote);
   }
 
   /** What is to be remembered of the logs here, those too that are being opened or closed. */

@@ -24,6 +24,7 @@ import java.util.function.BooleanSupplier;
 public final class SimulatedCluster {
   public static final int CONTROLLER = 100;
   public static final int CONTROLLER_PORT = 9093;
+  private static final int SHARDS = 3;
   private static final long PATIENCE_NS = 120_000_000_000L;
   private static final long LOOK_NS = 10_000_000;
 
@@ -88,8 +89,8 @@ public final class SimulatedCluster {
     Map<String, String> properties = properties(node);
     properties.putAll(settings);
     BrokerConfig config =
-        BrokerConfig.parse(properties, new HostDefaults(1, SimulatedBroker.LOG_DIR.toString()));
-    machine.process = world.start(machine.volume, 1);
+        BrokerConfig.parse(properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
+    machine.process = world.start(machine.volume, SHARDS);
     return Broker.start(
             config,
             machine.process.shards(),

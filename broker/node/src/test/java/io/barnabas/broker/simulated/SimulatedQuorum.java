@@ -27,6 +27,7 @@ import java.util.stream.IntStream;
 
 /** Nodes that are brokers and controllers, each on a machine of its own, in one simulated world. */
 public final class SimulatedQuorum {
+  private static final int SHARDS = 2;
   private static final long PATIENCE_NS = 120_000_000_000L;
   private static final long LOOK_NS = 10_000_000;
 
@@ -166,8 +167,8 @@ public final class SimulatedQuorum {
     Map<String, String> properties = properties(node);
     properties.putAll(settings);
     BrokerConfig config =
-        BrokerConfig.parse(properties, new HostDefaults(1, SimulatedBroker.LOG_DIR.toString()));
-    machine.process = world.start(machine.volume, 1);
+        BrokerConfig.parse(properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
+    machine.process = world.start(machine.volume, SHARDS);
     if (isNew && !quorum.containsKey("controller.quorum.auto.join.enable")) {
       format(machine.process, config.nodeId(), directoryId(node));
     }

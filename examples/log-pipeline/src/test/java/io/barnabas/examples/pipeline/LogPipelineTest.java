@@ -56,7 +56,7 @@ class LogPipelineTest {
             "group.initial.rebalance.delay.ms",
             "0");
     broker =
-        BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(1, folder.toString())));
+        BrokerProcess.start(BrokerConfig.parse(settings, new HostDefaults(3, folder.toString())));
     spring =
         SpringApplication.run(
             LogPipeline.class,

@@ -6,10 +6,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The broker of this house, as the build has left it. */
-record Barnabas() implements Make {
-  /** A small machine would have one, and nothing would go from shard to shard. */
-  private static final int SHARDS = 2;
+/**
+ * The broker of this house, as the build has left it.
+ *
+ * @param hasFeatures false leaves the assembly, backup and mirroring off the class path
+ */
+record Barnabas(boolean hasFeatures) implements Make {
+  /** A small machine would have one. With three, two shards that are not the home shard talk too. */
+  private static final int SHARDS = 3;
 
   @Override
   public List<String> prepare(BrokerSettings settings, String java, List<String> commonOptions)
@@ -18,9 +22,9 @@ record Barnabas() implements Make {
     Files.writeString(properties, settings.properties());
     List<String> command = new ArrayList<>(List.of(java));
     command.addAll(commonOptions);
-    command.addAll(SharedClasses.of("barnabas"));
+    command.addAll(SharedClasses.of(hasFeatures ? "barnabas" : "node"));
     command.addAll(settings.jvmOptions());
-    command.addAll(List.of("-cp", ClassPath.ofBroker(), "kafka.Kafka"));
+    command.addAll(List.of("-cp", hasFeatures ? ClassPath.ofBroker() : ClassPath.withoutFeatures(), "kafka.Kafka"));
     command.add(properties.toString());
     command.addAll(List.of("--override", "num.network.threads=" + SHARDS));
     return command;

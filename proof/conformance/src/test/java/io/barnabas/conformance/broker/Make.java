@@ -20,7 +20,12 @@ public interface Make {
 
   /** Ours. */
   static Make barnabas() {
-    return new Barnabas();
+    return new Barnabas(true);
+  }
+
+  /** Ours, assembled without tiered storage, backup and mirroring. */
+  static Make withoutFeatures() {
+    return new Barnabas(false);
   }
 
   /**
@@ -29,7 +34,7 @@ public interface Make {
    */
   static Make underTest() {
     String jars = System.getProperty("conformance.kafka", "");
-    return jars.isEmpty() ? new Barnabas() : new ApacheKafka(Path.of(jars));
+    return jars.isEmpty() ? new Barnabas(true) : new ApacheKafka(Path.of(jars));
   }
 
   /** Genuine Apache Kafka, of the jars in a folder. */

@@ -1,5 +1,9 @@
 package io.barnabas.conformance.broker;
 
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Target;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Retention;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.property.ProcessLogs;
@@ -21,6 +25,11 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 public final class SharedBroker implements ParameterResolver {
   private static final String EXTERNAL = System.getProperty("conformance.bootstrap", "");
 
+  /** The tests of this class share another broker: one without backup and mirroring. */
+  @Retention(RetentionPolicy.RUNTIME)
+  @Target(ElementType.TYPE)
+  public @interface WithoutFeatures {}
+
   @Override
   public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
     return parameter.getParameter().getType() == Broker.class;
@@ -31,17 +40,19 @@ public final class SharedBroker implements ParameterResolver {
     if (!EXTERNAL.isEmpty()) {
       return Broker.at(Integer.parseInt(EXTERNAL.substring(EXTERNAL.lastIndexOf(':') + 1)));
     }
+    boolean isBare = context.getRequiredTestClass().isAnnotationPresent(WithoutFeatures.class);
+    Make make = isBare ? Make.withoutFeatures() : Make.underTest();
     return context
         .getRoot()
         .getStore(Namespace.create(SharedBroker.class))
-        .getOrComputeIfAbsent(Running.class, key -> Running.start(), Running.class)
+        .getOrComputeIfAbsent(make, Running::start, Running.class)
         .process
         .broker();
   }
 
   /** The process; closed by JUnit when its root store is. */
   private record Running(BrokerProcess process, Path folder) implements AutoCloseable {
-    static Running start() {
+    static Running start(Make make) {
       try {
         Path folder = Files.createTempDirectory("conformance");
         ProcessLogs.watch(folder.resolve("stdout"));
@@ -49,6 +60,7 @@ public final class SharedBroker implements ParameterResolver {
         // Tests write records with old timestamps, which a retention check would delete.
         BrokerSettings settings =
             BrokerSettings.in(folder)
+                .madeBy(make)
                 .forGroups()
                 .with("log.retention.check.interval.ms", "86400000");
         return new Running(BrokerProcess.start(settings), folder);

@@ -43,7 +43,7 @@ class ImportExportTest {
                 "0",
                 "transaction.state.log.num.partitions",
                 "1"),
-            new HostDefaults(1, folder.toString()));
+            new HostDefaults(3, folder.toString()));
     broker = BrokerProcess.start(config);
     console =
         ConsoleStart.beside(

@@ -53,7 +53,7 @@ class MessagesTest {
                 "1",
                 "offsets.topic.num.partitions",
                 "1"),
-            new HostDefaults(1, folder.toString()));
+            new HostDefaults(3, folder.toString()));
     broker = BrokerProcess.start(config);
     console =
         ConsoleStart.beside(

@@ -292,7 +292,7 @@ class SchemaPagesTest {
                 "listeners", "PLAINTEXT://127.0.0.1:0",
                 "console.port", "0",
                 "console.schema.registry.url", registry.url()),
-            new HostDefaults(1, folder.toString()));
+            new HostDefaults(3, folder.toString()));
     var second = io.barnabas.broker.BrokerProcess.start(config);
     try (Console console =
         ConsoleStart.beside(

@@ -74,7 +74,7 @@ abstract class SecuredConsole {
                 .exitCode())
         .isZero();
     BrokerConfig config =
-        BrokerConfig.parse(read("server.properties"), new HostDefaults(1, "data"));
+        BrokerConfig.parse(read("server.properties"), new HostDefaults(3, "data"));
     broker = BrokerProcess.start(config);
     console =
         ConsoleStart.beside(

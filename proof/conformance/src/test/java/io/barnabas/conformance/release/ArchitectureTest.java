@@ -1,12 +1,15 @@
 package io.barnabas.conformance.release;
 
+import org.junit.jupiter.api.Tag;
+import com.tngtech.archunit.core.domain.Dependency;
+import java.util.TreeMap;
+import java.util.HashMap;
+import java.util.Collection;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
-import static com.tngtech.archunit.lang.syntax.ArchRuleDefinition.noClasses;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.ArchConfiguration;
-import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -21,8 +24,14 @@ import org.junit.jupiter.api.TestInstance;
 
 /** Which shipped module may use which. Maven alone would allow every transitive dependency. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("quick")
 class ArchitectureTest {
   private static final Path ROOT = Path.of("../..");
+
+  /** What the node uses. It must not use a feature, or the code in core that only a feature needs. */
+  private static final List<String> OF_NODE =
+      List.of("library", "config", "coordinator", "log", "metadata", "network", "object-store",
+          "observability", "plugin", "quorum", "replication", "security", "zookeeper");
 
   /** Every module may also use {@link #BASE}. */
   private static final Map<String, List<String>> ALLOWED =
@@ -60,101 +69,96 @@ class ArchitectureTest {
               "web/registry",
               List.of(
                   "library", "config", "http", "network", "observability", "schema", "security")),
-          entry(
-              "broker/node",
-              List.of(
-                  "library",
-                  "config",
-                  "coordinator",
-                  "log",
-                  "metadata",
-                  "mirror-source",
-                  "network",
-                  "object-store",
-                  "observability",
-                  "plugin",
-                  "quorum",
-                  "remote-log",
-                  "replication",
-                  "security",
-                  "zookeeper")));
+          entry("broker/node", OF_NODE),
+          entry("broker/backup", ofFeature("remote-log")),
+          entry("broker/mirror", ofFeature("mirror-source")));
 
   private static final List<String> BASE =
       List.of("core/environment", "core/protocol", "core/record");
 
   /** They put the others together, and may use all. */
   private static final List<String> TOP =
-      List.of("app/server", "app/cli", "adapters/kafka-clients", "adapters/test-kit");
+      List.of("broker/assembly", "app/server", "app/cli", "adapters/kafka-clients", "adapters/test-kit");
 
+  private List<String> modules;
   private JavaClasses shipped;
+  private Collection<Use> uses;
+
+  /**
+   * @param target another module, or the package of a library with a dot at its end
+   */
+  private record Use(String module, String target, Dependency example) {}
 
   @BeforeAll
   void importClasses() throws IOException {
     ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
+    modules =
+        Artifacts.modules(ROOT).stream()
+            .map(it -> ROOT.relativize(it).toString())
+            .filter(it -> !it.startsWith("proof/"))
+            .toList();
     shipped =
         new ClassFileImporter()
-            .importPaths(
-                modules().stream().map(it -> ROOT.resolve(it + "/target/classes")).toList());
+            .importPaths(modules.stream().map(it -> ROOT.resolve(it + "/target/classes")).toList());
+    Map<JavaClass, String> homes = new HashMap<>();
+    shipped.forEach(type -> homes.put(type, moduleOf(type)));
+    Map<String, Use> distinct = new TreeMap<>();
+    homes.forEach(
+        (type, module) -> {
+          for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
+            JavaClass used = dependency.getTargetClass().getBaseComponentType();
+            String target = homes.getOrDefault(used, used.getPackageName() + ".");
+            if (!target.equals(module)) {
+              distinct.putIfAbsent(module + " " + target, new Use(module, target, dependency));
+            }
+          }
+        });
+    uses = distinct.values();
   }
 
   @Test
-  void everyModuleHasARule() throws IOException {
-    assertThat(modules())
+  void everyModuleHasARule() {
+    assertThat(modules)
         .containsExactlyInAnyOrderElementsOf(
             Stream.of(BASE, ALLOWED.keySet(), TOP).flatMap(it -> it.stream()).toList());
   }
 
   @Test
-  void modulesUseOnlyThoseAllowed() throws IOException {
-    for (Map.Entry<String, List<String>> rule : ALLOWED.entrySet()) {
-      List<String> forbidden =
-          modules().stream()
-              .filter(it -> !it.equals(rule.getKey()) && !BASE.contains(it))
-              .filter(it -> !rule.getValue().contains(it.substring(it.indexOf('/') + 1)))
-              .toList();
-      noClasses()
-          .that(in(List.of(rule.getKey())))
-          .should()
-          .dependOnClassesThat(in(forbidden))
-          .check(shipped);
-    }
+  void modulesUseOnlyThoseAllowed() {
+    assertThat(uses)
+        .filteredOn(it -> ALLOWED.containsKey(it.module()) && modules.contains(it.target()))
+        .filteredOn(it -> !BASE.contains(it.target()))
+        .isNotEmpty()
+        .filteredOn(it -> !ALLOWED.get(it.module()).contains(it.target().split("/", -1)[1]))
+        .isEmpty();
   }
 
   @Test
-  void noDependencyRunsBackUpTheFolders() throws IOException {
-    List<String> all = modules();
-    for (String module : all) {
-      List<String> above = all.stream().filter(it -> levelOf(it) > levelOf(module)).toList();
-      noClasses().that(in(List.of(module))).should().dependOnClassesThat(in(above)).check(shipped);
-    }
+  void noDependencyRunsBackUpTheFolders() {
+    assertThat(uses)
+        .filteredOn(it -> modules.contains(it.target()))
+        .isNotEmpty()
+        .filteredOn(it -> levelOf(it.target()) > levelOf(it.module()))
+        .isEmpty();
   }
 
   @Test
   void onlyTheConsoleUsesItsLibraries() {
-    noClasses()
-        .that(DescribedPredicate.not(in(List.of("web/console"))))
-        .should()
-        .dependOnClassesThat(resideInAnyPackage("org.h2..", "jakarta.mail.."))
-        .check(shipped);
+    assertThat(usersOf("org.h2.", "jakarta.mail.")).containsOnly("web/console");
   }
 
   @Test
   void onlySchemasAndTheConsoleUseAvroAndProtobuf() {
-    noClasses()
-        .that(DescribedPredicate.not(in(List.of("web/schema", "web/console"))))
-        .should()
-        .dependOnClassesThat(resideInAnyPackage("org.apache.avro..", "com.google.protobuf.."))
-        .check(shipped);
+    assertThat(usersOf("org.apache.avro.", "com.google.protobuf."))
+        .isNotEmpty()
+        .isSubsetOf("web/schema", "web/console");
   }
 
   @Test
-  void theCoreKnowsNoNetworkLibraryAndNothingOfKafkas() throws IOException {
-    noClasses()
-        .that(in(modules().stream().filter(it -> it.startsWith("core/")).toList()))
-        .should()
-        .dependOnClassesThat(
-            resideInAnyPackage("io.netty..", "org.apache.kafka..", "org.apache.zookeeper.."))
-        .check(shipped);
+  void theCoreKnowsNoNetworkLibraryAndNothingOfKafkas() {
+    assertThat(usersOf("io.netty.", "org.apache.kafka.", "org.apache.zookeeper."))
+        .isNotEmpty()
+        .noneMatch(it -> it.startsWith("core/"));
   }
 
   @Test
@@ -162,24 +166,23 @@ class ArchitectureTest {
     assertThat(shipped).noneMatch(resideInAnyPackage("..environment.simulated.."));
   }
 
-  private static DescribedPredicate<JavaClass> in(List<String> modules) {
-    return DescribedPredicate.describe(
-        "are in " + modules,
-        type ->
-            type.getSource()
-                .map(source -> source.getUri().getPath())
-                .filter(path -> modules.stream().anyMatch(it -> path.contains(it + "/target/")))
-                .isPresent());
+  private static List<String> ofFeature(String coreModule) {
+    return Stream.concat(OF_NODE.stream(), Stream.of("node", coreModule)).toList();
+  }
+
+  private List<String> usersOf(String... packages) {
+    return uses.stream()
+        .filter(it -> Stream.of(packages).anyMatch(it.target()::startsWith))
+        .map(Use::module)
+        .toList();
+  }
+
+  private String moduleOf(JavaClass type) {
+    String path = type.getSource().orElseThrow().getUri().getPath();
+    return modules.stream().filter(it -> path.contains(it + "/target/")).findFirst().orElseThrow();
   }
 
   private static int levelOf(String module) {
     return Artifacts.FOLDERS.indexOf(module.substring(0, module.indexOf('/')));
-  }
-
-  private static List<String> modules() throws IOException {
-    return Artifacts.modules(ROOT).stream()
-        .map(it -> ROOT.relativize(it).toString())
-        .filter(it -> !it.startsWith("proof/"))
-        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.release;
 
+import org.junit.jupiter.api.Tag;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -16,6 +17,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
+@Tag("quick")
 class HiddenFailuresTest {
   private static final Path ROOT = Path.of("../..");
 

@@ -1,5 +1,6 @@
 package io.barnabas.conformance.release;
 
+import org.junit.jupiter.api.Tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
  * {@code -Dapi.record=COMMIT} keeps those of this build as a release.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Tag("quick")
 class PublicApiTest {
   private static final Path ROOT = Path.of("../..");
   private static final Path RELEASED = Path.of("src/test/resources/released");

@@ -92,7 +92,7 @@ class DelegationTokensTest {
             .with("controller.quorum.bootstrap.servers", controller)
             .configs();
     return io.barnabas.broker.BrokerProcess.start(
-            BrokerConfig.parse(configs, new HostDefaults(1, folder.toString())))
+            BrokerConfig.parse(configs, new HostDefaults(3, folder.toString())))
         ::stop;
   }
 

@@ -65,7 +65,7 @@ class NodesTest {
     properties.putAll(TokenProvider.SHARED.brokerSettings());
     properties.putAll(others);
     return BrokerProcess.start(
-        BrokerConfig.parse(properties, new HostDefaults(1, folder.toString())));
+        BrokerConfig.parse(properties, new HostDefaults(3, folder.toString())));
   }
 
   private BrokerProcess startBroker(int id, String account, int port) {
@@ -154,7 +154,7 @@ class NodesTest {
             "sasl.enabled.mechanisms",
             "SCRAM-SHA-256");
     BrokerProcess broker =
-        BrokerProcess.start(BrokerConfig.parse(properties, new HostDefaults(1, folder.toString())));
+        BrokerProcess.start(BrokerConfig.parse(properties, new HostDefaults(3, folder.toString())));
     try (Cluster cluster = broker.observed().connect()) {
       assertThat(cluster.view().nodes()).hasSize(1);
     } finally {

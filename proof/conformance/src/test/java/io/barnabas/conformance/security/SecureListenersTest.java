@@ -69,7 +69,7 @@ class SecureListenersTest {
   }
 
   private BrokerConfig config() throws IOException {
-    return BrokerConfig.parse(UserProperties.read(file()), new HostDefaults(1, "data"));
+    return BrokerConfig.parse(UserProperties.read(file()), new HostDefaults(3, "data"));
   }
 
   private void createTopic(String name, int port, Map<String, String> login) throws Exception {

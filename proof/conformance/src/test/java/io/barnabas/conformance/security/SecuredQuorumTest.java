@@ -106,7 +106,7 @@ class SecuredQuorumTest {
   private BrokerProcess start(String settings) {
     return BrokerProcess.start(
         BrokerConfig.parse(
-            PropertiesText.parse(settings, List.of()), new HostDefaults(1, folder.toString())));
+            PropertiesText.parse(settings, List.of()), new HostDefaults(3, folder.toString())));
   }
 
   private Admin admin(int node) throws IOException {

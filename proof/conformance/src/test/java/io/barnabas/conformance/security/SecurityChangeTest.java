@@ -81,7 +81,7 @@ class SecurityChangeTest {
   private void start() {
     broker =
         BrokerProcess.start(
-            BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve("data").toString())));
+            BrokerConfig.parse(settings, new HostDefaults(3, folder.resolve("data").toString())));
     admin = Admin.create(Map.of("bootstrap.servers", "localhost:" + port(0)));
   }
 

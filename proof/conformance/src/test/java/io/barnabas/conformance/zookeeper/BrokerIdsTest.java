@@ -39,7 +39,7 @@ class BrokerIdsTest {
             value);
     BrokerProcess broker =
         BrokerProcess.start(
-            BrokerConfig.parse(settings, new HostDefaults(1, folder.resolve(name).toString())));
+            BrokerConfig.parse(settings, new HostDefaults(3, folder.resolve(name).toString())));
     try {
       assertThat(ensemble.text("/brokers/ids/" + id)).contains("PLAINTEXT");
     } finally {

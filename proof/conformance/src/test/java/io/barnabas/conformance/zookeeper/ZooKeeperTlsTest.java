@@ -103,7 +103,7 @@ class ZooKeeperTlsTest {
   }
 
   private SSLSession handshake(String certifiedHost) throws Exception {
-    var cluster = BrokerConfig.parse(settings, new HostDefaults(1, "data")).cluster();
+    var cluster = BrokerConfig.parse(settings, new HostDefaults(3, "data")).cluster();
     return handshake(
         certifiedHost, address -> Znodes.connect(cluster.zooKeeperAt(address), _ -> {}));
   }

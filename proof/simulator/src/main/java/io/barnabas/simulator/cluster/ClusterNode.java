@@ -106,7 +106,7 @@ final class ClusterNode {
     if (life != null || isScrapped) {
       return;
     }
-    Life begun = new Life(world.start(volume, 1 + chance.nextInt(2)));
+    Life begun = new Life(world.start(volume, 1 + chance.nextInt(4)));
     life = begun;
     watch.when(
         Broker.start(

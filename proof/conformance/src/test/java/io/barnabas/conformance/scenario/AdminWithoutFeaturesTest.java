@@ -1,0 +1,6 @@
+package io.barnabas.conformance.scenario;
+
+import io.barnabas.conformance.broker.SharedBroker;
+
+@SharedBroker.WithoutFeatures
+class AdminWithoutFeaturesTest extends AdminTest {}
