@@ -1,7 +1,5 @@
 package io.barnabas.broker;
 
-import io.barnabas.broker.feature.NodeFeature;
-import io.barnabas.broker.feature.NodeFeatures;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.access.AccessControl;
@@ -9,6 +7,8 @@ import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.console.InnerView;
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.metrics.BrokerMetrics;
 import io.barnabas.broker.metrics.CountedListener;
@@ -98,7 +98,8 @@ public final class Broker {
     Supplier<CompletionStage<Broker>> start =
         () ->
             OwnNode.identify(config, home)
-                .thenCompose(own -> startAtHome(own, shards, network, hostName, features, abandoned));
+                .thenCompose(
+                    own -> startAtHome(own, shards, network, hostName, features, abandoned));
     home.execute(() -> Stages.forward(Stages.attempt(start), started));
     return started;
   }
@@ -162,8 +163,7 @@ public final class Broker {
     return listeners
         .prepare(config, network, acceptors)
         .thenApply(_ -> views(config, member, network, apis, metrics, listeners, controller))
-        .thenApply(
-            views -> new Broker(member, coordination, listeners, controller, metrics, views))
+        .thenApply(views -> new Broker(member, coordination, listeners, controller, metrics, views))
         .exceptionallyCompose(recovery(failure -> closeAfter(failure, listeners)));
   }
 
@@ -242,9 +242,7 @@ public final class Broker {
         member.partitions(),
         member.controllerClient(),
         new LogDirSizes(
-            member.partitions(),
-            member.logDirWatch()::states,
-            member.logDirWatch()::isCordoned),
+            member.partitions(), member.logDirWatch()::states, member.logDirWatch()::isCordoned),
         member.logDirMoves()::alter,
         coordination,
         member.quorum());
@@ -275,8 +273,7 @@ public final class Broker {
         .thenRun(listeners::serve)
         .thenCompose(_ -> plugins.ready(member.home()))
         .thenApply(_ -> this)
-        .exceptionallyCompose(
-recovery(failure -> closeAfter(failure, listeners)));
+        .exceptionallyCompose(recovery(failure -> closeAfter(failure, listeners)));
   }
 
   /** Where it listens, in the order of the configuration. */

@@ -115,8 +115,7 @@ public record Coordination(
     // A marker waits for its replicas; no producer's question is to wait behind it.
     OtherBrokers forMarkers = new OtherBrokers(config, shards, transport, member.image());
     OtherBrokers forQuestions = new OtherBrokers(config, shards, transport, member.image());
-    List<OtherBrokers> others =
-        List.of(forMarkers, forQuestions, forShareState, forDeadLetters);
+    List<OtherBrokers> others = List.of(forMarkers, forQuestions, forShareState, forDeadLetters);
     member
         .controller()
         .addListener((before, after, _) -> others.forEach(it -> it.onImage(before, after)));

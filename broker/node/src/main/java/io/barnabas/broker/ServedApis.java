@@ -437,9 +437,7 @@ public final class ServedApis {
   /** These carry the requests about mirroring too. */
   private static List<ApiRow<?>> configRows() {
     return List.of(
-        both(
-                ApiKey.DESCRIBE_CONFIGS,
-                it -> new DescribeConfigsHandler(it.config(), it.image()))
+        both(ApiKey.DESCRIBE_CONFIGS, it -> new DescribeConfigsHandler(it.config(), it.image()))
             .needs(DESCRIBE_CONFIGS, TOPIC)
             .needs(DESCRIBE_CONFIGS, GROUP)
             .needs(DESCRIBE_CONFIGS, CLUSTER),

@@ -82,7 +82,8 @@ class NodeFeaturesTest {
 
     @Override
     public void start() {
-      note(member.image().get().brokers().values().iterator().next().isFenced() ? "early" : "start");
+      note(
+          member.image().get().brokers().values().iterator().next().isFenced() ? "early" : "start");
     }
 
     @Override

@@ -76,7 +76,9 @@ public final class SkippedTests {
   private static List<Path> reports(Path root) throws IOException {
     try (Stream<Path> files = Files.walk(root)) {
       List<Path> reports =
-          files.filter(it -> it.toString().matches(".*/surefire-reports/(slow/)?TEST-.*\\.xml")).toList();
+          files
+              .filter(it -> it.toString().matches(".*/surefire-reports/(slow/)?TEST-.*\\.xml"))
+              .toList();
       if (reports.isEmpty()) {
         throw new IOException("No test reports under " + root);
       }

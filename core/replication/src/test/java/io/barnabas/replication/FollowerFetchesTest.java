@@ -52,7 +52,7 @@ class FollowerFetchesTest implements CopyLimit {
     cluster.address = InetSocketAddress.createUnresolved("leader", 1);
     Shard shard = cluster.process.shards().getFirst();
     var settings = new FetchSettings(1_000, 1_000, 1_000, 1_000, 1_000);
-    var fetchers = new ShardFetchers(shard, leader, cluster, settings, Mirrors.NONE);
+    var fetchers = new ShardFetchers(shard, leader, cluster, settings);
     var limits = new CopyLimits(NONE, this, NONE, NONE);
     var world = new ReplicaWorld(shard, cluster, cluster, fetchers, 10_000, true, limits);
     for (int i = 0; i < PARTITIONS; i++) {

@@ -1,6 +1,5 @@
 package io.barnabas.broker.remote;
 
-import io.barnabas.broker.cluster.ControllerClient;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 
@@ -8,6 +7,7 @@ import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.backup.CurrentImage;
 import io.barnabas.broker.backup.OwnerSequence;
 import io.barnabas.broker.backup.RestorePoint;
+import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;

@@ -1,8 +1,7 @@
 package io.barnabas.broker.remote;
 
-import java.util.function.Function;
-import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.backup.Backup;
+import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.console.figures.BackupStatus;
 import io.barnabas.console.figures.RemoteStatus;
@@ -24,6 +23,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLongArray;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
@@ -42,7 +42,11 @@ final class RemoteMetrics implements FeatureMetrics {
   private final AtomicLongArray total = new AtomicLongArray(EVENTS.size());
   private final Map<String, AtomicLongArray> byTopic = new ConcurrentHashMap<>();
 
-  RemoteMetrics(OwnedBucket bucket, Partitions partitions, Backup backup, Function<Shard, RemoteShard> shards) {
+  RemoteMetrics(
+      OwnedBucket bucket,
+      Partitions partitions,
+      Backup backup,
+      Function<Shard, RemoteShard> shards) {
     this.shards = shards;
     this.backup = backup;
     this.bucket = bucket;
@@ -102,9 +106,7 @@ final class RemoteMetrics implements FeatureMetrics {
             asker,
             owner ->
                 CompletableFuture.completedStage(
-                    shards.apply(owner.shard()).logs().stream()
-                        .map(Sample::of)
-                        .toList()))
+                    shards.apply(owner.shard()).logs().stream().map(Sample::of).toList()))
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList());
   }
 

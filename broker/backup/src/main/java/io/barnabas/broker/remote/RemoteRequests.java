@@ -35,7 +35,8 @@ record RemoteRequests(Backup backup, RemoteMetrics metrics, DescribeLogDirsHandl
 
   private void describeLogDirs(
       Call<DescribeLogDirsRequest> call, ApiHandler<DescribeLogDirsRequest> next) {
-    if (call.request().unknownTaggedFields().stream().anyMatch(it -> it.tag() == RemoteStatus.TAG)) {
+    if (call.request().unknownTaggedFields().stream()
+        .anyMatch(it -> it.tag() == RemoteStatus.TAG)) {
       logDirs.handle(call, response -> withStatus(call, response));
     } else {
       next.handle(call);

@@ -1,35 +1,31 @@
 package io.barnabas.broker.remote;
 
-import io.barnabas.environment.Shard;
-import org.jspecify.annotations.Nullable;
-import java.util.Set;
-import java.util.ArrayList;
-import java.util.List;
-import io.barnabas.metadata.controller.EffectiveConfig;
-import io.barnabas.metadata.image.Tiering;
-import io.barnabas.metadata.image.ImageDelta;
-import io.barnabas.metadata.image.FeatureRange;
-import io.barnabas.environment.Transport;
-import io.barnabas.broker.handler.DescribeLogDirsHandler;
-import io.barnabas.broker.request.RequestHook;
-import io.barnabas.broker.cluster.TopicTerms;
-import io.barnabas.broker.cluster.SharedCopyLimit;
-import io.barnabas.broker.cluster.OtherBrokers;
-import io.barnabas.broker.feature.FeatureMetrics;
-import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.BrokerParts;
 import io.barnabas.broker.backup.Backup;
+import io.barnabas.broker.cluster.OtherBrokers;
+import io.barnabas.broker.cluster.SharedCopyLimit;
+import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.feature.FeatureMetrics;
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.handler.DescribeLogDirsHandler;
 import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.request.RequestHook;
 import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.RemoteLogConfig;
 import io.barnabas.metadata.config.TieringConfig;
+import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.RetentionHold;
+import io.barnabas.metadata.image.Tiering;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.replication.backup.CatalogSeal;
@@ -39,13 +35,18 @@ import io.barnabas.replication.remote.Bucket;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.RemoteTerms;
 import io.barnabas.replication.remote.ShardStore;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Tiered storage and backup as a feature of the node. It gives the shards' partitions the bucket and the settings of their topics, which any thread may read.
+ * Tiered storage and backup as a feature of the node. It gives the shards' partitions the bucket
+ * and the settings of their topics, which any thread may read.
  */
 final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private static final long MAX_SHARD_BYTES = 256 << 20;
@@ -70,7 +71,8 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   /** The connections for the steps of restore points. Null until the coordinators exist. */
   private @Nullable OtherBrokers others;
 
-  RemoteStorage(BrokerConfig config, OwnedBucket bucket, Partitions partitions, Transport toBrokers) {
+  RemoteStorage(
+      BrokerConfig config, OwnedBucket bucket, Partitions partitions, Transport toBrokers) {
     this.started = config;
     this.toBrokers = toBrokers;
     this.bucket = bucket;
@@ -107,7 +109,8 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   public List<RequestHook<?>> attach(BrokerParts broker) {
     others = new OtherBrokers(started, partitions.shards(), toBrokers, broker.image());
     backup.join(broker.coordination().transactions(), others);
-    return new RemoteRequests(backup, metrics, new DescribeLogDirsHandler(broker.logDirs())).hooks();
+    return new RemoteRequests(backup, metrics, new DescribeLogDirsHandler(broker.logDirs()))
+        .hooks();
   }
 
   @Override

@@ -1,18 +1,19 @@
 package io.barnabas.broker.cluster;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
 import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsTopic;
-import io.barnabas.protocol.message.ListOffsetsRequest;
-import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
 import io.barnabas.protocol.message.ShareFetchResponse;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
 
 /** What clients are told while a part of a tiered log is slow or missing. */
 class TieredReadsTest {

@@ -1,6 +1,7 @@
 package io.barnabas.broker.storage;
 
 import static org.assertj.core.api.Assertions.assertThat;
+
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.Volume;

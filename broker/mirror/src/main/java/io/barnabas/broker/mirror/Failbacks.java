@@ -51,7 +51,9 @@ public final class Failbacks implements MirrorRequests.Cuts {
   public Failbacks(MirrorContext context) {
     this.context = context;
     this.member = context.member();
-    this.rewinds = new GroupRewinds(context.config().nodeId(), member, context.groups(), context.shares().coordinators());
+    this.rewinds =
+        new GroupRewinds(
+            context.config().nodeId(), member, context.groups(), context.shares().coordinators());
   }
 
   @Override
@@ -84,10 +86,8 @@ public final class Failbacks implements MirrorRequests.Cuts {
   private final class Run {
     private final MirrorLink link;
     private final SourceCluster source;
-    private final Destination local =
-        new Destination(context);
-    private final OtherBrokers others =
-        context.otherBrokers();
+    private final Destination local = new Destination(context);
+    private final OtherBrokers others = context.otherBrokers();
 
     Run(MirrorLink link) {
       this.link = link;

@@ -1,7 +1,7 @@
 package io.barnabas.broker.mirror;
 
-import io.barnabas.broker.cluster.SharedCopyLimit;
 import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.SharedCopyLimit;
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
@@ -67,12 +67,14 @@ public final class HostedMirrors {
       sources.put(link.name(), reach.source());
     }
     links = current;
-    member.partitions().orderAll(
-        hosted -> {
-          ShardMirrors mirrors = on(hosted.shard());
-          mirrors.configure(sources, it -> termsOf(image, current, it));
-          member.fetchersOn(hosted.shard()).use(mirrors);
-        });
+    member
+        .partitions()
+        .orderAll(
+            hosted -> {
+              ShardMirrors mirrors = on(hosted.shard());
+              mirrors.configure(sources, it -> termsOf(image, current, it));
+              member.fetchersOn(hosted.shard()).use(mirrors);
+            });
   }
 
   /** All connections of a link share its TLS context and login. */

@@ -70,7 +70,8 @@ public final class LinkCoordinators {
       }
     }
     for (MirrorLink link : wanted) {
-      Destination local = Objects.requireNonNullElseGet(destination, () -> new Destination(context));
+      Destination local =
+          Objects.requireNonNullElseGet(destination, () -> new Destination(context));
       destination = local;
       links
           .computeIfAbsent(

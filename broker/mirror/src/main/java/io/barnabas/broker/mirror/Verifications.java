@@ -44,8 +44,10 @@ public final class Verifications implements MirrorRequests.Answers {
       Shard asker, String link, MirrorQuestion question) {
     return switch (question) {
       case MirrorQuestion.ReadOffsets it ->
-          context.groups().askPartition(
-              asker, it.coordinator(), coordinator -> coordinator.offsets().ofLink(link));
+          context
+              .groups()
+              .askPartition(
+                  asker, it.coordinator(), coordinator -> coordinator.offsets().ofLink(link));
       case MirrorQuestion.Compare it ->
           look(
               asker,

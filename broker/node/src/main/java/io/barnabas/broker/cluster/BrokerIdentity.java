@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.directory.LogDirectory;
@@ -21,7 +22,6 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest.Feature;
 import io.barnabas.protocol.message.BrokerRegistrationResponse;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -39,7 +39,11 @@ final class BrokerIdentity {
   private final List<FeatureRange> optionalFeatures;
   private List<FeatureRange> diskFeatures = List.of();
 
-  BrokerIdentity(BrokerConfig config, LogDirs logDirs, ControllerLink controller, List<FeatureRange> optionalFeatures) {
+  BrokerIdentity(
+      BrokerConfig config,
+      LogDirs logDirs,
+      ControllerLink controller,
+      List<FeatureRange> optionalFeatures) {
     this.optionalFeatures = optionalFeatures;
     this.config = config;
     this.logDirs = logDirs;
@@ -110,7 +114,7 @@ final class BrokerIdentity {
 
   private boolean isAllJournaled() {
     ClusterImage image = controller.image();
-    TopicSettings settings = new TopicSettings(config, Optional.empty());
+    TopicSettings settings = new TopicSettings(config, new NodeFeatures());
     return image.topics().all().stream()
         .filter(this::isReplicatedHere)
         .allMatch(topic -> settings.of(image, topic.name()).logConfig().flush().journaled());

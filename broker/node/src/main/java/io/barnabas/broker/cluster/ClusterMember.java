@@ -1,10 +1,9 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.replication.follow.ShardFetchers;
-import io.barnabas.broker.feature.NodeFeature;
-import io.barnabas.broker.feature.NodeFeatures;
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.security.Network;
 import io.barnabas.broker.storage.AbsentDirectories;
@@ -38,6 +37,7 @@ import io.barnabas.metadata.store.LocalMetadataStore;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.quorum.QuorumMember;
 import io.barnabas.replication.InSyncChanges;
+import io.barnabas.replication.follow.ShardFetchers;
 import io.barnabas.zookeeper.ZooKeeperStore;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
@@ -114,12 +114,7 @@ public final class ClusterMember {
             directory -> slowDisks().onSlowWrite(directory));
     this.local =
         new LocalPartitions(
-            config,
-            shards,
-            network.toBrokers(),
-            logDirs,
-            inSyncChanges,
-            _ -> heartbeats.epoch());
+            config, shards, network.toBrokers(), logDirs, inSyncChanges, _ -> heartbeats.epoch());
     this.absent =
         new AbsentDirectories(
             home,
@@ -178,7 +173,11 @@ public final class ClusterMember {
   /** Starts the member with the given features in place of those of the assembly. */
   @Internal
   public static CompletionStage<ClusterMember> start(
-      BrokerConfig config, List<? extends Shard> shards, NodeTransports network, Door door, List<NodeFeature.Factory> factories) {
+      BrokerConfig config,
+      List<? extends Shard> shards,
+      NodeTransports network,
+      Door door,
+      List<NodeFeature.Factory> factories) {
     Shard home = shards.getFirst();
     int version =
         config.cluster().zooKeeper().isPresent()
@@ -222,7 +221,8 @@ public final class ClusterMember {
         .thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
-  private CompletionStage<Void> load(Door door, List<NodeFeature.Factory> factories, NodeTransports network) {
+  private CompletionStage<Void> load(
+      Door door, List<NodeFeature.Factory> factories, NodeTransports network) {
     features.create(factories, config, this, network);
     return KafkaTakeover.of(home, logDirs, config)
         .thenCompose(_ -> openDoor(door))
@@ -318,7 +318,8 @@ public final class ClusterMember {
   public CompletionStage<Void> announce(
       List<Listener> advertised, Supplier<CompletionStage<Void>> onRegistered) {
     Uuid run = Uuid.of(home.randomness().nextUuid());
-    BrokerIdentity identity = new BrokerIdentity(config, logDirs, controller, features.supportedFeatures());
+    BrokerIdentity identity =
+        new BrokerIdentity(config, logDirs, controller, features.supportedFeatures());
 
     return identity
         .register(home, advertised, run)

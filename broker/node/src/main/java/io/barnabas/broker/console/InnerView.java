@@ -1,6 +1,5 @@
 package io.barnabas.broker.console;
 
-import java.util.TreeMap;
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.metrics.BrokerMetrics;
@@ -36,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /** The broker as the console sees it: asked inside the process, and the others over the network. */

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler;
 
-import java.util.function.Function;
-import io.barnabas.environment.Internal;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.broker.handler.LogDirReport.LogDir;
@@ -10,6 +8,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.client.metadata.ByTopic;
+import io.barnabas.environment.Internal;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsRequest.DescribableLogDirTopic;
@@ -24,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;

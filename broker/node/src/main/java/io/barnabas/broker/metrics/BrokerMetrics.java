@@ -1,11 +1,11 @@
 package io.barnabas.broker.metrics;
 
-import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.LastResult;
 import io.barnabas.broker.coordinator.CoordinatorCensus;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.partition.ReplicaFaults;
 import io.barnabas.broker.partition.ShardPartitions;
 import io.barnabas.console.figures.BrokerFigures;

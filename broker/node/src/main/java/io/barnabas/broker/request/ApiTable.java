@@ -1,8 +1,8 @@
 package io.barnabas.broker.request;
 
-import io.barnabas.environment.Internal;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.quota.ClientQuotas;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Shard;
 import io.barnabas.protocol.ApiKey;

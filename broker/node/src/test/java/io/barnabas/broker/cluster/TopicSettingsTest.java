@@ -1,5 +1,6 @@
 package io.barnabas.broker.cluster;
 
+import io.barnabas.broker.feature.NodeFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.metadata.config.BrokerConfig;
@@ -9,13 +10,12 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.protocol.metadata.ConfigRecord;
 import java.util.Map;
-import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class TopicSettingsTest {
   private final TopicSettings settings =
       new TopicSettings(
-          BrokerConfig.parse(Map.of(), new HostDefaults(1, "data")), Optional.empty());
+          BrokerConfig.parse(Map.of(), new HostDefaults(1, "data")), new NodeFeatures());
 
   private static ClusterImage with(
       ClusterImage image, ConfigResource resource, String name, String value) {

@@ -89,7 +89,8 @@ public final class SimulatedCluster {
     Map<String, String> properties = properties(node);
     properties.putAll(settings);
     BrokerConfig config =
-        BrokerConfig.parse(properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
+        BrokerConfig.parse(
+            properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
     machine.process = world.start(machine.volume, SHARDS);
     return Broker.start(
             config,

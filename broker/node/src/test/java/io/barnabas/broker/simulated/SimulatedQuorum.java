@@ -167,7 +167,8 @@ public final class SimulatedQuorum {
     Map<String, String> properties = properties(node);
     properties.putAll(settings);
     BrokerConfig config =
-        BrokerConfig.parse(properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
+        BrokerConfig.parse(
+            properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
     machine.process = world.start(machine.volume, SHARDS);
     if (isNew && !quorum.containsKey("controller.quorum.auto.join.enable")) {
       format(machine.process, config.nodeId(), directoryId(node));

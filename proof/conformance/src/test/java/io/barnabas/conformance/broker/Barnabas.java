@@ -12,7 +12,9 @@ import java.util.List;
  * @param hasFeatures false leaves the assembly, backup and mirroring off the class path
  */
 record Barnabas(boolean hasFeatures) implements Make {
-  /** A small machine would have one. With three, two shards that are not the home shard talk too. */
+  /**
+   * A small machine would have one. With three, two shards that are not the home shard talk too.
+   */
   private static final int SHARDS = 3;
 
   @Override
@@ -24,7 +26,11 @@ record Barnabas(boolean hasFeatures) implements Make {
     command.addAll(commonOptions);
     command.addAll(SharedClasses.of(hasFeatures ? "barnabas" : "node"));
     command.addAll(settings.jvmOptions());
-    command.addAll(List.of("-cp", hasFeatures ? ClassPath.ofBroker() : ClassPath.withoutFeatures(), "kafka.Kafka"));
+    command.addAll(
+        List.of(
+            "-cp",
+            hasFeatures ? ClassPath.ofBroker() : ClassPath.withoutFeatures(),
+            "kafka.Kafka"));
     command.add(properties.toString());
     command.addAll(List.of("--override", "num.network.threads=" + SHARDS));
     return command;

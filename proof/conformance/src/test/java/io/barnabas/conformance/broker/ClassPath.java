@@ -1,19 +1,24 @@
 package io.barnabas.conformance.broker;
 
-import java.util.ArrayList;
-import java.util.List;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** The class path that the build has written for processes started by the tests. */
 public final class ClassPath {
   private static final Path FILE = Path.of("target", "broker.class-path");
 
   private static final List<String> FEATURES =
-      List.of("broker/assembly", "broker/backup", "broker/mirror", "core/remote-log", "core/mirror-source");
+      List.of(
+          "broker/assembly",
+          "broker/backup",
+          "broker/mirror",
+          "core/remote-log",
+          "core/mirror-source");
 
   private ClassPath() {}
 

@@ -1,24 +1,24 @@
 package io.barnabas.conformance.release;
 
-import org.junit.jupiter.api.Tag;
-import com.tngtech.archunit.core.domain.Dependency;
-import java.util.TreeMap;
-import java.util.HashMap;
-import java.util.Collection;
 import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAnyPackage;
 import static java.util.Map.entry;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.Dependency;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
@@ -28,10 +28,24 @@ import org.junit.jupiter.api.TestInstance;
 class ArchitectureTest {
   private static final Path ROOT = Path.of("../..");
 
-  /** What the node uses. It must not use a feature, or the code in core that only a feature needs. */
+  /**
+   * What the node uses. It must not use a feature, or the code in core that only a feature needs.
+   */
   private static final List<String> OF_NODE =
-      List.of("library", "config", "coordinator", "log", "metadata", "network", "object-store",
-          "observability", "plugin", "quorum", "replication", "security", "zookeeper");
+      List.of(
+          "library",
+          "config",
+          "coordinator",
+          "log",
+          "metadata",
+          "network",
+          "object-store",
+          "observability",
+          "plugin",
+          "quorum",
+          "replication",
+          "security",
+          "zookeeper");
 
   /** Every module may also use {@link #BASE}. */
   private static final Map<String, List<String>> ALLOWED =
@@ -78,7 +92,12 @@ class ArchitectureTest {
 
   /** They put the others together, and may use all. */
   private static final List<String> TOP =
-      List.of("broker/assembly", "app/server", "app/cli", "adapters/kafka-clients", "adapters/test-kit");
+      List.of(
+          "broker/assembly",
+          "app/server",
+          "app/cli",
+          "adapters/kafka-clients",
+          "adapters/test-kit");
 
   private List<String> modules;
   private JavaClasses shipped;

@@ -1,6 +1,5 @@
 package io.barnabas.conformance.release;
 
-import org.junit.jupiter.api.Tag;
 import static io.barnabas.environment.task.Stages.outcome;
 import static io.barnabas.environment.task.Stages.recovery;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -15,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("quick")

@@ -1,8 +1,8 @@
 package io.barnabas.broker.mirror.feature;
 
-import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.console.figures.MirrorFigures;
 import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.MirrorProgress;
@@ -56,7 +56,6 @@ record MirrorMetrics(List<MirrorFigures> links) implements MetricSource {
   }
 
   private void gauge(MetricWriter out, String name, ToLongFunction<MirrorFigures> value) {
-    links.forEach(
-        it -> out.gauge(TYPE, name, value.applyAsLong(it), "mirror", it.link()));
+    links.forEach(it -> out.gauge(TYPE, name, value.applyAsLong(it), "mirror", it.link()));
   }
 }
