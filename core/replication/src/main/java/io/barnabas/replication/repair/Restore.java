@@ -183,10 +183,7 @@ final class Restore {
         .thenCompose(_ -> needsFolder ? life.onLane(it -> it.exists(folder)) : completedStage(true))
         .thenAccept(exists -> isSuspect |= isMarked || !exists)
         .thenCompose(
-            _ ->
-                remote != null && remote.isRestored(life.identity())
-                    ? download()
-                    : Stages.done());
+            _ -> remote != null && remote.isRestored(life.identity()) ? download() : Stages.done());
   }
 
   private CompletionStage<?> refill() {
