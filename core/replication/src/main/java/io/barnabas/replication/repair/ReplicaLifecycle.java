@@ -55,9 +55,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Owns a replica from its first opening to its end. Events only change the {@link Evidence} and
- * call {@link #review}, which asks for its {@link Verdict} and takes the next step. To be used on
- * the partition's shard.
+ * Owns a replica from its first opening to its end. Events only change the {@link Evidence} or the
+ * {@link DiskHealth}, and call {@link #review}, which asks for the {@link Verdict} and takes the
+ * next step. To be used on the partition's shard.
  *
  * <pre>
  * Opening -> Online <-> Suspended      the disk is full, hangs or fails
@@ -85,11 +85,6 @@ public final class ReplicaLifecycle {
   /** A fruitless search is followed by a rest of so many times its duration, as a scrub is. */
   private static final int SEARCH_REST_FACTOR = 20;
 
-  /**
-   * After a failed read others serve for so many checks; so many such failures are a bad sector.
-   */
-  private static final int READ_FAILURE_CHECKS = 3;
-
   private final ReplicaWorld world;
   private final Shard shard;
   private final int self;
@@ -97,6 +92,7 @@ public final class ReplicaLifecycle {
   private final Evidence evidence;
   private final Restore restore;
   private final Failback failback;
+  private final DiskHealth disk = new DiskHealth();
   private ReplicaTerms terms;
   private ReplicaState state = new ReplicaState.Opening();
   private Optional<ReplicaFault> published = Optional.empty();
@@ -122,15 +118,6 @@ public final class ReplicaLifecycle {
    * A segment that is corrupt again after its repair has a fault that fetching it does not cure.
    */
   private long patchedSegment = -1;
-
-  private Fault.@Nullable OfDisk diskFailure;
-  private boolean isHung;
-
-  /** The append that found the disk full; -1 while there is room. */
-  private long refusedBytes = -1;
-
-  private int unreadableChecks;
-  private int readFailures;
 
   // Made when needed: most replicas never wait for anything.
   private @Nullable Tasks tasks;
@@ -295,22 +282,12 @@ public final class ReplicaLifecycle {
   }
 
   /** A write that fails after followers got its records counts until the leader epoch ends. */
-  private boolean hasFailed() {
-    return diskFailure != null
-        || (replica != null && replica.lacksSent(assignment().leaderEpoch()));
+  private boolean lacksSent() {
+    return replica != null && replica.lacksSent(assignment().leaderEpoch());
   }
 
-  private Fault.@Nullable OfDisk diskFault() {
-    if (hasFailed()) {
-      return Objects.requireNonNullElse(diskFailure, Fault.OfDisk.FAILED);
-    }
-    if (isHung) {
-      return Fault.OfDisk.HUNG;
-    }
-    if (refusedBytes >= 0) {
-      return Fault.OfDisk.FULL;
-    }
-    return unreadableChecks > 0 ? Fault.OfDisk.READ_FAILED : null;
+  private boolean hasFailed() {
+    return disk.hasFailed() || lacksSent();
   }
 
   /** A log that has a cut takes no role before it is open, and known to have no void records. */
@@ -359,7 +336,7 @@ public final class ReplicaLifecycle {
 
   private ReplicaState stateOf(Verdict verdict) {
     Fault ofLog = evidence.logFault();
-    Fault ofDisk = diskFault();
+    Fault ofDisk = disk.fault(lacksSent());
     if (ofLog != null && !verdict.allowsRole() && verdict != Verdict.REPAIR) {
       return new ReplicaState.AwaitingComparison(ofLog);
     }
@@ -555,16 +532,14 @@ public final class ReplicaLifecycle {
 
   /** The periodic check, with whether the disk hangs. */
   public void check(boolean hangs) {
-    unreadableChecks = Math.max(0, unreadableChecks - 1);
-    isHung = hangs && diskFailure == null;
+    disk.onCheck(hangs);
     checkRoom();
   }
 
   /** The room on the disk may have changed. */
   public void checkRoom() {
-    long needed = Math.max(0, refusedBytes);
-    refusedBytes = !host.mayUseReserve() && host.roomBytes() <= needed ? needed : -1;
-    if (!(state instanceof ReplicaState.Online) || diskFault() != null) {
+    disk.onRoom(host.mayUseReserve() ? Long.MAX_VALUE : host.roomBytes());
+    if (!(state instanceof ReplicaState.Online) || disk.fault(lacksSent()) != null) {
       review();
     }
   }
@@ -572,8 +547,7 @@ public final class ReplicaLifecycle {
   /** Takes room for an append; without any, the replica steps back. */
   public boolean takeRoom(long bytes) {
     boolean isTaken = host.takeRoom(bytes);
-    if (!isTaken && !host.mayUseReserve() && refusedBytes != bytes) {
-      refusedBytes = bytes;
+    if (!isTaken && !host.mayUseReserve() && disk.onRefused(bytes)) {
       shard.execute(this::review);
     }
     return isTaken;
@@ -712,12 +686,9 @@ public final class ReplicaLifecycle {
 
     @Override
     public void onReadFailure(PartitionLog log, Throwable failure) {
-      if (unreadableChecks == 0) {
-        unreadableChecks = READ_FAILURE_CHECKS;
-        if (++readFailures % READ_FAILURE_CHECKS == 0) {
-          String text = "reads keep failing: " + Fault.textOf(failure);
-          noteDamage(new Fault.Corrupt(new Corruption.WholeLog(text)), null);
-        }
+      if (disk.onReadFailure()) {
+        String text = "reads keep failing: " + Fault.textOf(failure);
+        noteDamage(new Fault.Corrupt(new Corruption.WholeLog(text)), null);
       }
       host.onStorageFailure();
       review();
@@ -735,8 +706,7 @@ public final class ReplicaLifecycle {
       replica.role().release(failure);
       host.onStorageFailure();
       retryLater(ReplicaLifecycle.this::reopen);
-      diskFailure = Fault.OfDisk.FAILED;
-      readFailures = 0;
+      disk.onStorageFailure();
       review();
     }
   }
@@ -868,7 +838,7 @@ public final class ReplicaLifecycle {
 
   /** Damage that kept the log from opening is gone: the operator has put the files right. */
   private void onWorking() {
-    diskFailure = null;
+    disk.onOpened();
     stopRetrying();
     Damage damage = evidence.damage();
     if (damage != null && damage.epochs() != null) {
@@ -893,8 +863,7 @@ public final class ReplicaLifecycle {
   private void noteUnopenable(Throwable failure, LeaderEpochs epochs) {
     Optional<Corruption> corruption = Corruption.in(failure);
     corruption.ifPresent(found -> noteDamage(new Fault.Corrupt(found), epochs));
-    diskFailure = corruption.isPresent() ? null : Fault.OfDisk.NOT_OPENED;
-    readFailures = 0;
+    disk.onNotOpened(corruption.isPresent());
     review();
   }
 
@@ -1216,7 +1185,7 @@ public final class ReplicaLifecycle {
   /** Repairs that began together have each counted on the same free space. */
   private void catchUp() {
     Damage repaired = Objects.requireNonNull(evidence.damage());
-    if (refusedBytes >= 0) {
+    if (disk.isFull()) {
       Quarantine aside = evidence.quarantine(repaired);
       step(() -> change(it -> aside.shrink(it, repaired.ownFromOffset(), 0)), (_, _) -> {});
     }
