@@ -1,7 +1,10 @@
 package io.barnabas.replication;
 
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a leader hears from neither the controller nor its followers. Another broker may
@@ -17,7 +20,9 @@ final class LeaderIsolation {
   private final OffsetWaiters commits;
   private final Runnable onIsolated;
   private long heardNs;
-  private boolean isWatching;
+
+  /** Null unless appends wait: an idle partition has no task. */
+  private @Nullable Task watch;
 
   /** Grows with each false alarm: slow links or disks must not make a leader refuse for good. */
   private long allowedSilenceNs = FOLLOWER_SILENCE_NS;
@@ -87,18 +92,25 @@ final class LeaderIsolation {
 
   /** Fails the waiting appends as soon as the leader is isolated. */
   void watchCommits() {
-    if (!isWatching) {
-      isWatching = true;
-      world.shard().timers().schedule(CHECK_MS, this::check);
+    if (watch == null) {
+      watch = new Tasks(world.shard()).every("leader isolation check", CHECK_MS, this::check);
     }
   }
 
   private void check() {
-    isWatching = false;
     if (isIsolated()) {
       commits.fail(refusal());
-    } else if (!commits.isEmpty()) {
-      watchCommits();
+    }
+    if (commits.isEmpty()) {
+      stopWatching();
+    }
+  }
+
+  /** No append waits any more. */
+  void stopWatching() {
+    if (watch != null) {
+      watch.cancel();
+      watch = null;
     }
   }
 }

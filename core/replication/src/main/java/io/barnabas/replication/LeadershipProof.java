@@ -2,6 +2,7 @@ package io.barnabas.replication;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.ArrayDeque;
@@ -147,17 +148,34 @@ final class LeadershipProof {
   private void watch() {
     if (!isWatching && !reads.isEmpty()) {
       isWatching = true;
-      long number = lastRead;
-      shard.timers().schedule(CHECK_MS, () -> check(number));
+      new Watch().start();
     }
   }
 
-  private void check(long overdue) {
-    isWatching = false;
-    watch();
-    if (reads.isEmpty() || reads.element().number() > overdue) {
-      return;
+  /** The periodic check. It exists only while reads wait: an idle partition has no task. */
+  private final class Watch {
+    private final Tasks tasks = new Tasks(shard);
+
+    /** The last read that came before the current period. */
+    private long lastEarlierRead = lastRead;
+
+    void start() {
+      tasks.every("leadership check", CHECK_MS, this::check);
     }
+
+    private void check() {
+      long overdue = lastEarlierRead;
+      lastEarlierRead = lastRead;
+      if (reads.isEmpty()) {
+        isWatching = false;
+        tasks.close();
+      } else if (reads.element().number() <= overdue) {
+        onOverdue();
+      }
+    }
+  }
+
+  private void onOverdue() {
     if (isolation.isIsolated()) {
       fail(LeaderIsolation.refusal());
       return;

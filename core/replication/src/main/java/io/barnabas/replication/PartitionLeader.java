@@ -382,6 +382,7 @@ public final class PartitionLeader implements Role {
   public void end(RuntimeException why) {
     ended = true;
     inSync.end();
+    isolation.stopWatching();
     if (mirror != null) {
       mirror.end();
     }

@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import org.assertj.core.api.Assertions;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +58,7 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
   Mirrors mirrors = Mirrors.NONE;
   Runnable onFollow = () -> {};
   Runnable onProposal = () -> {};
+  BooleanSupplier isOutOfTouch = () -> false;
 
   /** The replica, of which the log is open. */
   Replica open(ReplicaTerms terms) {
@@ -122,6 +124,11 @@ final class ScriptedCluster implements Brokers, InSyncChanges, LeaderFetches, Re
     proposals.add(proposal);
     decisions.add(new CompletableFuture<>());
     return decisions.getLast();
+  }
+
+  @Override
+  public boolean isOutOfTouch() {
+    return isOutOfTouch.getAsBoolean();
   }
 
   /** The ids in the set that was proposed last. */
