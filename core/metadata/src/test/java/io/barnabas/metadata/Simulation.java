@@ -1,5 +1,6 @@
 package io.barnabas.metadata;
 
+import io.barnabas.environment.Transport;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedShard;
 import io.barnabas.environment.simulated.SimulatedVolume;
@@ -27,6 +28,10 @@ public final class Simulation {
 
   public SimulatedShard shard() {
     return process.shards().getFirst();
+  }
+
+  public Transport transport() {
+    return process.transport();
   }
 
   public boolean isAlive() {

@@ -1,8 +1,9 @@
 package io.barnabas.metadata.session;
 
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -21,7 +22,6 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,7 +66,9 @@ public final class BrokerSessions {
   private final Map<Integer, Set<Uuid>> starting = new HashMap<>();
 
   private final ReachedBrokers reached;
-  private @Nullable Timer nextTick;
+  private Tasks tasks;
+  private boolean isTicking;
+  private long tickedNs;
   private long followedNs;
 
   /**
@@ -94,6 +96,7 @@ public final class BrokerSessions {
     this.timeoutMs = timeoutMs;
     this.probe = probe;
     this.reached = new ReachedBrokers(probe);
+    this.tasks = new Tasks(shard);
   }
 
   /** Learns from now on whose listeners this node reaches, for the time when it is elected. */
@@ -134,7 +137,7 @@ public final class BrokerSessions {
             fenceIfDead(broker.id(), session);
           }
         };
-    shard.timers().schedule(intervalMs, () -> Stages.runAfter(probed, decision));
+    tasks.timer("dead broker fencing", () -> Stages.runAfter(probed, decision)).runIn(intervalMs);
   }
 
   /**
@@ -293,8 +296,10 @@ public final class BrokerSessions {
   }
 
   private BrokerSession sessionOf(BrokerRegistration broker) {
-    if (nextTick == null) {
-      scheduleTick();
+    if (!isTicking) {
+      tickedNs = shard.clock().monotonicNs();
+      tasks.every("broker session expiry", tickMs(), this::tick);
+      isTicking = true;
     }
     BrokerSession session = sessions.get(broker.id());
     if (session == null || session.epoch() != broker.epoch()) {
@@ -304,31 +309,28 @@ public final class BrokerSessions {
     return session;
   }
 
-  private void scheduleTick() {
-    long sinceNs = shard.clock().monotonicNs();
-    long tickMs = Math.clamp(timeoutMs / 20, 1, TICK_MS);
-    // A late tick means that this process was paused, and what brokers sent is still to be read.
-    nextTick =
-        shard
-            .timers()
-            .schedule(
-                tickMs,
-                () -> tick(Math.min((shard.clock().monotonicNs() - sinceNs) / MS_NS, 2 * tickMs)));
+  private long tickMs() {
+    return Math.clamp(timeoutMs / 20, 1, TICK_MS);
   }
 
-  private void tick(long listenedMs) {
-    scheduleTick();
+  private void tick() {
+    long nowNs = shard.clock().monotonicNs();
+    // A late tick means that this process was paused, and what brokers sent is still to be read.
+    long listenedMs = Math.min((nowNs - tickedNs) / MS_NS, 2 * tickMs());
+    tickedNs = nowNs;
     Map<Integer, BrokerRegistration> brokers = controller.image().brokers();
     sessions.keySet().retainAll(brokers.keySet());
     heartbeatNs.keySet().retainAll(brokers.keySet());
-    for (BrokerRegistration broker : brokers.values()) {
-      BrokerSession session = sessions.get(broker.id());
-      if (session != null) {
-        if (!broker.isFenced() && isOver(broker, session)) {
-          fence(broker.id(), session, "silent for " + session.silentMs() + " ms");
-        }
-        session.pass(listenedMs, broker.isFenced());
+    Defects.guardEach(brokers.values(), broker -> check(broker, listenedMs));
+  }
+
+  private void check(BrokerRegistration broker, long listenedMs) {
+    BrokerSession session = sessions.get(broker.id());
+    if (session != null) {
+      if (!broker.isFenced() && isOver(broker, session)) {
+        fence(broker.id(), session, "silent for " + session.silentMs() + " ms");
       }
+      session.pass(listenedMs, broker.isFenced());
     }
   }
 
@@ -435,10 +437,9 @@ public final class BrokerSessions {
 
   /** Fences nobody any more, until it begins anew. */
   public void end() {
-    if (nextTick != null) {
-      nextTick.cancel();
-      nextTick = null;
-    }
+    tasks.close();
+    tasks = new Tasks(shard);
+    isTicking = false;
     sessions.clear();
     heartbeatNs.clear();
     starting.clear();
