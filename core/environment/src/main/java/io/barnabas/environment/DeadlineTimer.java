@@ -13,6 +13,7 @@ public final class DeadlineTimer {
   public static final long NONE = Long.MAX_VALUE;
 
   private static final long NS_PER_MS = 1_000_000;
+  private static final long RETRY_MS = 1_000;
 
   private final Clock clock;
   private final Timers timers;
@@ -22,7 +23,7 @@ public final class DeadlineTimer {
 
   /**
    * @param expire given the time, ends what is due, and returns the earliest deadline left or
-   *     {@link #NONE}
+   *     {@link #NONE}; if it throws, it is called again after a second
    */
   public DeadlineTimer(Shard shard, LongUnaryOperator expire) {
     this(shard.clock(), shard.timers(), expire);
@@ -52,7 +53,14 @@ public final class DeadlineTimer {
 
   private void run() {
     timer = null;
-    long leftNs = expire.applyAsLong(clock.monotonicNs());
+    long leftNs;
+    try {
+      leftNs = expire.applyAsLong(clock.monotonicNs());
+    } catch (RuntimeException | Error defect) {
+      // The owner's other deadlines must still expire. The shard reports the defect.
+      watch(after(RETRY_MS));
+      throw defect;
+    }
     if (leftNs != NONE) {
       watch(leftNs);
     }
