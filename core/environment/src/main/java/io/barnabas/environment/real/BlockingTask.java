@@ -5,9 +5,11 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Backoff;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Supervisor;
+import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
@@ -19,18 +21,45 @@ public final class BlockingTask implements AutoCloseable {
   private final Clock clock = new SystemClock();
   private final TimerQueue timers = new TimerQueue(clock);
   private final Supervisor supervisor = new Supervisor(clock);
+  private final Task task;
   private final Thread thread;
+  private final long minPauseMs;
+  private long earliestNs = clock.monotonicNs();
+  private volatile boolean isWanted;
   private volatile boolean isClosed;
 
   /** Starts it. The period counts from the end of a run. */
   public BlockingTask(
       Thread.Builder threads, String name, long firstMs, long periodMs, Runnable work) {
-    new Tasks(clock, timers, new SystemRandomness(), supervisor)
-        .loop(name, Backoff.fixed(periodMs), () -> run(work, periodMs))
-        .runIn(firstMs);
+    this(threads, name, firstMs, periodMs, periodMs, work);
+  }
+
+  /**
+   * Starts a task that may run before its period is over.
+   *
+   * @param minPauseMs the pause after a failed run, and before a run that {@link #runSoon} requests
+   */
+  public BlockingTask(
+      Thread.Builder threads,
+      String name,
+      long firstMs,
+      long periodMs,
+      long minPauseMs,
+      Runnable work) {
+    this.minPauseMs = minPauseMs;
+    task =
+        new Tasks(clock, timers, new SystemRandomness(), supervisor)
+            .loop(name, Backoff.fixed(minPauseMs), () -> run(work, periodMs))
+            .runIn(firstMs);
     thread = threads.unstarted(this::loop);
     ProcessTasks.add(supervisor);
     thread.start();
+  }
+
+  /** Requests a run as soon as the minimum pause is over. Any thread. */
+  public void runSoon() {
+    isWanted = true;
+    LockSupport.unpark(thread);
   }
 
   /** Work that is interrupted by {@link #close} may fail in any way. */
@@ -41,6 +70,8 @@ public final class BlockingTask implements AutoCloseable {
       if (!isClosed) {
         throw e;
       }
+    } finally {
+      earliestNs = clock.monotonicNs() + TimeUnit.MILLISECONDS.toNanos(minPauseMs);
     }
     return CompletableFuture.completedStage(periodMs);
   }
@@ -48,6 +79,10 @@ public final class BlockingTask implements AutoCloseable {
   private void loop() {
     while (!isClosed) {
       timers.runDue(Defects::guard);
+      if (isWanted) {
+        isWanted = false;
+        task.runWithin(Math.max(0, Math.ceilDiv(earliestNs - clock.monotonicNs(), 1_000_000)));
+      }
       // Work may leave the flag set, and then nothing would wait.
       Thread.interrupted();
       LockSupport.parkNanos(isClosed ? 0 : timers.nextInNs());

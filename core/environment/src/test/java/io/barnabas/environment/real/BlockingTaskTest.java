@@ -5,12 +5,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.environment.task.Defects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(30)
 class BlockingTaskTest {
+  private static final long HOUR_MS = 3_600_000;
+
   private final Thread.Builder threads = Thread.ofPlatform().daemon();
 
   @Test
@@ -35,6 +39,27 @@ class BlockingTaskTest {
     assertThat(ProcessTasks.defects())
         .singleElement()
         .matches(it -> it.task().equals("sample") && it.count() == 2 && it.isRecent());
+  }
+
+  @Test
+  void aRequestedRunDoesNotWaitForThePeriod() throws InterruptedException {
+    Semaphore runs = new Semaphore(0);
+    try (var task = new BlockingTask(threads, "sample", HOUR_MS, HOUR_MS, 1, runs::release)) {
+      for (int i = 0; i < 3; i++) {
+        task.runSoon();
+        runs.acquire();
+      }
+    }
+  }
+
+  @Test
+  void aRequestedRunWaitsForTheMinimumPause() throws InterruptedException {
+    Semaphore runs = new Semaphore(0);
+    try (var task = new BlockingTask(threads, "sample", 0, HOUR_MS, HOUR_MS, runs::release)) {
+      runs.acquire();
+      task.runSoon();
+      assertThat(runs.tryAcquire(50, TimeUnit.MILLISECONDS)).isFalse();
+    }
   }
 
   @Test

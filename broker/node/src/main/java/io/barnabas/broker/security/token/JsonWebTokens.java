@@ -85,7 +85,7 @@ public record JsonWebTokens(
               options,
               name -> config.textOf(listener, MECHANISM, name));
       return new JsonWebTokens(
-          new SigningKeys(endpoint, refreshMs),
+          new SigningKeys(endpoint.toString(), endpoint::get, refreshMs),
           issuer == null || issuer.isBlank() ? null : issuer.strip(),
           audience == null || audience.isBlank()
               ? List.of()

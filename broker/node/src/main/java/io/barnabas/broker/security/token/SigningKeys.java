@@ -1,13 +1,10 @@
 package io.barnabas.broker.security.token;
 
-import io.barnabas.environment.task.Defects;
-import io.barnabas.network.login.OAuthEndpoint;
+import io.barnabas.environment.real.BlockingTask;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.security.interfaces.RSAPublicKey;
 import java.util.List;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.BlockingQueue;
-import java.util.concurrent.TimeUnit;
 import org.jose4j.jwk.JsonWebKey;
 import org.jose4j.jwk.JsonWebKeySet;
 import org.jose4j.jwk.PublicJsonWebKey;
@@ -18,7 +15,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the provider's public keys (RFC 7517). A thread of its own fetches them again on a timer,
+ * Keeps the provider's public keys (RFC 7517). A background task fetches them again periodically,
  * and sooner after a failure or a token with an unknown key. Any thread may ask.
  */
 final class SigningKeys implements AutoCloseable {
@@ -29,23 +26,34 @@ final class SigningKeys implements AutoCloseable {
   /** Tokens with invented keys must not have us ask all the time. */
   private static final long PAUSE_MS = 10_000;
 
-  private final OAuthEndpoint endpoint;
-  private final BlockingQueue<Boolean> wanted = new ArrayBlockingQueue<>(1);
-  private final Thread refresher;
+  private final String address;
+  private final Provider provider;
+  private final BlockingTask refresher;
   private volatile List<JsonWebKey> keys = List.of();
+
+  /** Reads the key set as JSON. Blocks. */
+  interface Provider {
+    String get() throws IOException;
+  }
 
   /**
    * Fetches the keys. Blocks.
    *
+   * @param address of the provider, for the log
    * @throws IOException if the provider gives no key set
    */
-  SigningKeys(OAuthEndpoint endpoint, long refreshMs) throws IOException {
-    this.endpoint = endpoint;
-    fetch();
+  SigningKeys(String address, Provider provider, long refreshMs) throws IOException {
+    this.address = address;
+    this.provider = provider;
+    long periodMs = Math.max(MIN_REFRESH_MS, refreshMs);
     refresher =
-        Thread.ofVirtual()
-            .name("jwks-refresh")
-            .start(() -> refreshEvery(Math.max(MIN_REFRESH_MS, refreshMs)));
+        new BlockingTask(
+            Thread.ofVirtual().name("jwks-refresh"),
+            "JWKS refresh",
+            fetch() ? periodMs : 0,
+            periodMs,
+            Math.min(PAUSE_MS, periodMs),
+            this::refresh);
   }
 
   /** A token without {@code kid} is tried with each key that fits its algorithm. */
@@ -56,47 +64,36 @@ final class SigningKeys implements AutoCloseable {
   }
 
   void refreshSoon() {
-    wanted.offer(true);
-  }
-
-  private void refreshEvery(long refreshMs) {
-    long pauseMs = Math.min(PAUSE_MS, refreshMs);
-    try {
-      wanted.poll(refreshMs, TimeUnit.MILLISECONDS);
-      while (true) {
-        refresh();
-        Thread.sleep(pauseMs);
-        wanted.poll(refreshMs - pauseMs, TimeUnit.MILLISECONDS);
-      }
-    } catch (InterruptedException closed) {
-      Thread.currentThread().interrupt();
-    }
+    refresher.runSoon();
   }
 
   private void refresh() {
     try {
-      fetch();
-    } catch (IOException | RuntimeException e) {
-      log.warn(
-          "JWKS refresh from {} failed, keeping the previous keys: {}",
-          endpoint,
-          Defects.check(e).toString());
-      refreshSoon();
+      if (!fetch()) {
+        throw new UncheckedIOException(new IOException("the JWKS is empty"));
+      }
+    } catch (IOException e) {
+      log.warn("JWKS refresh from {} failed, keeping the previous keys: {}", address, e.toString());
+      throw new UncheckedIOException(e);
     }
   }
 
-  /** An empty set is an outage of the provider. Any other revokes the keys that it lacks. */
-  private void fetch() throws IOException {
-    List<JsonWebKey> published = parse(endpoint.get());
+  /**
+   * An empty set is an outage of the provider. Any other revokes the keys that it lacks.
+   *
+   * @return false for an empty set
+   */
+  private boolean fetch() throws IOException {
+    List<JsonWebKey> published = parse(provider.get());
     if (published.isEmpty()) {
-      log.warn("The JWKS at {} is empty, keeping the {} previous keys", endpoint, keys.size());
-      refreshSoon();
-      return;
+      log.warn("The JWKS at {} is empty, keeping the {} previous keys", address, keys.size());
+      return false;
     }
     keys = published.stream().filter(SigningKeys::canVerify).toList();
     if (keys.isEmpty()) {
-      log.warn("The JWKS at {} has no usable signing key; every token is rejected", endpoint);
+      log.warn("The JWKS at {} has no usable signing key; every token is rejected", address);
     }
+    return true;
   }
 
   /** The library leaves out keys of unknown types and curves. */
@@ -119,6 +116,6 @@ final class SigningKeys implements AutoCloseable {
 
   @Override
   public void close() {
-    refresher.interrupt();
+    refresher.close();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.config.InvalidConfigException;
@@ -30,6 +31,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jose4j.base64url.Base64Url;
 import org.jose4j.jwk.EcJwkGenerator;
 import org.jose4j.jwk.JsonWebKey;
@@ -191,6 +193,26 @@ class SigningKeysTest {
     assertThatThrownBy(() -> tokens.verify(token(old, "ES256")))
         .isInstanceOf(LoginRefusedException.class);
     assertThat(tokens.verify(token(next, "ES256")).subject()).isEqualTo("ann");
+  }
+
+  @Test
+  @Timeout(30)
+  void theRefreshSurvivesAnErrorAndReportsIt() throws Exception {
+    String keySet = new JsonWebKeySet(newKey()).toJson();
+    Error planted = new StackOverflowError("planted");
+    AtomicInteger fetches = new AtomicInteger();
+    SigningKeys.Provider failingOnce =
+        () -> {
+          if (fetches.incrementAndGet() == 2) {
+            throw planted;
+          }
+          requests.release();
+          return keySet;
+        };
+    try (var _ = new SigningKeys("provider", failingOnce, 10)) {
+      requests.acquire(2);
+    }
+    assertThat(Defects.drain()).containsExactly(planted);
   }
 
   @Test
