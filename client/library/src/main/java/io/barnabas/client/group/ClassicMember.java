@@ -9,8 +9,9 @@ import io.barnabas.client.cluster.Retries;
 import io.barnabas.client.group.ClassicEntry.Entered;
 import io.barnabas.client.group.ClientSubscription.Former;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.message.HeartbeatRequest;
 import io.barnabas.protocol.message.HeartbeatResponse;
 import io.barnabas.protocol.message.LeaveGroupRequest;
@@ -45,6 +46,8 @@ final class ClassicMember implements GroupMember {
   private final ClassicShares shares;
   private final ClassicEntry entry;
   private final int requestTimeoutMs;
+  private final Task heartbeat;
+  private final Task review;
 
   /** Only if all assignors are: the group may choose any of them (KIP-429). */
   private final boolean cooperative;
@@ -59,8 +62,6 @@ final class ClassicMember implements GroupMember {
   private int failures;
   private Set<String> joinedTopics = Set.of();
   private Former former = new Former(List.of(), NO_GENERATION);
-  private @Nullable Timer heartbeat;
-  private @Nullable Timer review;
 
   /** How far the member is; entering goes through all of them, again and again. */
   private enum Phase {
@@ -96,6 +97,9 @@ final class ClassicMember implements GroupMember {
     this.entry =
         new ClassicEntry(config, coordinator, shares, requestTimeoutMs, name -> memberId = name);
     this.cooperative = config.assignors().stream().allMatch(each -> each.isCooperative());
+    Tasks tasks = new Tasks(shard);
+    this.heartbeat = tasks.timer("group heartbeat", this::beat);
+    this.review = tasks.timer("subscription review", this::reviewTopics);
   }
 
   /** Eager members give up everything before they join, cooperative ones what they must after. */
@@ -155,7 +159,7 @@ final class ClassicMember implements GroupMember {
     leads = entered.isLeader();
     Set<TopicPartition> assigned = new HashSet<>(entered.assignment());
     former = new Former(assigned, generation);
-    beatLater(config.timing().heartbeatIntervalMs());
+    heartbeat.runIn(config.timing().heartbeatIntervalMs());
     reviewLater();
     PartitionChange change = PartitionChange.between(reader.owned(), assigned);
     int mine = turn;
@@ -227,13 +231,6 @@ final class ClassicMember implements GroupMember {
         reader.lose(reader.owned()), (ignored, ignored2) -> ifStill(mine, () -> rejoinAfter(0)));
   }
 
-  private void beatLater(long delayMs) {
-    if (heartbeat != null) {
-      heartbeat.cancel();
-    }
-    heartbeat = shard.timers().schedule(delayMs, this::beat);
-  }
-
   private void beat() {
     long idleMs = TimeUnit.NANOSECONDS.toMillis(shard.clock().monotonicNs() - reader.lastPollNs());
     if (phase == Phase.ENDED || generation == NO_GENERATION) {
@@ -242,7 +239,7 @@ final class ClassicMember implements GroupMember {
     if (phase != Phase.ENTERING && idleMs >= config.timing().maxPollIntervalMs()) {
       giveUpMembership();
     } else if (phase == Phase.ENTERING) {
-      beatLater(config.timing().heartbeatIntervalMs());
+      heartbeat.runIn(config.timing().heartbeatIntervalMs());
     } else {
       sendHeartbeat();
     }
@@ -288,7 +285,7 @@ final class ClassicMember implements GroupMember {
     } else if (failure != null) {
       nextMs = retries.pauseMs(1);
     }
-    beatLater(Math.min(nextMs, config.timing().heartbeatIntervalMs()));
+    heartbeat.runIn(Math.min(nextMs, config.timing().heartbeatIntervalMs()));
   }
 
   /** What was asked before JoinGroup is answered after it, and is old news. */
@@ -306,15 +303,9 @@ final class ClassicMember implements GroupMember {
   }
 
   private void reviewLater() {
-    if (review != null) {
-      review.cancel();
-    }
     boolean isImpatient = leads && shares.lacksTopics();
     int ageMs = config.timing().metadataMaxAgeMs();
-    review =
-        shard
-            .timers()
-            .schedule(isImpatient ? Math.min(IMPATIENT_MS, ageMs) : ageMs, this::reviewTopics);
+    review.runIn(isImpatient ? Math.min(IMPATIENT_MS, ageMs) : ageMs);
   }
 
   /** Topics may have come or gone, or may have more partitions. */
@@ -368,12 +359,8 @@ final class ClassicMember implements GroupMember {
   }
 
   private void cancelTimers() {
-    if (heartbeat != null) {
-      heartbeat.cancel();
-    }
-    if (review != null) {
-      review.cancel();
-    }
+    heartbeat.cancel();
+    review.cancel();
   }
 
   /** If it does not arrive, the group finds out by itself when the session is over. */

@@ -7,8 +7,9 @@ import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.cluster.Retries;
 import io.barnabas.environment.Shard;
-import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
 import java.util.List;
@@ -33,6 +34,7 @@ final class ConsumerMember implements GroupMember {
   private final AssignedTopics topics;
   private final ConsumerHeartbeats heartbeats;
   private final String memberId;
+  private final Task heartbeat;
 
   private int epoch = ConsumerHeartbeats.JOIN_EPOCH;
   private int intervalMs;
@@ -48,7 +50,6 @@ final class ConsumerMember implements GroupMember {
   private Set<TopicPartition> owned = Set.of();
 
   private @Nullable List<ConsumerGroupHeartbeatResponse.TopicPartitions> target;
-  private @Nullable Timer timer;
 
   ConsumerMember(
       Shard shard,
@@ -68,18 +69,12 @@ final class ConsumerMember implements GroupMember {
     this.memberId = shard.randomness().nextUuid().toString();
     this.heartbeats = new ConsumerHeartbeats(config, subscription, topics::withIds, memberId);
     this.intervalMs = config.timing().heartbeatIntervalMs();
+    this.heartbeat = new Tasks(shard).timer("group heartbeat", this::beat);
   }
 
   @Override
   public void join() {
     beat();
-  }
-
-  private void beatAfter(long delayMs) {
-    if (timer != null) {
-      timer.cancel();
-    }
-    timer = shard.timers().schedule(delayMs, this::beat);
   }
 
   private void beat() {
@@ -96,7 +91,7 @@ final class ConsumerMember implements GroupMember {
     isBeating = true;
     int life = lives;
     Stages.whenDone(
-        send(heartbeats.next(epoch, owned)),
+        Stages.attempt(() -> send(heartbeats.next(epoch, owned))),
         (response, failure) -> {
           isBeating = false;
           if (life == lives && !hasEnded) {
@@ -122,7 +117,7 @@ final class ConsumerMember implements GroupMember {
     failures = 0;
     epoch = response.memberEpoch();
     intervalMs = response.heartbeatIntervalMs();
-    beatAfter(intervalMs);
+    heartbeat.runIn(intervalMs);
     ConsumerGroupHeartbeatResponse.Assignment assignment = response.assignment();
     if (assignment != null) {
       target = assignment.topicPartitions();
@@ -142,7 +137,7 @@ final class ConsumerMember implements GroupMember {
       }
     }
     if (failure.isRetriable()) {
-      beatAfter(Math.min(retries.pauseMs(++failures), intervalMs));
+      heartbeat.runIn(Math.min(retries.pauseMs(++failures), intervalMs));
     } else {
       hasEnded = true;
       Stages.watch(reader.lose(reader.owned()));
@@ -163,7 +158,7 @@ final class ConsumerMember implements GroupMember {
         (ignored, ignored2) -> {
           if (!hasEnded && life == lives) {
             isLosing = false;
-            beatAfter(0);
+            heartbeat.runIn(0);
           }
         });
   }
@@ -203,7 +198,7 @@ final class ConsumerMember implements GroupMember {
             owned = new TreeSet<>(reader.owned());
             isChanging = false;
             if (heartbeats.isNews(owned)) {
-              beatAfter(0);
+              heartbeat.runIn(0);
             }
             reconcile();
           }
@@ -223,9 +218,7 @@ final class ConsumerMember implements GroupMember {
   @Override
   public CompletionStage<Void> leave(boolean keepsPartitions) {
     hasEnded = true;
-    if (timer != null) {
-      timer.cancel();
-    }
+    heartbeat.cancel();
     CompletionStage<Void> left =
         (epoch == ConsumerHeartbeats.JOIN_EPOCH && !isBeating)
                 || (keepsPartitions && config.instanceId() == null)

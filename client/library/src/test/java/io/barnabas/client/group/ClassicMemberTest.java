@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.SimulatedBroker;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.HeartbeatRequest;
 import io.barnabas.protocol.message.JoinGroupRequest;
@@ -68,6 +69,15 @@ class ClassicMemberTest {
     assertThat(group.received(HeartbeatRequest.class)).hasSize(10);
     assertThat(group.received(JoinGroupRequest.class)).hasSize(2);
     assertThat(reader.takeEvents()).isEmpty();
+  }
+
+  @Test
+  void heartbeats_continue_after_an_unexpected_exception() {
+    joined("range");
+    RuntimeException defect = reader.plantDefect();
+    broker.pass(10 * HEARTBEAT_MS);
+    assertThat(Defects.drain()).containsExactly(defect);
+    assertThat(group.received(HeartbeatRequest.class)).hasSize(10);
   }
 
   @Test

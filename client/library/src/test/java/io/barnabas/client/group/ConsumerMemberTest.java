@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.SimulatedBroker;
+import io.barnabas.environment.task.Defects;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
@@ -98,6 +99,17 @@ class ConsumerMemberTest {
     GroupMember member = member(new Subscription.Topics(Set.of("t")), more);
     assertThat(reader.takeEvents()).containsExactly("take [t-0, t-1]");
     return member;
+  }
+
+  @Test
+  void heartbeats_continue_after_an_unexpected_exception() {
+    assign(0);
+    member(new Subscription.Topics(Set.of("t")), Map.of());
+    sent.clear();
+    RuntimeException defect = reader.plantDefect();
+    broker.pass(10 * INTERVAL_MS);
+    assertThat(Defects.drain()).containsExactly(defect);
+    assertThat(sent).hasSize(10);
   }
 
   @Test

@@ -2,8 +2,10 @@ package io.barnabas.client.group;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.client.TopicPartition;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
@@ -16,6 +18,7 @@ final class RecordingReader implements GroupReader {
   private final List<String> events = new ArrayList<>();
   private final List<CompletableFuture<Void>> busy = new ArrayList<>();
   private final LongSupplier lastPollNs;
+  private final Queue<RuntimeException> planted = new ArrayDeque<>();
   private boolean isBusy;
 
   RecordingReader(LongSupplier lastPollNs) {
@@ -29,7 +32,17 @@ final class RecordingReader implements GroupReader {
 
   @Override
   public long lastPollNs() {
+    if (!planted.isEmpty()) {
+      throw planted.remove();
+    }
     return lastPollNs.getAsLong();
+  }
+
+  /** Has the next heartbeat throw, and returns the exception. */
+  RuntimeException plantDefect() {
+    RuntimeException defect = new IllegalStateException("planted");
+    planted.add(defect);
+    return defect;
   }
 
   @Override
