@@ -7,7 +7,7 @@ import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
-import io.barnabas.coordinator.group.member.MemberTimers;
+import io.barnabas.coordinator.group.member.Sessions;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
@@ -36,7 +36,7 @@ public final class ConsumerGroups {
   private final ConsumerReplay replay;
   private final HeartbeatRules rules;
   private final TargetAssigner assigner;
-  private final MemberTimers timers;
+  private final Sessions timeouts;
   private final Departures departures;
   private final MemberSessions sessions;
   private final DelayedAssignments assignments;
@@ -60,10 +60,10 @@ public final class ConsumerGroups {
     replay = new ConsumerReplay(groups, catalog, context.undoLog());
     assigner = new TargetAssigner(protocol.assignors());
     rules = new HeartbeatRules(assigner);
-    timers = new MemberTimers(context.clock(), context.timers());
+    timeouts = new Sessions(context, this::expire);
     assignments = new DelayedAssignments(context, groups, catalog, settings, assigner);
-    departures = new Departures(catalog, timers, assignments, conversions);
-    sessions = new MemberSessions(context, groups, settings, departures, timers, metrics);
+    departures = new Departures(catalog, timeouts, assignments, conversions);
+    sessions = new MemberSessions(groups, settings, departures, timeouts, metrics);
     heartbeats =
         new ConsumerHeartbeats(
             context,
@@ -129,6 +129,10 @@ public final class ConsumerGroups {
       return sessions.guarded(groupId, departures.leave(group, request));
     }
     throw notFound(groupId);
+  }
+
+  private Decision<Void> expire(String groupId, String memberId, String why) {
+    return sessions.expire(groupId, memberId, why);
   }
 
   /** The group to be changed. One of another protocol may give way to who joins. */
@@ -212,7 +216,7 @@ public final class ConsumerGroups {
   }
 
   public void onUnloaded() {
-    timers.cancelAll();
+    timeouts.endAll();
     assignments.cancelAll();
   }
 }

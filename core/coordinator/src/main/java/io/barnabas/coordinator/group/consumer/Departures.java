@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.TopicCatalog;
-import io.barnabas.coordinator.group.member.MemberTimers;
+import io.barnabas.coordinator.group.member.Sessions;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.coordinator.GroupMetadataValue;
@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Members go: on their own, for a while, or because they must. */
 record Departures(
     Supplier<TopicCatalog> catalog,
-    MemberTimers timers,
+    Sessions sessions,
     DelayedAssignments assignments,
     Conversions conversions) {
   /** A heartbeat that says goodbye. */
@@ -33,7 +33,7 @@ record Departures(
     if (request.instanceId() != null && request.memberEpoch() == CurrentAssignment.STATIC_LEFT) {
       GroupChange change = new GroupChange(group);
       change.putCurrent(member.with(member.current().awaitingReturn()));
-      timers.cancel(group.groupId(), member.memberId(), MemberTimers.Kind.REBALANCE);
+      sessions.revoked(group.groupId(), member.memberId());
       return Decision.of(change.records(), response);
     }
     return take(group, List.of(member), response);
@@ -105,7 +105,7 @@ record Departures(
     List<String> memberIds = group.members().stream().map(ConsumerMember::memberId).toList();
     return Decision.Outcome.of(
         () -> {
-          memberIds.forEach(memberId -> timers.cancelAllOf(group.groupId(), memberId));
+          memberIds.forEach(memberId -> sessions.end(group.groupId(), memberId));
           conversions.becameClassic(group.groupId(), isAssigned);
         },
         _ -> {});
@@ -121,7 +121,7 @@ record Departures(
       change.putTargetEpoch(0);
     }
     String groupId = change.group().groupId();
-    members.forEach(member -> timers.cancelAllOf(groupId, member.memberId()));
+    members.forEach(member -> sessions.end(groupId, member.memberId()));
     assignments.assignLater(change);
   }
 

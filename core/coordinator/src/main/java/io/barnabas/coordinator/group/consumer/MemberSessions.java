@@ -3,9 +3,7 @@ package io.barnabas.coordinator.group.consumer;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
-import io.barnabas.coordinator.group.member.MemberTimers;
-import io.barnabas.coordinator.group.member.MemberTimers.Kind;
-import io.barnabas.coordinator.runtime.CoordinatorContext;
+import io.barnabas.coordinator.group.member.Sessions;
 import io.barnabas.coordinator.runtime.CoordinatorRecord;
 import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.protocol.coordinator.ConsumerGroupMetadataKey;
@@ -14,25 +12,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches over members: who is silent, or slow to give partitions up, is put out of the group. */
+/** Gives {@link Sessions} the timeouts of consumer group members, and removes those who expire. */
 record MemberSessions(
-    CoordinatorContext context,
     Groups groups,
     ConsumerGroupSettings settings,
     Departures departures,
-    MemberTimers timers,
+    Sessions sessions,
     GroupMetrics metrics) {
   private static final Logger log = LoggerFactory.getLogger(MemberSessions.class);
 
   /** The member has been heard of. */
   void heardOf(String groupId, ConsumerMember member) {
-    String memberId = member.memberId();
-    timers.restart(
-        groupId,
-        memberId,
-        Kind.SESSION,
-        sessionMs(groupId, member),
-        () -> silent(groupId, memberId));
+    sessions.heardOf(groupId, member.memberId(), sessionMs(groupId, member));
   }
 
   private int sessionMs(String groupId, ConsumerMember member) {
@@ -42,43 +33,34 @@ record MemberSessions(
 
   /** The member has another current assignment, and perhaps something to give up. */
   void moved(String groupId, ConsumerMember member) {
+    String memberId = member.memberId();
     if (member.current().state() != MemberState.UNREVOKED_PARTITIONS) {
-      timers.cancel(groupId, member.memberId(), Kind.REBALANCE);
+      sessions.revoked(groupId, memberId);
       return;
     }
-    String memberId = member.memberId();
     int epoch = member.epoch();
-    timers.restart(
+    sessions.awaitRevocation(
         groupId,
         memberId,
-        Kind.REBALANCE,
         member.metadata().rebalanceTimeoutMs(),
-        () -> slow(groupId, memberId, epoch));
+        () -> hasEpoch(groupId, memberId, epoch));
   }
 
-  private void silent(String groupId, String memberId) {
-    context.decide(() -> putOut(groupId, find(groupId, memberId), "its session has timed out"));
-  }
-
-  private void slow(String groupId, String memberId, int epoch) {
-    context.decide(
-        () -> {
-          ConsumerMember member = find(groupId, memberId);
-          boolean still = member != null && member.epoch() == epoch;
-          return putOut(
-              groupId, still ? member : null, "it has not given up its partitions in time");
-        });
+  private boolean hasEpoch(String groupId, String memberId, int epoch) {
+    ConsumerMember member = find(groupId, memberId);
+    return member != null && member.epoch() == epoch;
   }
 
   private @Nullable ConsumerMember find(String groupId, String memberId) {
     return groups.find(groupId) instanceof ConsumerGroup group ? group.member(memberId) : null;
   }
 
-  private Decision<Void> putOut(String groupId, @Nullable ConsumerMember member, String why) {
+  Decision<Void> expire(String groupId, String memberId, String why) {
+    ConsumerMember member = find(groupId, memberId);
     if (member == null || !(groups.find(groupId) instanceof ConsumerGroup group)) {
       return Decision.unasked(List.of());
     }
-    log.info("Removing member {} from group {}: {}", member.memberId(), groupId, why);
+    log.info("Removing member {} from group {}: {}", memberId, groupId, why);
     return guarded(groupId, departures.putOut(group, member));
   }
 
@@ -96,19 +78,14 @@ record MemberSessions(
   /** A member of the classic protocol is to join again, or to ask for its assignment, in time. */
   void expectNext(String groupId, ConsumerMember member, boolean anew) {
     String memberId = member.memberId();
-    if (anew || !timers.isRunning(groupId, memberId, Kind.NEXT_STEP)) {
-      timers.restart(
-          groupId,
-          memberId,
-          Kind.NEXT_STEP,
-          member.metadata().rebalanceTimeoutMs(),
-          () -> context.decide(() -> putOut(groupId, find(groupId, memberId), "it is too slow")));
+    if (anew || !sessions.awaitsNextStep(groupId, memberId)) {
+      sessions.awaitNextStep(groupId, memberId, member.metadata().rebalanceTimeoutMs());
     }
   }
 
   /** It has done what it was expected to. */
   void expectNothing(String groupId, ConsumerMember member) {
-    timers.cancel(groupId, member.memberId(), Kind.NEXT_STEP);
+    sessions.tookNextStep(groupId, member.memberId());
   }
 
   /** If the decision can't be written, timers are as they would be without it. */

@@ -3,6 +3,10 @@ package io.barnabas.coordinator.group.member;
 import io.barnabas.coordinator.group.member.MemberTimers.Kind;
 import io.barnabas.coordinator.runtime.CoordinatorContext;
 import io.barnabas.coordinator.runtime.Decision;
+import io.barnabas.environment.Internal;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** Has members removed that are silent, or slow to revoke. Soft state. */
 public final class Sessions {
@@ -26,7 +30,41 @@ public final class Sessions {
   }
 
   public void awaitRevocation(String groupId, String memberId, int rebalanceTimeoutMs) {
-    restart(groupId, memberId, Kind.REBALANCE, rebalanceTimeoutMs, "its rebalance has timed out");
+    awaitRevocation(groupId, memberId, rebalanceTimeoutMs, () -> true);
+  }
+
+  /**
+   * Awaits a revocation that may complete between its timeout and the removal.
+   *
+   * @param isPending checked when the removal is decided, which is a turn after the timeout
+   */
+  @Internal
+  public void awaitRevocation(
+      String groupId, String memberId, int rebalanceTimeoutMs, BooleanSupplier isPending) {
+    Supplier<Decision<Void>> expiry =
+        () ->
+            isPending.getAsBoolean()
+                ? removal.of(groupId, memberId, "its rebalance has timed out")
+                : Decision.unasked(List.of());
+    timers.restart(
+        groupId, memberId, Kind.REBALANCE, rebalanceTimeoutMs, () -> context.decide(expiry));
+  }
+
+  /** Awaits the JoinGroup or SyncGroup of a member that uses the classic protocol. */
+  @Internal
+  public void awaitNextStep(String groupId, String memberId, int rebalanceTimeoutMs) {
+    restart(
+        groupId, memberId, Kind.NEXT_STEP, rebalanceTimeoutMs, "its join or sync has timed out");
+  }
+
+  @Internal
+  public boolean awaitsNextStep(String groupId, String memberId) {
+    return timers.isRunning(groupId, memberId, Kind.NEXT_STEP);
+  }
+
+  @Internal
+  public void tookNextStep(String groupId, String memberId) {
+    timers.cancel(groupId, memberId, Kind.NEXT_STEP);
   }
 
   private void restart(String groupId, String memberId, Kind kind, int afterMs, String why) {
