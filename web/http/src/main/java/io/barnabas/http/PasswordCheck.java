@@ -2,7 +2,7 @@ package io.barnabas.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.console.login.Attempts;
+import io.barnabas.observability.guard.FailedLogins;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.security.SecureRandom;
@@ -22,7 +22,7 @@ import java.util.function.Supplier;
 public final class PasswordCheck<U> {
   static final int MAX_REMEMBERED = 4096;
 
-  private final Attempts attempts;
+  private final FailedLogins attempts;
   private final byte[] salt = new byte[16];
 
   /** The least recently used first. */
@@ -44,7 +44,7 @@ public final class PasswordCheck<U> {
   private record Known<U>(String digest, Object stamp, U user) {}
 
   public PasswordCheck(InstantSource clock) {
-    this.attempts = new Attempts(clock);
+    this.attempts = new FailedLogins(clock);
     new SecureRandom().nextBytes(salt);
   }
 

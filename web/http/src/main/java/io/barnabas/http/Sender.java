@@ -1,6 +1,6 @@
 package io.barnabas.http;
 
-import io.barnabas.observability.http.BrowserGuard;
+import io.barnabas.observability.guard.BrowserGuard;
 import java.net.InetAddress;
 import java.util.List;
 import java.util.Locale;

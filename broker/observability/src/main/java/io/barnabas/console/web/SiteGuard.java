@@ -1,7 +1,7 @@
 package io.barnabas.console.web;
 
 import com.sun.net.httpserver.Headers;
-import io.barnabas.observability.http.BrowserGuard;
+import io.barnabas.observability.guard.BrowserGuard;
 import java.net.InetAddress;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;

@@ -6,7 +6,7 @@ import io.barnabas.http.Exchange;
 import io.barnabas.http.HttpServer;
 import io.barnabas.http.RequestHead;
 import io.barnabas.http.Router;
-import io.barnabas.observability.http.BrowserGuard;
+import io.barnabas.observability.guard.BrowserGuard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

@@ -5,7 +5,7 @@ import io.barnabas.http.HttpServer;
 import io.barnabas.http.ServerLimits;
 import io.barnabas.http.Site;
 import io.barnabas.network.ProcessResources;
-import io.barnabas.observability.http.BrowserGuard;
+import io.barnabas.observability.guard.BrowserGuard;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.InetAddress;

@@ -11,7 +11,7 @@ import io.barnabas.http.HttpServer;
 import io.barnabas.http.JsonCodec;
 import io.barnabas.http.RequestHead;
 import io.barnabas.http.Router;
-import io.barnabas.observability.http.BrowserGuard;
+import io.barnabas.observability.guard.BrowserGuard;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;

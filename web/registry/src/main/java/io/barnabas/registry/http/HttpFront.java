@@ -11,7 +11,7 @@ import io.barnabas.network.ProcessResources;
 import io.barnabas.network.tls.InvalidTlsException;
 import io.barnabas.network.tls.TlsContext;
 import io.barnabas.network.tls.TlsSettings;
-import io.barnabas.observability.http.BrowserGuard;
+import io.barnabas.observability.guard.BrowserGuard;
 import io.barnabas.observability.http.ListenerAccess;
 import java.io.IOException;
 import java.net.InetAddress;

@@ -1,6 +1,5 @@
-package io.barnabas.observability.http;
+package io.barnabas.observability.guard;
 
-import io.barnabas.environment.Internal;
 import java.net.InetAddress;
 import java.util.Locale;
 import java.util.Optional;
@@ -16,7 +15,6 @@ import java.util.function.UnaryOperator;
  * @param publicOrigin of its public URL, empty without one
  * @param server the prefix of its settings
  */
-@Internal
 public record BrowserGuard(InetAddress address, String publicOrigin, String server) {
   private static final Set<String> OWN_NAMES = Set.of("localhost", "127.0.0.1", "[::1]");
   private static final String POLICY =
