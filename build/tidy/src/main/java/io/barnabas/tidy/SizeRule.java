@@ -9,28 +9,33 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Files of at most 500 lines, methods of at most 70, constructors of at most 7 parameters (records
- * are data, and exempt).
+ * Files of at most 500 lines unless {@link LongFiles} gives a reason, methods of at most 70,
+ * constructors of at most 7 parameters (records are data, and exempt).
  */
 final class SizeRule implements JavaRule {
   private static final int MAX_FILE_LINES = 500;
-
-  /** State that changes together stays in one file, however long. */
-  private static final String STATE_MACHINE = "ReplicaLifecycle.java";
-
   private static final int MAX_METHOD_LINES = 70;
   private static final int MAX_CONSTRUCTOR_PARAMETERS = 7;
+
+  private final LongFiles exceptions;
+
+  SizeRule(LongFiles exceptions) {
+    this.exceptions = exceptions;
+  }
+
+  static boolean isLong(JavaSource source) {
+    return source.text().lines().count() > MAX_FILE_LINES;
+  }
 
   @Override
   public List<Finding> check(JavaSource source) {
     List<Finding> findings = new ArrayList<>();
-    long lines = source.text().lines().count();
-    if (lines > MAX_FILE_LINES && !source.file().toString().endsWith(STATE_MACHINE)) {
-      findings.add(
-          new Finding(
-              source.file(),
-              lines,
-              "a file of " + lines + " lines; the limit is " + MAX_FILE_LINES));
+    if (isLong(source) && !exceptions.contains(source.file())) {
+      long lines = source.text().lines().count();
+      String message =
+          "a file of %d lines; the limit is %d. Split it, or give a reason in %s"
+              .formatted(lines, MAX_FILE_LINES, LongFiles.LIST);
+      findings.add(new Finding(source.file(), lines, message));
     }
     new Scanner(source, findings).scan(source.unit(), null);
     return findings;

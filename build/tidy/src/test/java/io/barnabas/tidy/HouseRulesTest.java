@@ -50,7 +50,9 @@ class HouseRulesTest {
 
   @Test
   void files_methods_and_constructors_keep_their_size() {
-    assertThat(findings(new SizeRule())).isEmpty();
+    LongFiles exceptions = new LongFiles(CHECKOUT.read(LongFiles.LIST));
+    assertThat(findings(new SizeRule(exceptions))).isEmpty();
+    assertThat(exceptions.check(SOURCES)).isEmpty();
   }
 
   @Test

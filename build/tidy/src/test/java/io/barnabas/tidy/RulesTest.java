@@ -5,20 +5,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Each rule finds what it is there to find. */
 class RulesTest {
+  private static final SizeRule SIZES = new SizeRule(new LongFiles(""));
+
   private static JavaSource core(String text) {
     return JavaSource.parse(Path.of("core/log/src/main/java/io/barnabas/log/A.java"), text);
   }
 
   @Test
   void a_method_of_71_lines_is_too_long_and_one_of_70_is_not() {
-    assertThat(new SizeRule().check(core(method(71)))).hasSize(1);
-    assertThat(new SizeRule().check(core(method(70)))).isEmpty();
+    assertThat(SIZES.check(core(method(71)))).hasSize(1);
+    assertThat(SIZES.check(core(method(70)))).isEmpty();
   }
 
   private static String method(int lines) {
@@ -27,15 +30,35 @@ class RulesTest {
 
   @Test
   void a_file_of_501_lines_is_too_long() {
-    assertThat(new SizeRule().check(core("class A {}\n" + "//\n".repeat(500)))).hasSize(1);
-    assertThat(new SizeRule().check(core("class A {}\n" + "//\n".repeat(499)))).isEmpty();
+    assertThat(SIZES.check(core("class A {}\n" + "//\n".repeat(500)))).hasSize(1);
+    assertThat(SIZES.check(core("class A {}\n" + "//\n".repeat(499)))).isEmpty();
+  }
+
+  @Test
+  void a_listed_file_may_be_long_but_its_methods_may_not() {
+    JavaSource source = core("class A {}\n" + "//\n".repeat(500));
+    LongFiles listed = new LongFiles("# A comment.\n" + source.file() + ": one table\n");
+    assertThat(new SizeRule(listed).check(source)).isEmpty();
+    assertThat(listed.check(List.of(source))).isEmpty();
+    assertThat(new SizeRule(listed).check(core(method(501)))).hasSize(1);
+    assertThat(new SizeRule(new LongFiles("A.java: one table")).check(source)).hasSize(1);
+  }
+
+  @Test
+  void an_exception_needs_a_reason_and_a_long_file() {
+    JavaSource source = core("class A {}\n" + "//\n".repeat(500));
+    assertThat(new LongFiles(source.file() + "").check(List.of(source))).hasSize(1);
+    assertThat(new LongFiles(source.file() + ": ").check(List.of(source))).hasSize(1);
+    LongFiles listed = new LongFiles(source.file() + ": one table");
+    assertThat(listed.check(List.of(core("class A {}")))).hasSize(1);
+    assertThat(listed.check(List.of())).hasSize(1);
   }
 
   @Test
   void eight_parameters_are_too_many_for_a_constructor_but_not_for_a_record() {
     String parameters = "int a, int b, int c, int d, int e, int f, int g, int h";
-    assertThat(new SizeRule().check(core("class A { A(" + parameters + ") {} }"))).hasSize(1);
-    assertThat(new SizeRule().check(core("record A(" + parameters + ") {}"))).isEmpty();
+    assertThat(SIZES.check(core("class A { A(" + parameters + ") {} }"))).hasSize(1);
+    assertThat(SIZES.check(core("record A(" + parameters + ") {}"))).isEmpty();
   }
 
   @Test
