@@ -2,6 +2,8 @@ package io.barnabas.tidy;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -58,6 +60,18 @@ class HouseRulesTest {
   @Test
   void imports_keep_to_the_layers() {
     assertThat(findings(new LayeringRule())).isEmpty();
+  }
+
+  @Test
+  void packages_form_only_the_known_cycles() throws IOException {
+    CycleRule rule = new CycleRule(SOURCES);
+    if (System.getProperty("cycles.record") != null) {
+      String list = rule.rewrite(CHECKOUT.read(CycleRule.LIST));
+      Files.writeString(CHECKOUT.root().resolve(CycleRule.LIST), list);
+    }
+    assertThat(rule.check(CHECKOUT.read(CycleRule.LIST)))
+        .as("see the head of %s", CycleRule.LIST)
+        .isEmpty();
   }
 
   @Test

@@ -1,0 +1,110 @@
+package io.barnabas.tidy;
+
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Without the imports in {@link #LIST}, the product's packages form no cycle, and each listed
+ * import is needed for that. A package that spans modules counts as one.
+ */
+final class CycleRule {
+  static final Path LIST = Path.of("build/tidy/package-cycles.txt");
+
+  private static final String RELEASED = "[released signature]";
+  private static final String TANGLED = "[not yet untangled]";
+
+  /** Each import, with the first place where it stands. */
+  private final Map<PackageImport, Finding> imports = new TreeMap<>();
+
+  CycleRule(List<JavaSource> sources) {
+    for (JavaSource source : sources) {
+      if (!source.isTest()
+          && source.file().toString().matches("(core|io|client|broker|web|app|adapters)/.*")) {
+        PackageImport.in(source)
+            .forEach((it, line) -> imports.putIfAbsent(it, new Finding(source.file(), line, "")));
+      }
+    }
+  }
+
+  List<Finding> check(String list) {
+    List<String> lines = list.lines().toList();
+    List<PackageImport> known = entries(lines);
+    List<Finding> findings = new ArrayList<>();
+    List<PackageImport> rest = without(known);
+    PackageGraph graph = new PackageGraph(rest);
+    for (PackageImport closing : PackageGraph.feedback(rest)) {
+      Finding place = Objects.requireNonNull(imports.get(closing));
+      String cycle = String.join(" -> ", graph.cycleOf(closing));
+      findings.add(
+          new Finding(place.file(), place.line(), closing + " is part of the cycle " + cycle));
+    }
+    Set<PackageImport> needed = needed(known);
+    boolean hasReason = false;
+    for (int i = 0; i < lines.size(); i++) {
+      String line = lines.get(i);
+      PackageImport entry = PackageImport.parse(line);
+      if (line.equals(RELEASED) || line.equals(TANGLED)) {
+        hasReason = true;
+      } else if (entry != null && hasReason) {
+        if (!needed.contains(entry)) {
+          findings.add(new Finding(LIST, i + 1, entry + " is gone or closes no cycle"));
+        }
+      } else if (!line.isBlank() && !line.startsWith("#")) {
+        findings.add(new Finding(LIST, i + 1, "expected an import below a reason: " + line));
+      }
+    }
+    return findings;
+  }
+
+  /** Keeps what stands before the last group, as far as it is needed, and updates that group. */
+  String rewrite(String list) {
+    List<String> lines = list.lines().toList();
+    List<String> head = lines.stream().takeWhile(line -> !line.equals(TANGLED)).toList();
+    List<PackageImport> known = new ArrayList<>(entries(lines));
+    known.addAll(PackageGraph.feedback(without(known)));
+    Set<PackageImport> left = needed(known);
+    List<String> written = new ArrayList<>();
+    for (String line : head) {
+      PackageImport entry = PackageImport.parse(line);
+      if (entry == null || left.remove(entry)) {
+        written.add(line);
+      }
+    }
+    written.add(TANGLED);
+    left.forEach(entry -> written.add(entry.toString()));
+    return written.stream().collect(Collectors.joining("\n", "", "\n"));
+  }
+
+  /** Where either of two entries would do, the earlier one stays. */
+  private Set<PackageImport> needed(List<PackageImport> known) {
+    PackageGraph graph = new PackageGraph(without(known));
+    Set<PackageImport> needed = new TreeSet<>();
+    for (PackageImport entry : known.reversed()) {
+      if (imports.containsKey(entry)) {
+        if (graph.cycleOf(entry).isEmpty()) {
+          graph.add(entry);
+        } else {
+          needed.add(entry);
+        }
+      }
+    }
+    return needed;
+  }
+
+  private List<PackageImport> without(List<PackageImport> known) {
+    Set<PackageImport> listed = new HashSet<>(known);
+    return imports.keySet().stream().filter(it -> !listed.contains(it)).toList();
+  }
+
+  private static List<PackageImport> entries(List<String> lines) {
+    return lines.stream().map(PackageImport::parse).filter(Objects::nonNull).toList();
+  }
+}
