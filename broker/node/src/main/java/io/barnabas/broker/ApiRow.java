@@ -1,12 +1,12 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.access.ApiPermissions;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.ServedApi;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ApiKey;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -16,7 +16,7 @@ import java.util.function.Predicate;
  *
  * @param server what has such a handler: a broker, a controller or both
  * @param condition whether one serves it
- * @param permissions what its senders need; a test has every handler show that it asks for them
+ * @param permissions what its senders need, in the rows that {@link ServedApis} lists
  */
 public record ApiRow<P extends NodeParts>(
     Class<P> server,
@@ -58,11 +58,11 @@ public record ApiRow<P extends NodeParts>(
   /** A right that somebody needs, or one of several that will do. */
   public record Permission(Operation operation, ResourceType type) {}
 
-  /** The same for senders who may do something to a type of resource. */
-  ApiRow<P> needs(Operation operation, ResourceType type) {
-    List<Permission> more = new ArrayList<>(permissions);
-    more.add(new Permission(operation, type));
-    return new ApiRow<>(server, key, lowestVersion, handler, condition, List.copyOf(more));
+  /** Fills in the declared permissions. Rows that are only served skip this, for a fast start. */
+  ApiRow<P> withPermissions() {
+    List<Permission> declared =
+        ApiPermissions.list(key, server == ControllerParts.class, Permission::new);
+    return new ApiRow<>(server, key, lowestVersion, handler, condition, declared);
   }
 
   /** The same without its first versions. */

@@ -2,11 +2,9 @@ package io.barnabas.broker;
 
 import static io.barnabas.broker.ApiRow.controller;
 import static io.barnabas.broker.ApiRow.voter;
+import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.broker.handler.ControllerRequestHandler.asking;
 import static io.barnabas.broker.handler.ControllerRequestHandler.submitting;
-import static io.barnabas.metadata.acl.Operation.ALTER;
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 
 import io.barnabas.broker.controller.DescribeControllerHandler;
@@ -14,7 +12,6 @@ import io.barnabas.broker.controller.EnvelopeHandler;
 import io.barnabas.broker.controller.QuorumHandler;
 import io.barnabas.broker.handler.TaskStatusHandler;
 import io.barnabas.broker.request.ApiHandler;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
@@ -43,29 +40,26 @@ final class ControllerApis {
       List.of(
           // What brokers ask the controller
           voter(
-                  ApiKey.DESCRIBE_CLUSTER,
-                  it ->
-                      new TaskStatusHandler(
+              ApiKey.DESCRIBE_CLUSTER,
+              it ->
+                  new TaskStatusHandler(
+                      it.nodeId(),
+                      /* isController= */ true,
+                      Optional.empty(),
+                      new DescribeControllerHandler(
                           it.nodeId(),
-                          CLUSTER_ACTION,
-                          Optional.empty(),
-                          new DescribeControllerHandler(
-                              it.nodeId(),
-                              it.quorum().orElseThrow().listenerName(),
-                              it.quorum().orElseThrow()::leaderId,
-                              it.image())))
-              .needs(ALTER, CLUSTER)
-              .needs(CLUSTER_ACTION, CLUSTER),
+                          it.quorum().orElseThrow().listenerName(),
+                          it.quorum().orElseThrow()::leaderId,
+                          it.image()))),
           controller(
-                  ApiKey.BROKER_REGISTRATION,
-                  it ->
-                      asking(
-                          CLUSTER_ACTION,
-                          it.sessions()::register,
-                          it.home(),
-                          e -> new BrokerRegistrationResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          controller(ApiKey.BROKER_HEARTBEAT, it -> heartbeats(it)).needs(CLUSTER_ACTION, CLUSTER),
+              ApiKey.BROKER_REGISTRATION,
+              it ->
+                  asking(
+                      operationOn(CLUSTER, ApiKey.BROKER_REGISTRATION),
+                      it.sessions()::register,
+                      it.home(),
+                      e -> new BrokerRegistrationResponse().errorCode(e))),
+          controller(ApiKey.BROKER_HEARTBEAT, it -> heartbeats(it)),
           command(
               ApiKey.ALTER_PARTITION,
               Command.AlterPartition::new,
@@ -79,7 +73,7 @@ final class ControllerApis {
                   Command.RegisterController::new,
                   e -> new ControllerRegistrationResponse().errorCode(e))
               .when(it -> it.quorum().isPresent()),
-          voter(ApiKey.ENVELOPE, _ -> new EnvelopeHandler()).needs(CLUSTER_ACTION, CLUSTER),
+          voter(ApiKey.ENVELOPE, _ -> new EnvelopeHandler()),
           command(
               ApiKey.ALLOCATE_PRODUCER_IDS,
               Command.AllocateProducerIds::new,
@@ -87,55 +81,43 @@ final class ControllerApis {
 
           // What the nodes of a quorum ask each other
           controller(
-                  ApiKey.FETCH, it -> QuorumHandler.following(it.home(), it.store(), it.sessions()))
-              .needs(CLUSTER_ACTION, CLUSTER),
+              ApiKey.FETCH, it -> QuorumHandler.following(it.home(), it.store(), it.sessions())),
           controller(
-                  ApiKey.FETCH_SNAPSHOT,
-                  it ->
-                      new QuorumHandler<>(
-                          it.home(),
-                          it.store(),
-                          CLUSTER_ACTION,
-                          e -> new FetchSnapshotResponse().errorCode(e)))
-              .needs(CLUSTER_ACTION, CLUSTER),
-          raft(ApiKey.VOTE, CLUSTER_ACTION, e -> new VoteResponse().errorCode(e)),
-          raft(
-              ApiKey.BEGIN_QUORUM_EPOCH,
-              CLUSTER_ACTION,
-              e -> new BeginQuorumEpochResponse().errorCode(e)),
-          raft(
-              ApiKey.END_QUORUM_EPOCH,
-              CLUSTER_ACTION,
-              e -> new EndQuorumEpochResponse().errorCode(e)),
-          raft(ApiKey.DESCRIBE_QUORUM, DESCRIBE, e -> new DescribeQuorumResponse().errorCode(e)),
-          raft(ApiKey.ADD_RAFT_VOTER, ALTER, e -> new AddRaftVoterResponse().errorCode(e)),
-          raft(ApiKey.REMOVE_RAFT_VOTER, ALTER, e -> new RemoveRaftVoterResponse().errorCode(e)),
-          raft(
-              ApiKey.UPDATE_RAFT_VOTER,
-              CLUSTER_ACTION,
-              e -> new UpdateRaftVoterResponse().errorCode(e)));
+              ApiKey.FETCH_SNAPSHOT,
+              it ->
+                  new QuorumHandler<>(
+                      it.home(),
+                      it.store(),
+                      operationOn(CLUSTER, ApiKey.FETCH_SNAPSHOT),
+                      e -> new FetchSnapshotResponse().errorCode(e))),
+          raft(ApiKey.VOTE, e -> new VoteResponse().errorCode(e)),
+          raft(ApiKey.BEGIN_QUORUM_EPOCH, e -> new BeginQuorumEpochResponse().errorCode(e)),
+          raft(ApiKey.END_QUORUM_EPOCH, e -> new EndQuorumEpochResponse().errorCode(e)),
+          raft(ApiKey.DESCRIBE_QUORUM, e -> new DescribeQuorumResponse().errorCode(e)),
+          raft(ApiKey.ADD_RAFT_VOTER, e -> new AddRaftVoterResponse().errorCode(e)),
+          raft(ApiKey.REMOVE_RAFT_VOTER, e -> new RemoveRaftVoterResponse().errorCode(e)),
+          raft(ApiKey.UPDATE_RAFT_VOTER, e -> new UpdateRaftVoterResponse().errorCode(e)));
 
   private ControllerApis() {}
 
   /** What a broker has the controller decide. */
   private static <Q extends Message, R extends Message> ApiRow<ControllerParts> command(
       ApiKey key, Function<Q, Command<R>> command, Function<Short, R> refusal) {
-    return controller(key, it -> submitting(CLUSTER_ACTION, command, it.controller(), refusal))
-        .needs(CLUSTER_ACTION, CLUSTER);
+    return controller(
+        key, it -> submitting(operationOn(CLUSTER, key), command, it.controller(), refusal));
   }
 
   /** What the Raft library answers. */
-  private static ApiRow<ControllerParts> raft(
-      ApiKey key, Operation operation, Function<Short, Message> refusal) {
-    return voter(key, it -> new QuorumHandler<>(it.home(), it.store(), operation, refusal))
-        .needs(operation, CLUSTER);
+  private static ApiRow<ControllerParts> raft(ApiKey key, Function<Short, Message> refusal) {
+    return voter(
+        key, it -> new QuorumHandler<>(it.home(), it.store(), operationOn(CLUSTER, key), refusal));
   }
 
   private static ApiHandler<BrokerHeartbeatRequest> heartbeats(ControllerParts parts) {
     return call -> {
       long connection = call.connection().id();
       asking(
-              CLUSTER_ACTION,
+              call.rights().operationOn(CLUSTER),
               (BrokerHeartbeatRequest request) -> parts.sessions().heartbeat(request, connection),
               parts.home(),
               e -> new BrokerHeartbeatResponse().errorCode(e))

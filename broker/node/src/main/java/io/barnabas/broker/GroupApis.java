@@ -1,11 +1,6 @@
 package io.barnabas.broker;
 
 import static io.barnabas.broker.ApiRow.broker;
-import static io.barnabas.metadata.acl.Operation.DELETE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.group.EndOffsets;
 import io.barnabas.broker.handler.group.AlterShareGroupOffsetsHandler;
@@ -29,44 +24,28 @@ final class GroupApis {
           broker(
                   ApiKey.SHARE_GROUP_HEARTBEAT,
                   it -> new ShareGroupHeartbeatHandler(it.groups(), it.shareGate()))
-              .since(1)
-              .needs(READ, GROUP)
-              .needs(DESCRIBE, TOPIC),
+              .since(1),
           broker(
                   ApiKey.SHARE_GROUP_DESCRIBE,
                   it -> new ShareGroupDescribeHandler(it.groups(), it.shareGate()))
-              .since(1)
-              .needs(DESCRIBE, GROUP)
-              .needs(DESCRIBE, TOPIC),
-          broker(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, GroupApis::describeShareOffsets)
-              .needs(DESCRIBE, GROUP)
-              .needs(DESCRIBE, TOPIC),
+              .since(1),
+          broker(ApiKey.DESCRIBE_SHARE_GROUP_OFFSETS, GroupApis::describeShareOffsets),
           broker(
-                  ApiKey.ALTER_SHARE_GROUP_OFFSETS,
-                  it -> new AlterShareGroupOffsetsHandler(it.groups(), it.shareGate()))
-              .needs(READ, GROUP)
-              .needs(READ, TOPIC),
+              ApiKey.ALTER_SHARE_GROUP_OFFSETS,
+              it -> new AlterShareGroupOffsetsHandler(it.groups(), it.shareGate())),
           broker(
-                  ApiKey.DELETE_SHARE_GROUP_OFFSETS,
-                  it -> new DeleteShareGroupOffsetsHandler(it.groups(), it.shareGate()))
-              .needs(DELETE, GROUP)
-              .needs(READ, TOPIC),
+              ApiKey.DELETE_SHARE_GROUP_OFFSETS,
+              it -> new DeleteShareGroupOffsetsHandler(it.groups(), it.shareGate())),
           broker(
-                  ApiKey.STREAMS_GROUP_HEARTBEAT,
-                  it ->
-                      new StreamsGroupHeartbeatHandler(
-                          it.groups(), it.streamsGate(), it.controller()))
-              .needs(READ, GROUP)
-              .needs(DESCRIBE, TOPIC),
+              ApiKey.STREAMS_GROUP_HEARTBEAT,
+              it ->
+                  new StreamsGroupHeartbeatHandler(it.groups(), it.streamsGate(), it.controller())),
           broker(
-                  ApiKey.STREAMS_GROUP_DESCRIBE,
-                  it -> new StreamsGroupDescribeHandler(it.groups(), it.streamsGate()))
-              .needs(DESCRIBE, GROUP)
-              .needs(DESCRIBE, TOPIC),
+              ApiKey.STREAMS_GROUP_DESCRIBE,
+              it -> new StreamsGroupDescribeHandler(it.groups(), it.streamsGate())),
           broker(
-                  ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
-                  it -> new TopologyDescriptionHandler(it.streamsGate()))
-              .needs(READ, GROUP));
+              ApiKey.STREAMS_GROUP_TOPOLOGY_DESCRIPTION_UPDATE,
+              it -> new TopologyDescriptionHandler(it.streamsGate())));
 
   private GroupApis() {}
 

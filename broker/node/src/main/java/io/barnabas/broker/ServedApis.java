@@ -3,25 +3,9 @@ package io.barnabas.broker;
 import static io.barnabas.broker.ApiRow.both;
 import static io.barnabas.broker.ApiRow.broker;
 import static io.barnabas.broker.ApiRow.quorum;
+import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.broker.handler.ControllerRequestHandler.submitting;
-import static io.barnabas.metadata.acl.Operation.ALTER;
-import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.Operation.CREATE;
-import static io.barnabas.metadata.acl.Operation.CREATE_TOKENS;
-import static io.barnabas.metadata.acl.Operation.DELETE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_TOKENS;
-import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.DELEGATION_TOKEN;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
-import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
-import static io.barnabas.metadata.acl.ResourceType.USER;
 
 import io.barnabas.broker.controller.LoneQuorumHandler;
 import io.barnabas.broker.controller.QuorumClientHandler;
@@ -83,7 +67,6 @@ import io.barnabas.broker.produce.Produce;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.security.LoggedInAlready;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.plugin.Telemetry;
 import io.barnabas.protocol.ApiKey;
@@ -109,137 +92,98 @@ public final class ServedApis {
 
           // Records
           broker(
-                  ApiKey.PRODUCE,
-                  it ->
-                      Produce.handler(it.image(), it.partitions(), it.coordination().enrollment()))
-              .needs(WRITE, TOPIC)
-              .needs(WRITE, TRANSACTIONAL_ID),
+              ApiKey.PRODUCE,
+              it -> Produce.handler(it.image(), it.partitions(), it.coordination().enrollment())),
           broker(
-                  ApiKey.FETCH,
-                  it ->
-                      Fetch.handler(
-                          it.image(),
-                          it.partitions(),
-                          it.fetchSessions(),
-                          it.config().fetchMaxBytes()))
-              .needs(READ, TOPIC)
-              .needs(CLUSTER_ACTION, CLUSTER),
-          broker(ApiKey.LIST_OFFSETS, it -> new ListOffsetsHandler(it.leaders()))
-              .needs(DESCRIBE, TOPIC),
+              ApiKey.FETCH,
+              it ->
+                  Fetch.handler(
+                      it.image(),
+                      it.partitions(),
+                      it.fetchSessions(),
+                      it.config().fetchMaxBytes())),
+          broker(ApiKey.LIST_OFFSETS, it -> new ListOffsetsHandler(it.leaders())),
           broker(
-                  ApiKey.OFFSET_FOR_LEADER_EPOCH,
-                  it -> new OffsetForLeaderEpochHandler(it.leaders()))
-              .needs(DESCRIBE, TOPIC),
+              ApiKey.OFFSET_FOR_LEADER_EPOCH, it -> new OffsetForLeaderEpochHandler(it.leaders())),
           broker(
-                  ApiKey.DELETE_RECORDS,
-                  it -> new DeleteRecordsHandler(it.config(), it.image(), it.leaders()))
-              .needs(DELETE, TOPIC),
-          broker(ApiKey.DESCRIBE_PRODUCERS, it -> new DescribeProducersHandler(it.leaders()))
-              .needs(READ, TOPIC),
+              ApiKey.DELETE_RECORDS,
+              it -> new DeleteRecordsHandler(it.config(), it.image(), it.leaders())),
+          broker(ApiKey.DESCRIBE_PRODUCERS, it -> new DescribeProducersHandler(it.leaders())),
 
           // The cluster, as brokers show it
           broker(
-                  ApiKey.METADATA,
-                  it ->
-                      new MetadataHandler(
-                          it.image(),
-                          it.listeners(),
-                          it.controller(),
-                          it.config(),
-                          it.partitions().offline()))
-              .needs(DESCRIBE, TOPIC)
-              .needs(CREATE, TOPIC),
+              ApiKey.METADATA,
+              it ->
+                  new MetadataHandler(
+                      it.image(),
+                      it.listeners(),
+                      it.controller(),
+                      it.config(),
+                      it.partitions().offline())),
           broker(
-                  ApiKey.DESCRIBE_CLUSTER,
-                  it ->
-                      new TaskStatusHandler(
-                          it.config().nodeId(),
-                          DESCRIBE,
-                          it.leader(),
-                          new DescribeClusterHandler(it.image(), it.listeners())))
-              .needs(DESCRIBE, CLUSTER),
+              ApiKey.DESCRIBE_CLUSTER,
+              it ->
+                  new TaskStatusHandler(
+                      it.config().nodeId(),
+                      /* isController= */ false,
+                      it.leader(),
+                      new DescribeClusterHandler(it.image(), it.listeners()))),
           broker(
-                  ApiKey.DESCRIBE_TOPIC_PARTITIONS,
-                  it ->
-                      new DescribeTopicPartitionsHandler(
-                          it.image(),
-                          it.listeners(),
-                          it.config().maxRequestPartitionSizeLimit(),
-                          it.partitions().offline()))
-              .needs(DESCRIBE, TOPIC),
-          broker(ApiKey.LIST_CONFIG_RESOURCES, it -> new ListConfigResourcesHandler(it.image()))
-              .needs(DESCRIBE_CONFIGS, CLUSTER),
+              ApiKey.DESCRIBE_TOPIC_PARTITIONS,
+              it ->
+                  new DescribeTopicPartitionsHandler(
+                      it.image(),
+                      it.listeners(),
+                      it.config().maxRequestPartitionSizeLimit(),
+                      it.partitions().offline())),
+          broker(ApiKey.LIST_CONFIG_RESOURCES, it -> new ListConfigResourcesHandler(it.image())),
           broker(
-                  ApiKey.DESCRIBE_LOG_DIRS,
-                  it ->
-                      new SyncTimesHandler(
-                          it.partitions().faults()::syncTimes,
-                          new DescribeLogDirsHandler(it.logDirs())))
-              .needs(DESCRIBE, CLUSTER),
+              ApiKey.DESCRIBE_LOG_DIRS,
+              it ->
+                  new SyncTimesHandler(
+                      it.partitions().faults()::syncTimes,
+                      new DescribeLogDirsHandler(it.logDirs()))),
           broker(
-                  ApiKey.ALTER_REPLICA_LOG_DIRS,
-                  it -> new AlterReplicaLogDirsHandler(it.logDirChange()))
-              .needs(ALTER, CLUSTER),
+              ApiKey.ALTER_REPLICA_LOG_DIRS,
+              it -> new AlterReplicaLogDirsHandler(it.logDirChange())),
 
           // The cluster, as the controller changes it; brokers hand these on
-          both(ApiKey.CREATE_TOPICS, it -> new CreateTopicsHandler(it.controller()))
-              .needs(CREATE, TOPIC)
-              .needs(DESCRIBE_CONFIGS, TOPIC),
-          both(ApiKey.DELETE_TOPICS, it -> new DeleteTopicsHandler(it.controller()))
-              .needs(DESCRIBE, TOPIC)
-              .needs(DELETE, TOPIC),
-          both(ApiKey.CREATE_PARTITIONS, it -> new CreatePartitionsHandler(it.controller()))
-              .needs(ALTER, TOPIC),
+          both(ApiKey.CREATE_TOPICS, it -> new CreateTopicsHandler(it.controller())),
+          both(ApiKey.DELETE_TOPICS, it -> new DeleteTopicsHandler(it.controller())),
+          both(ApiKey.CREATE_PARTITIONS, it -> new CreatePartitionsHandler(it.controller())),
           both(
-                  ApiKey.ALTER_CONFIGS,
-                  it ->
-                      new AlterConfigsHandler(it.controller(), it.securityValidator(), it.image()))
-              .needs(ALTER_CONFIGS, TOPIC)
-              .needs(ALTER_CONFIGS, GROUP)
-              .needs(ALTER_CONFIGS, CLUSTER),
+              ApiKey.ALTER_CONFIGS,
+              it -> new AlterConfigsHandler(it.controller(), it.securityValidator(), it.image())),
           command(
               ApiKey.ELECT_LEADERS,
-              ALTER,
               Command.ElectLeaders::new,
               e -> new ElectLeadersResponse().errorCode(e)),
           command(
               ApiKey.ALTER_PARTITION_REASSIGNMENTS,
-              ALTER,
               Command.AlterReassignments::new,
               e -> new AlterPartitionReassignmentsResponse().errorCode(e)),
           command(
               ApiKey.LIST_PARTITION_REASSIGNMENTS,
-              DESCRIBE,
               Command.ListReassignments::new,
               e -> new ListPartitionReassignmentsResponse().errorCode(e)),
-          both(ApiKey.UPDATE_FEATURES, it -> new UpdateFeaturesHandler(it.controller()))
-              .needs(ALTER, CLUSTER),
+          both(ApiKey.UPDATE_FEATURES, it -> new UpdateFeaturesHandler(it.controller())),
           command(
               ApiKey.UNREGISTER_CONTROLLER,
-              ALTER,
               Command.UnregisterController::new,
               e -> new UnregisterControllerResponse().errorCode(e)),
           command(
               ApiKey.UNREGISTER_BROKER,
-              ALTER,
               Command.UnregisterBroker::new,
               e -> new UnregisterBrokerResponse().errorCode(e)),
 
           // ACLs
-          acls(
-              ApiKey.CREATE_ACLS, ALTER, it -> new CreateAclsHandler(it.access(), it.controller())),
-          acls(
-              ApiKey.DELETE_ACLS, ALTER, it -> new DeleteAclsHandler(it.access(), it.controller())),
-          acls(
-              ApiKey.DESCRIBE_ACLS,
-              DESCRIBE,
-              it -> new DescribeAclsHandler(it.access(), it.image())),
+          acls(ApiKey.CREATE_ACLS, it -> new CreateAclsHandler(it.access(), it.controller())),
+          acls(ApiKey.DELETE_ACLS, it -> new DeleteAclsHandler(it.access(), it.controller())),
+          acls(ApiKey.DESCRIBE_ACLS, it -> new DescribeAclsHandler(it.access(), it.image())),
 
           // Quotas
-          both(ApiKey.ALTER_CLIENT_QUOTAS, it -> new AlterClientQuotasHandler(it.controller()))
-              .needs(ALTER_CONFIGS, CLUSTER),
-          broker(ApiKey.DESCRIBE_CLIENT_QUOTAS, it -> new DescribeClientQuotasHandler(it.image()))
-              .needs(DESCRIBE_CONFIGS, CLUSTER),
+          both(ApiKey.ALTER_CLIENT_QUOTAS, it -> new AlterClientQuotasHandler(it.controller())),
+          broker(ApiKey.DESCRIBE_CLIENT_QUOTAS, it -> new DescribeClientQuotasHandler(it.image())),
 
           // Client metrics, where a plugin receives them
           telemetry(ApiKey.GET_TELEMETRY_SUBSCRIPTIONS),
@@ -249,137 +193,93 @@ public final class ServedApis {
           both(ApiKey.SASL_HANDSHAKE, _ -> LoggedInAlready.HANDSHAKE),
           both(ApiKey.SASL_AUTHENTICATE, _ -> LoggedInAlready.AUTHENTICATE),
           both(
-                  ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS,
-                  it -> new DescribeUserScramCredentialsHandler(it.image()))
-              .needs(DESCRIBE, CLUSTER),
+              ApiKey.DESCRIBE_USER_SCRAM_CREDENTIALS,
+              it -> new DescribeUserScramCredentialsHandler(it.image())),
           both(
-                  ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
-                  it -> new AlterUserScramCredentialsHandler(it.controller()))
-              .needs(ALTER, CLUSTER),
+              ApiKey.ALTER_USER_SCRAM_CREDENTIALS,
+              it -> new AlterUserScramCredentialsHandler(it.controller())),
 
-          // Delegation tokens; a user's own need no permission
-          both(ApiKey.CREATE_DELEGATION_TOKEN, it -> new CreateTokenHandler(it.controller()))
-              .needs(CREATE_TOKENS, USER),
+          // Delegation tokens
+          both(ApiKey.CREATE_DELEGATION_TOKEN, it -> new CreateTokenHandler(it.controller())),
           both(ApiKey.RENEW_DELEGATION_TOKEN, it -> TokenEndHandler.renewing(it.controller())),
           both(ApiKey.EXPIRE_DELEGATION_TOKEN, it -> TokenEndHandler.expiring(it.controller())),
           broker(
-                  ApiKey.DESCRIBE_DELEGATION_TOKEN,
-                  it -> new DescribeTokensHandler(it.config().tokens(), it.image()))
-              .needs(DESCRIBE, DELEGATION_TOKEN)
-              .needs(DESCRIBE_TOKENS, USER),
+              ApiKey.DESCRIBE_DELEGATION_TOKEN,
+              it -> new DescribeTokensHandler(it.config().tokens(), it.image())),
 
           // Groups
           broker(
-                  ApiKey.FIND_COORDINATOR,
-                  it ->
-                      new FindCoordinatorHandler(
-                          it.image(), it.listeners(), it.controller(), it.coordination().byType()))
-              .needs(DESCRIBE, GROUP)
-              .needs(DESCRIBE, TRANSACTIONAL_ID),
-          broker(ApiKey.JOIN_GROUP, it -> new JoinGroupHandler(it.groups())).needs(READ, GROUP),
-          broker(ApiKey.SYNC_GROUP, it -> new SyncGroupHandler(it.groups())).needs(READ, GROUP),
-          broker(ApiKey.HEARTBEAT, it -> new HeartbeatHandler(it.groups())).needs(READ, GROUP),
-          broker(ApiKey.LEAVE_GROUP, it -> new LeaveGroupHandler(it.groups())).needs(READ, GROUP),
-          broker(ApiKey.DESCRIBE_GROUPS, it -> new DescribeGroupsHandler(it.groups()))
-              .needs(DESCRIBE, GROUP),
+              ApiKey.FIND_COORDINATOR,
+              it ->
+                  new FindCoordinatorHandler(
+                      it.image(), it.listeners(), it.controller(), it.coordination().byType())),
+          broker(ApiKey.JOIN_GROUP, it -> new JoinGroupHandler(it.groups())),
+          broker(ApiKey.SYNC_GROUP, it -> new SyncGroupHandler(it.groups())),
+          broker(ApiKey.HEARTBEAT, it -> new HeartbeatHandler(it.groups())),
+          broker(ApiKey.LEAVE_GROUP, it -> new LeaveGroupHandler(it.groups())),
+          broker(ApiKey.DESCRIBE_GROUPS, it -> new DescribeGroupsHandler(it.groups())),
           // Version 0 of these two is for offsets in ZooKeeper.
-          broker(ApiKey.OFFSET_COMMIT, it -> new OffsetCommitHandler(it.groups()))
-              .since(1)
-              .needs(READ, GROUP)
-              .needs(READ, TOPIC),
-          broker(ApiKey.OFFSET_FETCH, it -> new OffsetFetchHandler(it.groups()))
-              .since(1)
-              .needs(DESCRIBE, GROUP)
-              .needs(DESCRIBE, TOPIC),
-          broker(ApiKey.OFFSET_DELETE, it -> new OffsetDeleteHandler(it.groups()))
-              .needs(DELETE, GROUP)
-              .needs(READ, TOPIC),
-          broker(ApiKey.LIST_GROUPS, it -> new ListGroupsHandler(it.groups()))
-              .needs(DESCRIBE, GROUP),
-          broker(ApiKey.DELETE_GROUPS, it -> new DeleteGroupsHandler(it.groups()))
-              .needs(DELETE, GROUP),
+          broker(ApiKey.OFFSET_COMMIT, it -> new OffsetCommitHandler(it.groups())).since(1),
+          broker(ApiKey.OFFSET_FETCH, it -> new OffsetFetchHandler(it.groups())).since(1),
+          broker(ApiKey.OFFSET_DELETE, it -> new OffsetDeleteHandler(it.groups())),
+          broker(ApiKey.LIST_GROUPS, it -> new ListGroupsHandler(it.groups())),
+          broker(ApiKey.DELETE_GROUPS, it -> new DeleteGroupsHandler(it.groups())),
           broker(
-                  ApiKey.CONSUMER_GROUP_HEARTBEAT,
-                  it -> new ConsumerGroupHeartbeatHandler(it.groups(), it.offersConsumerGroups()))
-              .needs(READ, GROUP)
-              .needs(DESCRIBE, TOPIC),
+              ApiKey.CONSUMER_GROUP_HEARTBEAT,
+              it -> new ConsumerGroupHeartbeatHandler(it.groups(), it.offersConsumerGroups())),
           broker(
-                  ApiKey.CONSUMER_GROUP_DESCRIBE,
-                  it -> new ConsumerGroupDescribeHandler(it.groups(), it.offersConsumerGroups()))
-              .needs(DESCRIBE, GROUP)
-              .needs(DESCRIBE, TOPIC),
+              ApiKey.CONSUMER_GROUP_DESCRIBE,
+              it -> new ConsumerGroupDescribeHandler(it.groups(), it.offersConsumerGroups())),
 
           // Transactions
           broker(
-                  ApiKey.INIT_PRODUCER_ID,
-                  it ->
-                      new InitProducerIdHandler(it.coordination().producerIds(), it.transactions()))
-              .needs(WRITE, TRANSACTIONAL_ID)
-              .needs(IDEMPOTENT_WRITE, CLUSTER),
+              ApiKey.INIT_PRODUCER_ID,
+              it -> new InitProducerIdHandler(it.coordination().producerIds(), it.transactions())),
           broker(
-                  ApiKey.ADD_PARTITIONS_TO_TXN,
-                  it -> new AddPartitionsToTxnHandler(it.image(), it.transactions()))
-              .needs(WRITE, TRANSACTIONAL_ID)
-              .needs(WRITE, TOPIC)
-              .needs(CLUSTER_ACTION, CLUSTER),
+              ApiKey.ADD_PARTITIONS_TO_TXN,
+              it -> new AddPartitionsToTxnHandler(it.image(), it.transactions())),
           broker(
-                  ApiKey.ADD_OFFSETS_TO_TXN,
-                  it -> new AddOffsetsToTxnHandler(it.transactions(), it.groups()))
-              .needs(WRITE, TRANSACTIONAL_ID)
-              .needs(READ, GROUP),
+              ApiKey.ADD_OFFSETS_TO_TXN,
+              it -> new AddOffsetsToTxnHandler(it.transactions(), it.groups())),
           broker(
-                  ApiKey.TXN_OFFSET_COMMIT,
-                  it -> new TxnOffsetCommitHandler(it.coordination().participants(), it.groups()))
-              .needs(WRITE, TRANSACTIONAL_ID)
-              .needs(READ, GROUP)
-              .needs(READ, TOPIC),
-          broker(ApiKey.END_TXN, it -> new EndTxnHandler(it.transactions()))
-              .needs(WRITE, TRANSACTIONAL_ID),
+              ApiKey.TXN_OFFSET_COMMIT,
+              it -> new TxnOffsetCommitHandler(it.coordination().participants(), it.groups())),
+          broker(ApiKey.END_TXN, it -> new EndTxnHandler(it.transactions())),
           broker(
-                  ApiKey.WRITE_TXN_MARKERS,
-                  it -> new WriteTxnMarkersHandler(it.coordination().markers(), it.backup()))
-              .needs(CLUSTER_ACTION, CLUSTER),
+              ApiKey.WRITE_TXN_MARKERS,
+              it -> new WriteTxnMarkersHandler(it.coordination().markers(), it.backup())),
           broker(
-                  ApiKey.DESCRIBE_TRANSACTIONS,
-                  it -> new DescribeTransactionsHandler(it.transactions()))
-              .needs(DESCRIBE, TRANSACTIONAL_ID)
-              .needs(DESCRIBE, TOPIC),
-          broker(ApiKey.LIST_TRANSACTIONS, it -> new ListTransactionsHandler(it.transactions()))
-              .needs(DESCRIBE, TRANSACTIONAL_ID),
+              ApiKey.DESCRIBE_TRANSACTIONS,
+              it -> new DescribeTransactionsHandler(it.transactions())),
+          broker(ApiKey.LIST_TRANSACTIONS, it -> new ListTransactionsHandler(it.transactions())),
 
           // What clients ask about the quorum; brokers hand it on
           broker(ApiKey.DESCRIBE_QUORUM, ServedApis::describeQuorum)
-              .when(it -> it.config().cluster().zooKeeper().isEmpty())
-              .needs(DESCRIBE, CLUSTER),
-          quorum(
-                  ApiKey.ADD_RAFT_VOTER,
-                  it ->
-                      new QuorumClientHandler<>(
-                          it, ALTER, e -> new AddRaftVoterResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER),
-          quorum(
-                  ApiKey.REMOVE_RAFT_VOTER,
-                  it ->
-                      new QuorumClientHandler<>(
-                          it, ALTER, e -> new RemoveRaftVoterResponse().errorCode(e)))
-              .needs(ALTER, CLUSTER));
+              .when(it -> it.config().cluster().zooKeeper().isEmpty()),
+          voters(ApiKey.ADD_RAFT_VOTER, e -> new AddRaftVoterResponse().errorCode(e)),
+          voters(ApiKey.REMOVE_RAFT_VOTER, e -> new RemoveRaftVoterResponse().errorCode(e)));
 
   private ServedApis() {}
 
-  /** What the controller decides as it came. */
+  /** What the controller decides as it came. The permission is looked up after start-up. */
   private static <Q extends Message, R extends Message> ApiRow<NodeParts> command(
-      ApiKey key,
-      Operation operation,
-      Function<Q, Command<R>> command,
-      Function<Short, R> refusal) {
-    return both(key, it -> submitting(operation, command, it.controller(), refusal))
-        .needs(operation, CLUSTER);
+      ApiKey key, Function<Q, Command<R>> command, Function<Short, R> refusal) {
+    return both(
+        key,
+        it ->
+            (ApiHandler<Q>)
+                call ->
+                    submitting(operationOn(CLUSTER, key), command, it.controller(), refusal)
+                        .handle(call));
   }
 
   private static <Q extends Message> ApiRow<NodeParts> acls(
-      ApiKey key, Operation operation, Function<NodeParts, ApiHandler<Q>> own) {
-    return both(key, it -> new PluginAclHandler<>(it.access(), operation, own.apply(it)))
-        .needs(operation, CLUSTER);
+      ApiKey key, Function<NodeParts, ApiHandler<Q>> own) {
+    return both(key, it -> new PluginAclHandler<>(it.access(), own.apply(it)));
+  }
+
+  private static ApiRow<BrokerParts> voters(ApiKey key, Function<Short, Message> refusal) {
+    return quorum(key, it -> new QuorumClientHandler<>(it, operationOn(CLUSTER, key), refusal));
   }
 
   private static ApiRow<BrokerParts> telemetry(ApiKey key) {
@@ -405,7 +305,9 @@ public final class ServedApis {
   private static ApiHandler<?> describeQuorum(BrokerParts it) {
     return it.leader().isPresent()
         ? new QuorumClientHandler<>(
-            it.leader().get(), DESCRIBE, e -> new DescribeQuorumResponse().errorCode(e))
+            it.leader().get(),
+            operationOn(CLUSTER, ApiKey.DESCRIBE_QUORUM),
+            e -> new DescribeQuorumResponse().errorCode(e))
         : new LoneQuorumHandler(it.config().nodeId(), it.image(), it.controller());
   }
 
@@ -414,12 +316,13 @@ public final class ServedApis {
     return Stream.of(ROWS, configRows(MirrorRequests.NONE), GroupApis.ROWS, ShareApis.ROWS)
         .flatMap(List::stream)
         .filter(row -> row.server().isAssignableFrom(BrokerParts.class))
+        .<ApiRow<?>>map(ApiRow::withPermissions)
         .toList();
   }
 
   /** The APIs that only controllers serve. */
   public static List<ApiRow<?>> ofControllers() {
-    return ControllerApis.ROWS;
+    return ControllerApis.ROWS.stream().<ApiRow<?>>map(ApiRow::withPermissions).toList();
   }
 
   /** Makes the handlers of all that a broker's or a controller's listeners serve. */
@@ -442,22 +345,16 @@ public final class ServedApis {
   private static List<ApiRow<?>> configRows(MirrorRequests mirrors) {
     return List.of(
         both(
-                ApiKey.DESCRIBE_CONFIGS,
-                it -> new DescribeConfigsHandler(it.config(), it.image(), mirrors))
-            .needs(DESCRIBE_CONFIGS, TOPIC)
-            .needs(DESCRIBE_CONFIGS, GROUP)
-            .needs(DESCRIBE_CONFIGS, CLUSTER),
+            ApiKey.DESCRIBE_CONFIGS,
+            it -> new DescribeConfigsHandler(it.config(), it.image(), mirrors)),
         both(
-                ApiKey.INCREMENTAL_ALTER_CONFIGS,
-                it ->
-                    new IncrementalAlterConfigsHandler(
-                        it.controller(),
-                        it.securityValidator(),
-                        it.config().nodeId(),
-                        mirrors,
-                        () -> it.image().get().offset()))
-            .needs(ALTER_CONFIGS, TOPIC)
-            .needs(ALTER_CONFIGS, GROUP)
-            .needs(ALTER_CONFIGS, CLUSTER));
+            ApiKey.INCREMENTAL_ALTER_CONFIGS,
+            it ->
+                new IncrementalAlterConfigsHandler(
+                    it.controller(),
+                    it.securityValidator(),
+                    it.config().nodeId(),
+                    mirrors,
+                    () -> it.image().get().offset())));
   }
 }

@@ -1,11 +1,6 @@
 package io.barnabas.broker;
 
 import static io.barnabas.broker.ApiRow.broker;
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
-import static io.barnabas.metadata.acl.ResourceType.GROUP;
-import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.handler.share.DeleteShareGroupStateHandler;
@@ -27,11 +22,8 @@ final class ShareApis {
   static final List<ApiRow<?>> ROWS =
       List.of(
           // Version 0 of these two was a preview, which Kafka has withdrawn.
-          row(ApiKey.SHARE_FETCH, ShareApis::fetch).since(1).needs(READ, GROUP).needs(READ, TOPIC),
-          row(ApiKey.SHARE_ACKNOWLEDGE, ShareApis::acknowledge)
-              .since(1)
-              .needs(READ, GROUP)
-              .needs(READ, TOPIC),
+          row(ApiKey.SHARE_FETCH, ShareApis::fetch).since(1),
+          row(ApiKey.SHARE_ACKNOWLEDGE, ShareApis::acknowledge).since(1),
           state(ApiKey.INITIALIZE_SHARE_GROUP_STATE, InitializeShareGroupStateHandler::new),
           state(ApiKey.READ_SHARE_GROUP_STATE, ReadShareGroupStateHandler::new),
           state(ApiKey.WRITE_SHARE_GROUP_STATE, WriteShareGroupStateHandler::new),
@@ -51,8 +43,7 @@ final class ShareApis {
 
   private static ApiRow<BrokerParts> state(
       ApiKey key, Function<HostedCoordinators<ShareCoordinator>, ApiHandler<?>> handler) {
-    return row(key, it -> handler.apply(sharesOf(it).coordinators()))
-        .needs(CLUSTER_ACTION, CLUSTER);
+    return row(key, it -> handler.apply(sharesOf(it).coordinators()));
   }
 
   private static ApiRow<BrokerParts> row(ApiKey key, Function<BrokerParts, ApiHandler<?>> handler) {

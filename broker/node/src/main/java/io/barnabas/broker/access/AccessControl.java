@@ -179,6 +179,11 @@ public final class AccessControl {
         || authorizer.get().allowsSome(image.get().acls(), requester, operation, type);
   }
 
+  /** The name of a topic that a request gives by name or by id. */
+  @Nullable String topicName(@Nullable String name, Uuid id) {
+    return id.equals(Uuid.ZERO) ? name : topicName(id);
+  }
+
   /** The name of a topic, null where the cluster has none with the id. */
   @Nullable String topicName(Uuid id) {
     TopicImage topic = image.get().topics().find(id);

@@ -1,7 +1,5 @@
 package io.barnabas.broker.access;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-
 import io.barnabas.console.figures.AuditEvent.Kind;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
@@ -25,7 +23,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What the sender of one request may do. */
+/**
+ * What the sender of one request may do. Methods without an operation check the one that {@link
+ * ApiPermissions} declares for the request's API.
+ */
 public final class Rights {
   private static final Set<Operation> CHANGES =
       EnumSet.of(
@@ -56,8 +57,25 @@ public final class Rights {
   /** Asks the plugin about what a request names. To be called on its thread. */
   @Internal
   public void prepare(Message request, short version) {
-    new Questions(Objects.requireNonNull(verdicts), control, requester.principal(), api, version)
-        .ask(request);
+    new AuthorizationPrefetch(
+            needs(), Objects.requireNonNull(verdicts), control, requester.principal(), version)
+        .run(request);
+  }
+
+  private Needs<?> needs() {
+    return ApiPermissions.of(api, control.trustsBrokers());
+  }
+
+  @Internal
+  public Operation operationOn(ResourceType type) {
+    return needs().operationOn(type);
+  }
+
+  /** Whether the client has the permission on the cluster that replaces the API's others. */
+  @Internal
+  public boolean coverAll() {
+    Operation shortcut = needs().shortcut();
+    return shortcut != null && coverCluster(shortcut);
   }
 
   /**
@@ -79,12 +97,12 @@ public final class Rights {
 
   /** Gets a plugin's verdicts on more topics, such as those of a session. */
   @Internal
-  public CompletionStage<?> prepareTopics(
-      Operation operation, Supplier<Stream<@Nullable String>> names) {
+  public CompletionStage<?> prepareTopics(Supplier<Stream<@Nullable String>> names) {
     if (verdicts == null) {
       return CompletableFuture.completedStage(true);
     }
     List<String> known = names.get().filter(Objects::nonNull).toList();
+    Operation operation = operationOn(ResourceType.TOPIC);
     return verdicts.decide(() -> verdicts.ask(operation, ResourceType.TOPIC, known, Audit.ALL));
   }
 
@@ -104,6 +122,16 @@ public final class Rights {
    */
   public boolean allow(Operation operation, ResourceType type, String name) {
     return noted(has(operation, type, name, Audit.ALL), operation, type, name);
+  }
+
+  @Internal
+  public boolean allow(ResourceType type, String name) {
+    return allow(operationOn(type), type, name);
+  }
+
+  @Internal
+  public boolean allowOnCluster() {
+    return allow(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
 
   /** As {@link #allow}, on the cluster. */
@@ -134,8 +162,13 @@ public final class Rights {
 
   /** The same for a topic that has an id instead of a name. One that is not there is no secret. */
   public boolean allowTopic(Operation operation, @Nullable String name, Uuid id) {
-    String known = id.equals(Uuid.ZERO) ? name : control.topicName(id);
+    String known = control.topicName(name, id);
     return known == null || allow(operation, ResourceType.TOPIC, known);
+  }
+
+  @Internal
+  public boolean allowTopic(@Nullable String name, Uuid id) {
+    return allowTopic(operationOn(ResourceType.TOPIC), name, id);
   }
 
   /** The name of a topic, null where the cluster has none with the id. */
@@ -153,6 +186,11 @@ public final class Rights {
     return has(operation, type, name, isListing ? Audit.ALLOWED : Audit.ALL);
   }
 
+  @Internal
+  public boolean cover(ResourceType type, String name) {
+    return cover(operationOn(type), type, name);
+  }
+
   private boolean has(Operation operation, ResourceType type, String name, Audit audit) {
     return verdicts == null
         ? control.allows(requester, operation, type, name)
@@ -161,7 +199,7 @@ public final class Rights {
 
   /** The same for a topic that may have an id instead of a name. */
   public boolean coverTopic(Operation operation, @Nullable String name, Uuid id) {
-    String known = id.equals(Uuid.ZERO) ? name : control.topicName(id);
+    String known = control.topicName(name, id);
     return known == null || cover(operation, ResourceType.TOPIC, known);
   }
 
@@ -188,10 +226,15 @@ public final class Rights {
     }
   }
 
+  @Internal
+  public void require(ResourceType type, String name) {
+    require(operationOn(type), type, name);
+  }
+
   /** As {@link #require}, on the cluster. */
   @Internal
-  public void requireOnCluster(Operation operation) {
-    require(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
+  public void requireOnCluster() {
+    require(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
 
   /** Starts something if the client may do it; else the stage fails as {@link #require} does. */
@@ -212,6 +255,17 @@ public final class Rights {
   public <T> CompletionStage<T> ifAllowed(
       Operation operation, Supplier<? extends CompletionStage<T>> action) {
     return ifAllowed(operation, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME, action);
+  }
+
+  @Internal
+  public <T> CompletionStage<T> ifAllowed(
+      ResourceType type, String name, Supplier<? extends CompletionStage<T>> action) {
+    return ifAllowed(operationOn(type), type, name, action);
+  }
+
+  @Internal
+  public <T> CompletionStage<T> ifAllowedOnCluster(Supplier<? extends CompletionStage<T>> action) {
+    return ifAllowed(operationOn(ResourceType.CLUSTER), action);
   }
 
   /** Whether the client may deal with delegation tokens: it has a name, and not by a token. */
@@ -252,7 +306,7 @@ public final class Rights {
 
   /** The same for the cluster; nothing for who may not describe it. */
   public int operationsOnCluster() {
-    return allow(DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)
+    return allowOnCluster(ApiPermissions.TO_SEE_CLUSTER)
         ? operationsOn(ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)
         : 0;
   }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.access;
 
+import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.environment.Internal;
@@ -139,9 +140,9 @@ public final class Verdicts {
     return authorizer.consult(
         back,
         () -> {
-          ask(Operation.DESCRIBE, ResourceType.TOPIC, topics, Audit.ALLOWED);
+          ask(TO_SUBSCRIBE, ResourceType.TOPIC, topics, Audit.ALLOWED);
           return topics.stream()
-              .filter(it -> allows(Operation.DESCRIBE, ResourceType.TOPIC, it, Audit.ALLOWED))
+              .filter(it -> allows(TO_SUBSCRIBE, ResourceType.TOPIC, it, Audit.ALLOWED))
               .collect(Collectors.toSet());
         });
   }

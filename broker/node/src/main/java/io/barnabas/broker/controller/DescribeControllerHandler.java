@@ -1,7 +1,5 @@
 package io.barnabas.broker.controller;
 
-import static io.barnabas.metadata.acl.Operation.ALTER;
-
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.image.ClusterImage;
@@ -40,7 +38,7 @@ public final class DescribeControllerHandler implements ApiHandler<DescribeClust
 
   @Override
   public void handle(Call<DescribeClusterRequest> call) {
-    if (!call.rights().allowOnCluster(ALTER)) {
+    if (!call.rights().allowOnCluster()) {
       call.answer(
           new DescribeClusterResponse().errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));
       return;

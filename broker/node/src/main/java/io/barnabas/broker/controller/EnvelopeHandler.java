@@ -7,7 +7,6 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
@@ -62,7 +61,7 @@ public final class EnvelopeHandler implements ApiHandler<EnvelopeRequest> {
   @Override
   public void handle(Call<EnvelopeRequest> call) {
     Stages.whenDone(
-        call.rights().ifAllowed(Operation.CLUSTER_ACTION, () -> principalIn(call)),
+        call.rights().ifAllowedOnCluster(() -> principalIn(call)),
         (principal, failure) -> {
           try {
             if (failure == null) {

@@ -3,7 +3,6 @@ package io.barnabas.broker.controller;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DescribeQuorumRequest;
@@ -22,7 +21,7 @@ public record LoneQuorumHandler(
 
   @Override
   public void handle(Call<DescribeQuorumRequest> call) {
-    if (call.rights().allowOnCluster(Operation.DESCRIBE)) {
+    if (call.rights().allowOnCluster()) {
       call.answer(controller.epoch(call.shard()).thenApply(epoch -> describe(call, epoch)));
     } else {
       call.answer(

@@ -1,7 +1,8 @@
 package io.barnabas.broker.controller;
 
+import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 
 import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.ApiHandler;
@@ -11,6 +12,7 @@ import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.metadata.store.SharedStore;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.FetchRequest;
@@ -38,11 +40,14 @@ public record QuorumHandler<Q extends Message>(
       Shard home, SharedStore store, BrokerSessions sessions) {
     QuorumHandler<FetchRequest> handler =
         new QuorumHandler<>(
-            home, store, CLUSTER_ACTION, error -> new FetchResponse().errorCode(error));
+            home,
+            store,
+            operationOn(CLUSTER, ApiKey.FETCH),
+            error -> new FetchResponse().errorCode(error));
     return call -> {
       int node = Math.max(call.request().replicaId(), call.request().replicaState().replicaId());
       long connection = call.connection().id();
-      if (call.rights().coverCluster(CLUSTER_ACTION)) {
+      if (call.rights().coverCluster(handler.operation())) {
         home.execute(() -> sessions.onFollowed(connection, node));
       }
       handler.handle(call);

@@ -4,7 +4,6 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.UpdateFeaturesRequest;
@@ -22,8 +21,7 @@ public record UpdateFeaturesHandler(ControllerClient controller)
     request.featureUpdates().forEach(it -> it.allowDowngrade(false));
     call.answer(
         call.rights()
-            .ifAllowed(
-                Operation.ALTER,
+            .ifAllowedOnCluster(
                 () -> controller.submit(call.shard(), new Command.UpdateFeatures(request)))
             .thenApply(
                 answer ->

@@ -83,16 +83,19 @@ public final class HostedCoordinators<S extends StateMachine> {
     return onPartition(asker, partitionOf(groupId), runtime -> runtime.askAsMember(question));
   }
 
-  /** As {@link #askAsMember}, if the client may read the group. */
+  /** As {@link #askAsMember}, if the client has its API's permission on the group. */
   @Internal
   public <T> CompletionStage<T> askForMember(
       Call<?> call, String groupId, Function<S, Decision<T>> question) {
     return call.rights()
-        .ifAllowed(
-            Operation.READ,
-            ResourceType.GROUP,
-            groupId,
-            () -> askAsMember(call.shard(), groupId, question));
+        .ifAllowed(ResourceType.GROUP, groupId, () -> askAsMember(call.shard(), groupId, question));
+  }
+
+  /** Asks for a client that has its API's permission on the group or transactional id. */
+  @Internal
+  public <T> CompletionStage<T> askFor(
+      Call<?> call, ResourceType type, String id, Function<S, Decision<T>> question) {
+    return askFor(call, call.rights().operationOn(type), type, id, question);
   }
 
   /** Asks for a client, if it may do that to the group or transactional id. */

@@ -1,7 +1,7 @@
 package io.barnabas.broker.fetch;
 
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.broker.access.ApiPermissions.operationOn;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -11,9 +11,11 @@ import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
@@ -48,6 +50,12 @@ public final class Fetch {
 
   /** A follower may follow all topics or none. */
   private final boolean mayFollow;
+
+  /** Looked up once, at the first request. */
+  private static final class Needed {
+    static final Operation ON_TOPIC = operationOn(TOPIC, ApiKey.FETCH);
+    static final Operation ON_CLUSTER = operationOn(CLUSTER, ApiKey.FETCH);
+  }
 
   private record ShardState(
       FetchSessions sessions, FetchQueue queue, ConversionQueue conversions, LateReads lateReads) {}
@@ -103,7 +111,7 @@ public final class Fetch {
     limits = limits(call.request(), maxBytes);
     highWatermarks =
         reader.isFollower() ? SessionRequests.highWatermarks(call.request()) : Map.of();
-    mayFollow = isOfBroker() && call.rights().allowOnCluster(CLUSTER_ACTION);
+    mayFollow = isOfBroker() && call.rights().allowOnCluster(Needed.ON_CLUSTER);
   }
 
   private boolean isOfBroker() {
@@ -142,12 +150,14 @@ public final class Fetch {
         context.topics().stream().map(this::nameOf).filter(Objects::nonNull).toList();
     Stages.onFailure(
         rights
-            .prepareTopics(READ, topics::stream)
+            .prepareTopics(topics::stream)
             .thenRun(
                 () ->
                     read(
                         context,
-                        topics.stream().filter(it -> !rights.cover(READ, TOPIC, it)).toList())),
+                        topics.stream()
+                            .filter(it -> !rights.cover(Needed.ON_TOPIC, TOPIC, it))
+                            .toList())),
         failure -> {
           context.end(false);
           call.fail(failure);
@@ -266,7 +276,7 @@ public final class Fetch {
       return FetchTarget.unknown(entry, ErrorCode.UNKNOWN_TOPIC_ID);
     }
     String name = topic == null ? key.topic() : topic.name();
-    if (!(isOfBroker() ? mayFollow : call.rights().allow(READ, TOPIC, name))) {
+    if (!(isOfBroker() ? mayFollow : call.rights().allow(Needed.ON_TOPIC, TOPIC, name))) {
       return FetchTarget.unknown(entry, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     }
     if (topic == null || topic.partition(key.partition()) == null) {

@@ -41,6 +41,13 @@ public final class ProtocolGate {
         image);
   }
 
+  /** Starts an action for a client that has its API's permission on a group. */
+  @Internal
+  public <T> CompletionStage<T> ifAllowed(
+      Call<?> call, String groupId, Supplier<? extends CompletionStage<T>> action) {
+    return ifAllowed(call, call.rights().operationOn(ResourceType.GROUP), groupId, action);
+  }
+
   /** Starts something for a client that may do it to a group; else fails with what it is told. */
   public <T> CompletionStage<T> ifAllowed(
       Call<?> call,

@@ -1,7 +1,6 @@
 package io.barnabas.broker.handler;
 
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.cluster.ControllerClient;
@@ -58,9 +57,7 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
     Sifted<AlterConfigsResource> resources =
         Sifted.of(
             call.request().resources(),
-            it ->
-                ConfigPermission.allows(
-                    call.rights(), ALTER_CONFIGS, it.resourceType(), it.resourceName()));
+            it -> ConfigPermission.allows(call.rights(), it.resourceType(), it.resourceName()));
     List<AlterConfigsResource> own =
         resources.allowed().stream()
             .filter(it -> security.isOwn(it.resourceType(), it.resourceName()))

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.ALTER;
-
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -53,7 +51,7 @@ public final class AlterReplicaLogDirsHandler implements ApiHandler<AlterReplica
     }
     call.answer(
         call.rights()
-            .ifAllowed(ALTER, () -> change.alter(call.shard(), wanted))
+            .ifAllowedOnCluster(() -> change.alter(call.shard(), wanted))
             .exceptionally(
                 Failure.told(
                     why -> {

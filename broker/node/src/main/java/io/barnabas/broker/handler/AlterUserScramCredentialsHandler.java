@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.ALTER;
-
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -28,8 +26,7 @@ public final class AlterUserScramCredentialsHandler
     AlterUserScramCredentialsRequest request = call.request();
     call.answer(
         call.rights()
-            .ifAllowed(
-                ALTER,
+            .ifAllowedOnCluster(
                 () ->
                     controller.submit(call.shard(), new Command.AlterUserScramCredentials(request)))
             .exceptionally(Failure.told(why -> refusal(request, why))));

@@ -1,5 +1,8 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.broker.access.ApiPermissions.TO_ACT_AS_BROKER;
+import static io.barnabas.broker.access.ApiPermissions.TO_COPY_TOPICS;
+
 import io.barnabas.broker.access.Rights;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
@@ -15,23 +18,28 @@ final class ConfigPermission {
    * Whether the client may do something to the configs of a resource. What has none is left to be
    * refused for that.
    */
-  static boolean allows(Rights rights, Operation operation, byte type, String name) {
+  static boolean allows(Rights rights, byte type, String name) {
     return switch (ConfigResource.Type.forId(type)) {
-      case TOPIC -> rights.allow(operation, ResourceType.TOPIC, name);
-      case GROUP -> rights.allow(operation, ResourceType.GROUP, name);
-      case BROKER, BROKER_LOGGER, CLIENT_METRICS -> rights.allowOnCluster(operation);
-      case null -> type != MirrorWire.RESOURCE_TYPE || allowsMirroring(rights, operation);
+      case TOPIC -> rights.allow(ResourceType.TOPIC, name);
+      case GROUP -> rights.allow(ResourceType.GROUP, name);
+      case BROKER, BROKER_LOGGER, CLIENT_METRICS -> rights.allowOnCluster();
+      case null -> type != MirrorWire.RESOURCE_TYPE || allowsMirroring(rights);
     };
+  }
+
+  /** For callers that still name the operation, which must be the declared one. */
+  static boolean allows(Rights rights, Operation operation, byte type, String name) {
+    return operation == rights.operationOn(ResourceType.CLUSTER) && allows(rights, type, name);
   }
 
   /**
    * A link creates topics and ACLs, which is more than a setting does. Brokers describe links to
    * each other.
    */
-  private static boolean allowsMirroring(Rights rights, Operation operation) {
-    return operation == Operation.ALTER_CONFIGS
-        ? rights.allowOnCluster(Operation.ALTER) && rights.allowOnCluster(operation)
-        : rights.coverCluster(Operation.CLUSTER_ACTION) || rights.allowOnCluster(operation);
+  private static boolean allowsMirroring(Rights rights) {
+    return rights.operationOn(ResourceType.CLUSTER) == Operation.ALTER_CONFIGS
+        ? rights.allowOnCluster(TO_COPY_TOPICS) && rights.allowOnCluster()
+        : rights.coverCluster(TO_ACT_AS_BROKER) || rights.allowOnCluster();
   }
 
   /** The failure to tell where they are not allowed. */

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -33,8 +32,7 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
   @Override
   public void handle(Call<CreatePartitionsRequest> call) {
     Sifted<CreatePartitionsTopic> topics =
-        Sifted.of(
-            call.request().topics(), topic -> call.rights().allow(ALTER, TOPIC, topic.name()));
+        Sifted.of(call.request().topics(), topic -> call.rights().allow(TOPIC, topic.name()));
     call.answer(
         call.quotas()
             .change(

@@ -1,7 +1,8 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.CREATE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
+import static io.barnabas.broker.access.ApiPermissions.TO_COPY_TOPICS;
+import static io.barnabas.broker.access.ApiPermissions.TO_CREATE_TOPIC;
+import static io.barnabas.broker.access.ApiPermissions.TO_SEE_NEW_CONFIGS;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -11,7 +12,6 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.quota.Limited;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.protocol.ErrorCode;
@@ -43,9 +43,9 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
         Sifted.of(
             call.request().topics(),
             topic ->
-                rights.allowOnTopicOrCluster(CREATE, topic.name())
+                rights.allowOnTopicOrCluster(TO_CREATE_TOPIC, topic.name())
                     && (!(RestoredTopic.isIn(topic) || MirrorOrigin.isIn(topic))
-                        || rights.coverCluster(Operation.ALTER)));
+                        || rights.coverCluster(TO_COPY_TOPICS)));
     Failure refused = new Failure(ErrorCode.TOPIC_AUTHORIZATION_FAILED, "Authorization failed.");
     call.answer(
         call.quotas()
@@ -88,7 +88,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
       Rights rights, CreateTopicsResponse answer) {
     for (CreatableTopicResult topic : answer.topics()) {
       if (topic.errorCode() == ErrorCode.NONE.code()
-          && !rights.cover(DESCRIBE_CONFIGS, TOPIC, topic.name())) {
+          && !rights.cover(TO_SEE_NEW_CONFIGS, TOPIC, topic.name())) {
         topic
             .topicConfigErrorCode(ErrorCode.TOPIC_AUTHORIZATION_FAILED.code())
             .numPartitions(UNKNOWN)

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.cluster.InternalTopics;
@@ -83,7 +82,6 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
       ErrorCode refusal) {
     return call.rights()
         .ifAllowed(
-            DELETE,
             TOPIC,
             topic,
             () ->

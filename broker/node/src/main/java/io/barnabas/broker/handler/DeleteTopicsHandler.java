@@ -1,7 +1,6 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DELETE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.broker.access.ApiPermissions.TO_DELETE_TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -99,14 +98,14 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
   private static boolean canBeJudged(Rights rights, DeleteTopicState topic) {
     return topic.topicId().equals(Uuid.ZERO)
         || rights.topicName(topic.topicId()) != null
-        || rights.coverCluster(DELETE);
+        || rights.coverAll();
   }
 
   private static boolean mayDelete(Rights rights, @Nullable String name, Uuid id) {
     String known = id.equals(Uuid.ZERO) ? name : rights.topicName(id);
     return known == null
-        || ((rights.coverCluster(DELETE) || rights.allow(DESCRIBE, TOPIC, known))
-            && rights.allowOnTopicOrCluster(DELETE, known));
+        || ((rights.coverAll() || rights.allow(TOPIC, known))
+            && rights.allowOnTopicOrCluster(TO_DELETE_TOPIC, known));
   }
 
   private static DeletableTopicResult refusal(DeleteTopicState topic, Failure failure) {

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.partition.Failure;
@@ -70,7 +69,6 @@ public final class DescribeProducersHandler implements ApiHandler<DescribeProduc
     }
     return call.rights()
         .ifAllowed(
-            READ,
             TOPIC,
             partition.topic(),
             () ->

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Sifted;
@@ -64,10 +63,7 @@ public final class DescribeTopicPartitionsHandler
     Sifted<String> names =
         Sifted.of(
             names(view.image(), request),
-            name ->
-                isNamed
-                    ? call.rights().allow(DESCRIBE, TOPIC, name)
-                    : call.rights().cover(DESCRIBE, TOPIC, name));
+            name -> isNamed ? call.rights().allow(TOPIC, name) : call.rights().cover(TOPIC, name));
     TopicPage page = new TopicPage(view, limit(request), call.rights());
     for (String name : names.allowed()) {
       page.add(name, firstPartition(request.cursor(), name));

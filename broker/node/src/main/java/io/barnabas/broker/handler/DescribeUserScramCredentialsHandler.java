@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.image.ClusterImage;
@@ -29,7 +27,7 @@ public final class DescribeUserScramCredentialsHandler
 
   @Override
   public void handle(Call<DescribeUserScramCredentialsRequest> call) {
-    if (!call.rights().allowOnCluster(DESCRIBE)) {
+    if (!call.rights().allowOnCluster()) {
       call.answer(
           new DescribeUserScramCredentialsResponse()
               .errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code())

@@ -1,6 +1,7 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.broker.access.ApiPermissions.TO_ACT_AS_BROKER;
+import static io.barnabas.broker.access.ApiPermissions.TO_SEE_CLUSTER;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;
@@ -11,7 +12,6 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.image.ClusterImage;
@@ -80,9 +80,11 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
 
   /** Only brokers have business with share coordinators. */
   private static boolean mayFind(Call<FindCoordinatorRequest> call, String key) {
-    return CoordinatorType.of(call.request().keyType()) == CoordinatorType.SHARE
-        ? call.rights().allowOnCluster(Operation.CLUSTER_ACTION)
-        : call.rights().allow(DESCRIBE, resourceType(call.request()), key);
+    return switch (CoordinatorType.of(call.request().keyType())) {
+      case GROUP, TRANSACTION -> call.rights().allow(resourceType(call.request()), key);
+      case SHARE -> call.rights().allowOnCluster(TO_ACT_AS_BROKER);
+      case null -> call.rights().allow(TO_SEE_CLUSTER, ResourceType.CLUSTER, key);
+    };
   }
 
   private static boolean isMalformed(Call<FindCoordinatorRequest> call, String key) {

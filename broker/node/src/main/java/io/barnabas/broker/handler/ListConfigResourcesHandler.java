@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
-
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -34,7 +32,7 @@ public final class ListConfigResourcesHandler implements ApiHandler<ListConfigRe
 
   @Override
   public void handle(Call<ListConfigResourcesRequest> call) {
-    if (!call.rights().allowOnCluster(DESCRIBE_CONFIGS)) {
+    if (!call.rights().allowOnCluster()) {
       call.answer(
           new ListConfigResourcesResponse()
               .errorCode(ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()));

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.partition.Failure;
@@ -104,7 +103,6 @@ public final class ListOffsetsHandler implements ApiHandler<ListOffsetsRequest> 
     TopicPartition partition = new TopicPartition(topic, asked.partitionIndex());
     return call.rights()
         .ifAllowed(
-            DESCRIBE,
             TOPIC,
             topic,
             () ->

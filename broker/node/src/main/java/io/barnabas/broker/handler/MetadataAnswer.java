@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -77,7 +76,7 @@ record MetadataAnswer(
     // Version 0 has no null, and means all by an empty list.
     if (asked == null || (version == 0 && asked.isEmpty())) {
       return view.image().topics().all().stream()
-          .filter(topic -> rights.cover(DESCRIBE, TOPIC, topic.name()))
+          .filter(topic -> rights.cover(TOPIC, topic.name()))
           .map(this::known)
           .toList();
     }
@@ -103,12 +102,12 @@ record MetadataAnswer(
       if (topic == null) {
         return refused(null, asked.topicId(), ErrorCode.UNKNOWN_TOPIC_ID);
       }
-      return rights.allow(DESCRIBE, TOPIC, topic.name())
+      return rights.allow(TOPIC, topic.name())
           ? known(topic)
           : refused(null, asked.topicId(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     }
     // Whether a topic is there is for those to know who may see it.
-    if (!rights.allow(DESCRIBE, TOPIC, name)) {
+    if (!rights.allow(TOPIC, name)) {
       return refused(name, Uuid.ZERO, ErrorCode.TOPIC_AUTHORIZATION_FAILED).isInternal(false);
     }
     TopicImage topic = view.image().topics().find(name);

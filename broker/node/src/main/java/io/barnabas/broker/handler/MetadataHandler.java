@@ -1,8 +1,7 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.broker.access.ApiPermissions.TO_CREATE_TOPIC;
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.Operation.CREATE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -84,10 +83,8 @@ public final class MetadataHandler implements ApiHandler<MetadataRequest> {
             .decide(
                 () ->
                     Sifted.of(
-                        missing.stream()
-                            .filter(name -> rights.cover(DESCRIBE, TOPIC, name))
-                            .toList(),
-                        name -> rights.allowOnTopicOrCluster(CREATE, name)))
+                        missing.stream().filter(name -> rights.cover(TOPIC, name)).toList(),
+                        name -> rights.allowOnTopicOrCluster(TO_CREATE_TOPIC, name)))
             .thenAccept(sifted -> createAllowed(call, sifted)),
         call::fail);
   }

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -54,8 +52,7 @@ public final class OffsetForLeaderEpochHandler implements ApiHandler<OffsetForLe
       Call<OffsetForLeaderEpochRequest> call,
       TopicPartition partition,
       OffsetForLeaderPartition asked) {
-    if (!call.rights().coverCluster(CLUSTER_ACTION)
-        && !call.rights().allow(DESCRIBE, TOPIC, partition.topic())) {
+    if (!call.rights().coverAll() && !call.rights().allow(TOPIC, partition.topic())) {
       return CompletableFuture.failedStage(Rights.refusal(TOPIC));
     }
     return leaders.ask(

@@ -1,11 +1,12 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.broker.access.ApiPermissions.TO_ACT_AS_BROKER;
+
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.environment.Internal;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.util.function.Supplier;
 
@@ -21,8 +22,7 @@ public record SyncTimesHandler(Supplier<SyncTimes> times, ApiHandler<DescribeLog
   public void handle(Call<DescribeLogDirsRequest> call) {
     Rights rights = call.rights();
     if (SyncTimes.areAskedIn(call.request())
-        && (rights.coverCluster(Operation.CLUSTER_ACTION)
-            || rights.allowOnCluster(Operation.DESCRIBE))) {
+        && (rights.coverCluster(TO_ACT_AS_BROKER) || rights.allowOnCluster())) {
       call.answer(times.get().response());
     } else {
       others.handle(call);

@@ -1,5 +1,8 @@
 package io.barnabas.broker.handler;
 
+import static io.barnabas.broker.access.ApiPermissions.TO_ACT_AS_BROKER;
+import static io.barnabas.broker.access.ApiPermissions.TO_SEE_CLUSTER;
+
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -22,14 +25,14 @@ import java.util.stream.Stream;
  * Answers requests for a {@link TaskStatus}. Clients seldom reach the listener of a dedicated
  * controller, so a broker asks it for them.
  *
- * @param needed on the cluster
+ * @param isController whether it serves a controller's listener, where only brokers may ask
  * @param controllers empty where requests are not passed on
  * @param others serves every other DescribeCluster
  */
 @Internal
 public record TaskStatusHandler(
     int nodeId,
-    Operation needed,
+    boolean isController,
     Optional<ActiveController> controllers,
     ApiHandler<DescribeClusterRequest> others)
     implements ApiHandler<DescribeClusterRequest> {
@@ -38,6 +41,7 @@ public record TaskStatusHandler(
   @Override
   public void handle(Call<DescribeClusterRequest> call) {
     OptionalInt asked = TaskStatus.nodeAskedIn(call.request());
+    Operation needed = isController ? TO_ACT_AS_BROKER : TO_SEE_CLUSTER;
     if (asked.isEmpty()) {
       others.handle(call);
     } else if (!call.rights().allowOnCluster(needed)) {

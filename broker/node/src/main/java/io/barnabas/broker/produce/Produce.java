@@ -1,6 +1,6 @@
 package io.barnabas.broker.produce;
 
-import static io.barnabas.metadata.acl.Operation.WRITE;
+import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -19,8 +19,10 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.ProduceRequest;
@@ -74,6 +76,12 @@ public final class Produce {
   /** Frees the request's memory, if a write may outlast the response. */
   private @Nullable Runnable retained;
 
+  /** Looked up once, at the first request. */
+  private static final class Needed {
+    static final Operation ON_TOPIC = operationOn(TOPIC, ApiKey.PRODUCE);
+    static final Operation ON_TRANSACTION = operationOn(TRANSACTIONAL_ID, ApiKey.PRODUCE);
+  }
+
   private record ShardQueues(RecompressionQueue recompression, VerificationQueues verification) {}
 
   /** Answers produce requests. */
@@ -125,7 +133,8 @@ public final class Produce {
             .name(topicData.name())
             .topicId(topicData.topicId())
             .partitionResponses(partitionAnswers));
-    boolean isAllowed = call.rights().allowTopic(WRITE, topicData.name(), topicData.topicId());
+    boolean isAllowed =
+        call.rights().allowTopic(Needed.ON_TOPIC, topicData.name(), topicData.topicId());
     for (PartitionProduceData data : topicData.partitionData()) {
       PartitionProduceResponse answer = new PartitionProduceResponse().index(data.index());
       partitionAnswers.add(answer);
@@ -201,7 +210,7 @@ public final class Produce {
     if (id == null || !first.isTransactional()) {
       return (leader, acks) -> leader.append(batches, acks);
     }
-    call.rights().require(WRITE, TRANSACTIONAL_ID, id);
+    call.rights().require(Needed.ON_TRANSACTION, TRANSACTIONAL_ID, id);
     TransactionalProducer producer =
         new TransactionalProducer(id, first.producerId(), first.producerEpoch());
     Enrollment.Terms terms = Enrollment.Terms.ofProduce(call.version());

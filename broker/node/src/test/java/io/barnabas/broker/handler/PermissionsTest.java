@@ -1,17 +1,22 @@
 package io.barnabas.broker.handler;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
 import io.barnabas.broker.ApiRow;
 import io.barnabas.broker.ApiRow.Permission;
 import io.barnabas.broker.ServedApis;
+import io.barnabas.broker.access.AccessControl;
+import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
+import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest.AddPartitionsToTxnTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest;
@@ -20,6 +25,7 @@ import io.barnabas.protocol.message.MetadataRequest;
 import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.primitive.Uuid;
+import java.net.InetAddress;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -27,8 +33,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** Has every API of a broker show that it asks for the permissions that the table of APIs names. */
+/** Has every API of a broker show that it asks for its {@link KafkaPermissions}. */
 class PermissionsTest {
   private static final Set<ErrorCode> REFUSALS =
       EnumSet.of(
@@ -86,16 +94,17 @@ class PermissionsTest {
       if (OF_QUORUM.contains(row.key()) || OF_USERS.contains(row.key())) {
         continue;
       }
-      for (Permission permission : row.permissions()) {
-        broker.allow(row.permissions());
+      List<Permission> demanded = KafkaPermissions.OF_BROKERS.of(row.key());
+      for (Permission permission : demanded) {
+        broker.allow(demanded);
         broker.deny(permission);
         if (refusals(row.key(), permission).isEmpty() && !isSilent(row.key(), permission)) {
           wrong.add(row.key() + " does not ask for " + permission);
         }
         broker.forget("another");
-        broker.allow(row.permissions());
+        broker.allow(demanded);
         if (!refusals(row.key(), permission).isEmpty()) {
-          wrong.add(row.key() + " refuses who has " + row.permissions());
+          wrong.add(row.key() + " refuses who has " + demanded);
         }
         broker.forget("another");
       }
@@ -109,6 +118,49 @@ class PermissionsTest {
     broker = new TestBroker(Map.of("authorizer.class.name", "com.acme.Own"));
     client = broker.connect();
     everyApiAsksForItsPermissions();
+  }
+
+  @Test
+  void theDeclaredPermissionsAreKafkas() {
+    for (ApiRow<?> row : ServedApis.ofBrokers()) {
+      assertThat(row.permissions())
+          .as("%s", row.key())
+          .isEqualTo(KafkaPermissions.OF_BROKERS.of(row.key()));
+    }
+    for (ApiRow<?> row : ServedApis.ofControllers()) {
+      assertThat(row.permissions())
+          .as("%s", row.key())
+          .isEqualTo(KafkaPermissions.OF_CONTROLLERS.of(row.key()));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"org.apache.kafka.metadata.authorizer.StandardAuthorizer", "com.acme.Own"})
+  void anAlternativePermissionSuffices(String authorizer) {
+    broker = new TestBroker(Map.of("authorizer.class.name", authorizer));
+    client = broker.connect();
+    broker.createTopic(SampleRequests.TOPIC);
+    broker.createTopic(ShareSamples.TOPIC);
+    assertSuffices(ApiKey.OFFSET_FOR_LEADER_EPOCH, Operation.CLUSTER_ACTION, ResourceType.CLUSTER);
+    assertSuffices(ApiKey.WRITE_TXN_MARKERS, Operation.ALTER, ResourceType.CLUSTER);
+    assertSuffices(ApiKey.INIT_PRODUCER_ID, Operation.WRITE, ResourceType.TOPIC);
+    assertSuffices(ApiKey.DELETE_TOPICS, Operation.DELETE, ResourceType.CLUSTER);
+  }
+
+  private void assertSuffices(ApiKey api, Operation operation, ResourceType type) {
+    Permission sample = new Permission(operation, ResourceType.CLUSTER);
+    assertThat(refusals(api, sample)).as("%s", api).isNotEmpty();
+    broker.allow(List.of(new Permission(operation, type)));
+    assertThat(refusals(api, sample)).as("%s", api).isEmpty();
+    broker.forget("another");
+  }
+
+  @Test
+  void aCheckOfAnUndeclaredResourceTypeFailsEvenWithoutAnAuthorizer() {
+    Requester anybody = Requester.of(Principal.ANONYMOUS, InetAddress.getLoopbackAddress());
+    Rights rights = AccessControl.NONE.of(anybody, ApiKey.HEARTBEAT);
+    assertThatIllegalStateException().isThrownBy(() -> rights.allow(ResourceType.TOPIC, "orders"));
   }
 
   @Test

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.acl;
 
-import static io.barnabas.metadata.acl.Operation.ALTER;
-
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
@@ -27,8 +25,7 @@ public final class DeleteAclsHandler implements ApiHandler<DeleteAclsRequest> {
   public void handle(Call<DeleteAclsRequest> call) {
     call.answer(
         call.rights()
-            .ifAllowed(
-                ALTER,
+            .ifAllowedOnCluster(
                 () -> {
                   access.requireAuthorizer();
                   return controller.submit(call.shard(), new Command.DeleteAcls(call.request()));

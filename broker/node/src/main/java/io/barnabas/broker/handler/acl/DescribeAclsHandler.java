@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.acl;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -39,7 +37,7 @@ public final class DescribeAclsHandler implements ApiHandler<DescribeAclsRequest
   @Override
   public void handle(Call<DescribeAclsRequest> call) {
     try {
-      call.rights().requireOnCluster(DESCRIBE);
+      call.rights().requireOnCluster();
       access.requireAuthorizer();
       AclFilter filter = filter(call.request());
       filter.check();

@@ -1,11 +1,13 @@
 package io.barnabas.broker.handler.acl;
 
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Internal;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.CreateAclsRequest;
 import io.barnabas.protocol.message.DeleteAclsRequest;
@@ -14,19 +16,17 @@ import io.barnabas.protocol.message.DescribeAclsResponse;
 /**
  * Passes the administration of ACLs to an authorizer plugin, which keeps them itself.
  *
- * @param operation what the client has to be allowed to do to the cluster
  * @param builtIn answers without a plugin, and refuses those who may not
  */
 @Internal
-public record PluginAclHandler<Q extends Message>(
-    AccessControl access, Operation operation, ApiHandler<Q> builtIn) implements ApiHandler<Q> {
+public record PluginAclHandler<Q extends Message>(AccessControl access, ApiHandler<Q> builtIn)
+    implements ApiHandler<Q> {
   @Override
   public void handle(Call<Q> call) {
-    if (access.external().isPresent() && call.rights().coverCluster(operation)) {
+    if (access.external().isPresent() && call.rights().cover(CLUSTER, CLUSTER_NAME)) {
       call.answer(
           call.rights()
-              .ifAllowed(
-                  operation,
+              .ifAllowedOnCluster(
                   () ->
                       access
                           .external()

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Sifted;
@@ -27,7 +26,7 @@ public record AlterShareGroupOffsetsHandler(
   @Override
   public void handle(Call<AlterShareGroupOffsetsRequest> call) {
     call.answer(
-        gate.ifAllowed(call, READ, call.request().groupId(), () -> alter(call))
+        gate.ifAllowed(call, call.request().groupId(), () -> alter(call))
             .exceptionally(
                 Failure.explained(
                     (code, message) ->
@@ -41,7 +40,7 @@ public record AlterShareGroupOffsetsHandler(
     String groupId = call.request().groupId();
     GroupChecks.requireId(groupId);
     Sifted<AlterShareGroupOffsetsRequestTopic> topics =
-        Sifted.of(call.request().topics(), it -> call.rights().allow(READ, TOPIC, it.topicName()));
+        Sifted.of(call.request().topics(), it -> call.rights().allow(TOPIC, it.topicName()));
     List<AlterShareGroupOffsetsResponseTopic> refused =
         topics.refused().stream().map(AlterShareGroupOffsetsHandler::refusal).toList();
     return coordinators

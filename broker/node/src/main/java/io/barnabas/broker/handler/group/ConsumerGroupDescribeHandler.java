@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.access.Rights;
@@ -65,7 +64,6 @@ public final class ConsumerGroupDescribeHandler
     return coordinators
         .askFor(
             call,
-            DESCRIBE,
             GROUP,
             groupId,
             coordinator -> Decision.answer(coordinator.consumer().describe(groupId)))

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -44,7 +42,6 @@ public final class ConsumerGroupHeartbeatHandler
     call.answer(
         call.rights()
             .ifAllowed(
-                READ,
                 GROUP,
                 request.groupId(),
                 () -> {
@@ -64,7 +61,7 @@ public final class ConsumerGroupHeartbeatHandler
   private static void requireTopics(Call<ConsumerGroupHeartbeatRequest> call) {
     List<String> topics = call.request().subscribedTopicNames();
     if (topics != null) {
-      topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
+      topics.forEach(topic -> call.rights().require(TOPIC, topic));
     }
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -38,7 +37,6 @@ public final class DeleteGroupsHandler implements ApiHandler<DeleteGroupsRequest
       Call<DeleteGroupsRequest> call, String groupId) {
     return call.rights()
         .ifAllowed(
-            DELETE,
             GROUP,
             groupId,
             () ->

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DELETE;
-import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Sifted;
@@ -26,7 +24,7 @@ public record DeleteShareGroupOffsetsHandler(
   @Override
   public void handle(Call<DeleteShareGroupOffsetsRequest> call) {
     call.answer(
-        gate.ifAllowed(call, DELETE, call.request().groupId(), () -> delete(call))
+        gate.ifAllowed(call, call.request().groupId(), () -> delete(call))
             .exceptionally(
                 Failure.explained(
                     (code, message) ->
@@ -42,7 +40,7 @@ public record DeleteShareGroupOffsetsHandler(
     Sifted<String> topics =
         Sifted.of(
             call.request().topics().stream().map(it -> it.topicName()).toList(),
-            name -> call.rights().allow(READ, TOPIC, name));
+            name -> call.rights().allow(TOPIC, name));
     ErrorCode error = ErrorCode.TOPIC_AUTHORIZATION_FAILED;
     List<DeleteShareGroupOffsetsResponseTopic> refused =
         topics.refused().stream()

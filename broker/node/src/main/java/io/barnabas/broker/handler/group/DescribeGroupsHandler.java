@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -40,12 +39,7 @@ public final class DescribeGroupsHandler implements ApiHandler<DescribeGroupsReq
   private CompletionStage<DescribedGroup> describe(
       Call<DescribeGroupsRequest> call, String groupId) {
     return coordinators
-        .askFor(
-            call,
-            DESCRIBE,
-            GROUP,
-            groupId,
-            coordinator -> describe(coordinator, groupId, call.version()))
+        .askFor(call, GROUP, groupId, coordinator -> describe(coordinator, groupId, call.version()))
         .thenCompose(call.rights().deciding(group -> withOperations(call, group)))
         .exceptionally(
             Failure.coded(code -> new DescribedGroup().groupId(groupId).errorCode(code)));

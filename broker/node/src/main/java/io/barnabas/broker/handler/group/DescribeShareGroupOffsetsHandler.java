@@ -1,7 +1,6 @@
 package io.barnabas.broker.handler.group;
 
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -65,7 +64,7 @@ public record DescribeShareGroupOffsetsHandler(
   private CompletionStage<DescribeShareGroupOffsetsResponseGroup> group(
       Call<DescribeShareGroupOffsetsRequest> call, DescribeShareGroupOffsetsRequestGroup asked) {
     String groupId = asked.groupId();
-    return gate.ifAllowed(call, DESCRIBE, groupId, () -> topicsOf(call, asked))
+    return gate.ifAllowed(call, groupId, () -> topicsOf(call, asked))
         .thenCompose(topics -> Stages.gather(topics, topic -> topic(call, groupId, topic)))
         .thenApply(topics -> new DescribeShareGroupOffsetsResponseGroup().topics(topics))
         .exceptionally(
@@ -99,8 +98,7 @@ public record DescribeShareGroupOffsetsHandler(
                           .forEach(
                               (id, partitions) -> {
                                 TopicImage topic = image.get().topics().find(id);
-                                if (topic != null
-                                    && call.rights().cover(DESCRIBE, TOPIC, topic.name())) {
+                                if (topic != null && call.rights().cover(TOPIC, topic.name())) {
                                   topics.add(
                                       new DescribeShareGroupOffsetsRequestTopic()
                                           .topicName(topic.name())
@@ -115,7 +113,7 @@ public record DescribeShareGroupOffsetsHandler(
       Call<DescribeShareGroupOffsetsRequest> call,
       String groupId,
       DescribeShareGroupOffsetsRequestTopic asked) {
-    boolean isAllowed = call.rights().allow(DESCRIBE, TOPIC, asked.topicName());
+    boolean isAllowed = call.rights().allow(TOPIC, asked.topicName());
     TopicImage topic = isAllowed ? image.get().topics().find(asked.topicName()) : null;
     List<CompletionStage<DescribeShareGroupOffsetsResponsePartition>> partitions =
         new ArrayList<>();

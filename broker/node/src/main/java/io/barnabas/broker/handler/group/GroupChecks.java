@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -20,7 +19,7 @@ final class GroupChecks {
 
   /** A group is no way to learn of topics that the client may not see. */
   static void requireSeen(Rights rights, Stream<String> topics) {
-    if (!topics.distinct().allMatch(topic -> rights.cover(DESCRIBE, TOPIC, topic))) {
+    if (!topics.distinct().allMatch(topic -> rights.cover(TOPIC, topic))) {
       throw new RefusedException(
           ErrorCode.TOPIC_AUTHORIZATION_FAILED,
           "The group has topics that the client is not allowed to describe.");

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -32,12 +31,7 @@ public final class LeaveGroupHandler implements ApiHandler<LeaveGroupRequest> {
     }
     call.answer(
         coordinators
-            .askFor(
-                call,
-                READ,
-                GROUP,
-                request.groupId(),
-                coordinator -> coordinator.leaveGroup(request))
+            .askFor(call, GROUP, request.groupId(), coordinator -> coordinator.leaveGroup(request))
             .thenApply(response -> batched ? response : single(response))
             .exceptionally(Failure.coded(code -> new LeaveGroupResponse().errorCode(code))));
   }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.access.Rights;
@@ -41,8 +40,6 @@ public final class ListGroupsHandler implements ApiHandler<ListGroupsRequest> {
 
   /** All groups for who may describe the cluster; else those that the client may describe. */
   private static Predicate<ListedGroup> seen(Rights rights) {
-    return rights.coverCluster(DESCRIBE)
-        ? _ -> true
-        : group -> rights.cover(DESCRIBE, GROUP, group.groupId());
+    return rights.coverAll() ? _ -> true : group -> rights.cover(GROUP, group.groupId());
   }
 }

@@ -1,6 +1,8 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.broker.access.ApiPermissions.TO_ACT_AS_BROKER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.access.Sifted;
@@ -10,7 +12,6 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.offset.OffsetCopies;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.OffsetCommitRequest;
 import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic;
@@ -37,7 +38,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     call.answer(
         (link.isPresent()
                 ? copy(call, link.get())
-                : call.rights().ifAllowed(READ, GROUP, request.groupId(), () -> commit(call)))
+                : call.rights().ifAllowed(GROUP, request.groupId(), () -> commit(call)))
             .exceptionally(Failure.told(why -> refusal(request.topics(), why.error()))));
   }
 
@@ -52,7 +53,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     return call.rights()
         .decide(
             () -> {
-              call.rights().requireOnCluster(Operation.CLUSTER_ACTION);
+              call.rights().require(TO_ACT_AS_BROKER, CLUSTER, CLUSTER_NAME);
               return request.groupId();
             })
         .thenCompose(
@@ -63,8 +64,7 @@ public final class OffsetCommitHandler implements ApiHandler<OffsetCommitRequest
     OffsetCommitRequest request = call.request();
     Sifted<OffsetCommitRequestTopic> topics =
         Sifted.of(
-            request.topics(),
-            topic -> call.rights().allowTopic(READ, topic.name(), topic.topicId()));
+            request.topics(), topic -> call.rights().allowTopic(topic.name(), topic.topicId()));
     request.topics(topics.allowed());
     OffsetCommitResponse refused = refusal(topics.refused(), ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     return coordinators

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DELETE;
-import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
@@ -32,14 +30,14 @@ public final class OffsetDeleteHandler implements ApiHandler<OffsetDeleteRequest
     OffsetDeleteRequest request = call.request();
     call.answer(
         call.rights()
-            .ifAllowed(DELETE, GROUP, request.groupId(), () -> delete(call))
+            .ifAllowed(GROUP, request.groupId(), () -> delete(call))
             .exceptionally(Failure.coded(code -> new OffsetDeleteResponse().errorCode(code))));
   }
 
   private CompletionStage<OffsetDeleteResponse> delete(Call<OffsetDeleteRequest> call) {
     OffsetDeleteRequest request = call.request();
     Sifted<OffsetDeleteRequestTopic> topics =
-        Sifted.of(request.topics(), topic -> call.rights().allow(READ, TOPIC, topic.name()));
+        Sifted.of(request.topics(), topic -> call.rights().allow(TOPIC, topic.name()));
     request.topics(topics.allowed());
     return coordinators
         .ask(call.shard(), request.groupId(), coordinator -> coordinator.offsets().delete(request))

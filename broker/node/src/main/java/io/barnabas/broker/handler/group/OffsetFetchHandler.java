@@ -1,7 +1,7 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;
@@ -51,7 +51,7 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
   private CompletionStage<OffsetFetchResponseGroup> fetch(
       Call<OffsetFetchRequest> call, OffsetFetchRequestGroup group) {
     return call.rights()
-        .ifAllowed(DESCRIBE, GROUP, group.groupId(), () -> fetchAllowed(call, group))
+        .ifAllowed(GROUP, group.groupId(), () -> fetchAllowed(call, group))
         .exceptionally(
             Failure.coded(
                 code -> new OffsetFetchResponseGroup().groupId(group.groupId()).errorCode(code)));
@@ -73,11 +73,13 @@ public final class OffsetFetchHandler implements ApiHandler<OffsetFetchRequest> 
                                   .filter(
                                       topic ->
                                           rights.coverTopic(
-                                              DESCRIBE, topic.name(), topic.topicId()))
+                                              rights.operationOn(TOPIC),
+                                              topic.name(),
+                                              topic.topicId()))
                                   .toList())));
     }
     Sifted<OffsetFetchRequestTopics> topics =
-        Sifted.of(named, topic -> rights.allowTopic(DESCRIBE, topic.name(), topic.topicId()));
+        Sifted.of(named, topic -> rights.allowTopic(topic.name(), topic.topicId()));
     return ask(call, group.topics(topics.allowed()))
         .thenApply(
             answer ->

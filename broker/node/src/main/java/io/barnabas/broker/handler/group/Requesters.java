@@ -1,6 +1,6 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
@@ -29,7 +29,7 @@ final class Requesters {
 
   static Requester of(Call<?> call) {
     Rights rights = call.rights();
-    return of(call, rights.areLimited() ? topic -> rights.cover(DESCRIBE, TOPIC, topic) : null);
+    return of(call, rights.areLimited() ? topic -> rights.cover(TO_SUBSCRIBE, TOPIC, topic) : null);
   }
 
   private static Requester of(Call<?> call, @Nullable Predicate<String> seesTopic) {

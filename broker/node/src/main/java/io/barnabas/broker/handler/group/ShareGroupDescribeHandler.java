@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -34,7 +33,6 @@ public record ShareGroupDescribeHandler(
       Call<ShareGroupDescribeRequest> call, String groupId) {
     return gate.ifAllowed(
             call,
-            DESCRIBE,
             groupId,
             () -> {
               GroupChecks.requireId(groupId);

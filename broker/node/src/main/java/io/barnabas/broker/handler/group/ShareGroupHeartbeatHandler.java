@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.READ;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -24,7 +22,7 @@ public record ShareGroupHeartbeatHandler(
   @Override
   public void handle(Call<ShareGroupHeartbeatRequest> call) {
     call.answer(
-        gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
+        gate.ifAllowed(call, call.request().groupId(), () -> heartbeat(call))
             .exceptionally(
                 Failure.explained(
                     (code, message) ->
@@ -36,7 +34,7 @@ public record ShareGroupHeartbeatHandler(
     ShareGroupHeartbeatRequest request = call.request();
     List<String> topics = request.subscribedTopicNames();
     if (topics != null) {
-      topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic));
+      topics.forEach(topic -> call.rights().require(TOPIC, topic));
     }
     Heartbeater sender = Requesters.ofHeartbeat(call);
     return coordinators.askAsMember(

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -41,7 +40,6 @@ public record StreamsGroupDescribeHandler(
       Call<StreamsGroupDescribeRequest> call, String groupId) {
     return gate.ifAllowed(
             call,
-            DESCRIBE,
             groupId,
             () -> {
               GroupChecks.requireId(groupId);

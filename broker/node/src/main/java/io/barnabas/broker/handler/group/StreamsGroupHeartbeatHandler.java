@@ -1,8 +1,6 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.CREATE;
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
-import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.broker.access.ApiPermissions.TO_CREATE_TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Sifted;
@@ -53,7 +51,7 @@ public record StreamsGroupHeartbeatHandler(
   @Override
   public void handle(Call<StreamsGroupHeartbeatRequest> call) {
     call.answer(
-        gate.ifAllowed(call, READ, call.request().groupId(), () -> heartbeat(call))
+        gate.ifAllowed(call, call.request().groupId(), () -> heartbeat(call))
             .exceptionally(
                 Failure.explained(
                     (code, message) ->
@@ -75,8 +73,8 @@ public record StreamsGroupHeartbeatHandler(
             .toList();
     topics.forEach(StreamsGroupHeartbeatHandler::requireUsable);
     return call.rights()
-        .prepareTopics(DESCRIBE, topics::stream)
-        .thenRun(() -> topics.forEach(topic -> call.rights().require(DESCRIBE, TOPIC, topic)))
+        .prepareTopics(topics::stream)
+        .thenRun(() -> topics.forEach(topic -> call.rights().require(TOPIC, topic)))
         .thenCompose(_ -> askCoordinator(call));
   }
 
@@ -117,7 +115,9 @@ public record StreamsGroupHeartbeatHandler(
     }
     return call.rights()
         .decide(
-            () -> Sifted.of(missing, it -> call.rights().allowOnTopicOrCluster(CREATE, it.name())))
+            () ->
+                Sifted.of(
+                    missing, it -> call.rights().allowOnTopicOrCluster(TO_CREATE_TOPIC, it.name())))
         .thenCompose(topics -> createAllowed(call, topics));
   }
 

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.group;
 
-import static io.barnabas.metadata.acl.Operation.READ;
-
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -23,7 +21,6 @@ public record TopologyDescriptionHandler(ProtocolGate gate)
     call.answer(
         gate.ifAllowed(
                 call,
-                READ,
                 call.request().groupId(),
                 () ->
                     CompletableFuture.completedStage(

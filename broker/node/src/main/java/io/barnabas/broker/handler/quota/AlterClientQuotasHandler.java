@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.quota;
 
-import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
-
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
@@ -24,8 +22,7 @@ public final class AlterClientQuotasHandler implements ApiHandler<AlterClientQuo
   public void handle(Call<AlterClientQuotasRequest> call) {
     call.answer(
         call.rights()
-            .ifAllowed(
-                ALTER_CONFIGS,
+            .ifAllowedOnCluster(
                 () ->
                     controller.submit(call.shard(), new Command.AlterClientQuotas(call.request())))
             .exceptionally(Failure.told(why -> refusal(call.request(), why))));

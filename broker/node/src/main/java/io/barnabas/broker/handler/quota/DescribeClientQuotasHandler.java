@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.quota;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
-
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.metadata.image.ClusterImage;
@@ -29,7 +27,7 @@ public final class DescribeClientQuotasHandler implements ApiHandler<DescribeCli
   @Override
   public void handle(Call<DescribeClientQuotasRequest> call) {
     try {
-      call.rights().requireOnCluster(DESCRIBE_CONFIGS);
+      call.rights().requireOnCluster();
       QuotaFilter filter = QuotaFilter.of(call.request());
       call.answer(
           new DescribeClientQuotasResponse().entries(entries(image.get().quotas(), filter)));

@@ -13,7 +13,6 @@ import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -47,7 +46,6 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
     }
     return gate.ifAllowed(
         call,
-        Operation.READ,
         groupId,
         () -> {
           if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH) {
@@ -65,8 +63,7 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
   /** Completes when a session's partitions can be {@linkplain #resolve resolved}. */
   CompletionStage<?> prepare(Collection<Partition> all) {
     return call.rights()
-        .prepareTopics(
-            Operation.READ, () -> all.stream().map(it -> call.rights().topicName(it.topicId())));
+        .prepareTopics(() -> all.stream().map(it -> call.rights().topicName(it.topicId())));
   }
 
   /**
@@ -75,7 +72,7 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
    * @throws RefusedException where it may not, or there is none
    */
   Target resolve(Partition partition) {
-    if (!call.rights().allowTopic(Operation.READ, null, partition.topicId())) {
+    if (!call.rights().allowTopic(null, partition.topicId())) {
       throw Rights.refusal(ResourceType.TOPIC);
     }
     return partitions.resolve(member.groupId(), partition);

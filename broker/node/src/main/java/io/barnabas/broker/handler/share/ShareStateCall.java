@@ -7,7 +7,6 @@ import io.barnabas.coordinator.runtime.Decision;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
 import io.barnabas.environment.task.Stages;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -46,8 +45,7 @@ record ShareStateCall(
       BiFunction<Short, @Nullable String, R> refused) {
     SharePartitionKey key = new SharePartitionKey(groupId, topicId, partition);
     return call.rights()
-        .ifAllowed(
-            Operation.CLUSTER_ACTION,
+        .ifAllowedOnCluster(
             () -> coordinators.ask(call.shard(), key.toString(), it -> question.apply(it, key)))
         .exceptionally(Failure.explained(refused));
   }

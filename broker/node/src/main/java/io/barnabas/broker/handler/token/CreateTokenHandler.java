@@ -4,7 +4,6 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.token.TokenOffice;
@@ -40,7 +39,7 @@ public record CreateTokenHandler(ControllerClient controller)
       return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
     }
     if (!owner.equals(call.principal())
-        && !call.rights().allow(Operation.CREATE_TOKENS, ResourceType.USER, owner.toString())) {
+        && !call.rights().allow(ResourceType.USER, owner.toString())) {
       return ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED;
     }
     return call.request().renewers().stream().allMatch(it -> it.principalType().equals("User"))

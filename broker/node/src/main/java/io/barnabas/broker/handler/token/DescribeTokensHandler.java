@@ -2,7 +2,6 @@ package io.barnabas.broker.handler.token;
 
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
-import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.token.DelegationToken;
@@ -59,9 +58,8 @@ public record DescribeTokensHandler(TokenTerms terms, Supplier<ClusterImage> ima
 
   private static boolean isSeen(Call<?> call, DelegationToken token) {
     return token.concerns(call.principal())
-        || call.rights().cover(Operation.DESCRIBE, ResourceType.DELEGATION_TOKEN, token.id())
-        || call.rights()
-            .cover(Operation.DESCRIBE_TOKENS, ResourceType.USER, token.owner().toString());
+        || call.rights().cover(ResourceType.DELEGATION_TOKEN, token.id())
+        || call.rights().cover(ResourceType.USER, token.owner().toString());
   }
 
   private DescribedDelegationToken described(DelegationToken token, short version) {

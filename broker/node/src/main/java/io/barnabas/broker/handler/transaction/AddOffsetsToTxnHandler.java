@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -41,11 +39,10 @@ public final class AddOffsetsToTxnHandler implements ApiHandler<AddOffsetsToTxnR
     call.answer(
         call.rights()
             .ifAllowed(
-                WRITE,
                 TRANSACTIONAL_ID,
                 request.transactionalId(),
                 () -> {
-                  call.rights().require(READ, GROUP, request.groupId());
+                  call.rights().require(GROUP, request.groupId());
                   return coordinators.ask(
                       call.shard(),
                       request.transactionalId(),

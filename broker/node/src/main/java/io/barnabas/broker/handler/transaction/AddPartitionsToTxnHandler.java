@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
-import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -58,7 +56,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
         call.version() < FIRST_VERSION_OF_BROKERS
             ? forClient(call)
             : call.rights()
-                .ifAllowed(CLUSTER_ACTION, () -> forBroker(call))
+                .ifAllowedOnCluster(() -> forBroker(call))
                 .exceptionally(
                     Failure.coded(code -> new AddPartitionsToTxnResponse().errorCode(code))));
   }
@@ -106,7 +104,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
     List<AddPartitionsToTxnTopic> topics = request.v3AndBelowTopics();
     Set<Participant> asked = participants(topics);
     String id = request.v3AndBelowTransactionalId();
-    if (!call.rights().allow(WRITE, TRANSACTIONAL_ID, id)) {
+    if (!call.rights().allow(TRANSACTIONAL_ID, id)) {
       return CompletableFuture.completedStage(
           answer(topics, _ -> ErrorCode.TRANSACTIONAL_ID_AUTHORIZATION_FAILED));
     }
@@ -130,7 +128,7 @@ public final class AddPartitionsToTxnHandler implements ApiHandler<AddPartitions
     ClusterImage current = image.get();
     Map<Participant, ErrorCode> obstacles = new HashMap<>();
     for (Participant one : asked) {
-      if (InternalTopics.contains(one.topic()) || !rights.allow(WRITE, TOPIC, one.topic())) {
+      if (InternalTopics.contains(one.topic()) || !rights.allow(TOPIC, one.topic())) {
         obstacles.put(one, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
       } else if (current.topics().findPartition(one.topic(), one.partition()) == null) {
         obstacles.put(one, ErrorCode.UNKNOWN_TOPIC_OR_PARTITION);

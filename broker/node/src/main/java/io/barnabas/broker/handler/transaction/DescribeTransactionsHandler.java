@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -36,8 +35,7 @@ public final class DescribeTransactionsHandler implements ApiHandler<DescribeTra
   private CompletionStage<TransactionState> describe(
       Call<DescribeTransactionsRequest> call, String id) {
     return coordinators
-        .askFor(
-            call, DESCRIBE, TRANSACTIONAL_ID, id, coordinator -> coordinator.reports().describe(id))
+        .askFor(call, TRANSACTIONAL_ID, id, coordinator -> coordinator.reports().describe(id))
         .thenCompose(
             call.rights().deciding(state -> state.topics(seen(call.rights(), state.topics()))))
         .exceptionally(
@@ -45,6 +43,6 @@ public final class DescribeTransactionsHandler implements ApiHandler<DescribeTra
   }
 
   private static List<TopicData> seen(Rights rights, List<TopicData> topics) {
-    return topics.stream().filter(topic -> rights.cover(DESCRIBE, TOPIC, topic.topic())).toList();
+    return topics.stream().filter(topic -> rights.cover(TOPIC, topic.topic())).toList();
   }
 }

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.coordinator.HostedCoordinators;
@@ -39,7 +38,6 @@ public final class EndTxnHandler implements ApiHandler<EndTxnRequest> {
         coordinators
             .askFor(
                 call,
-                WRITE,
                 TRANSACTIONAL_ID,
                 request.transactionalId(),
                 coordinator -> coordinator.end(end))

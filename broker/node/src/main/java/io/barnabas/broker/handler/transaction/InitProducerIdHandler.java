@@ -1,8 +1,8 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
-import static io.barnabas.metadata.acl.Operation.WRITE;
+import static io.barnabas.broker.access.ApiPermissions.TO_PRODUCE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -81,7 +81,6 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
         new InitializationRequest(transactionalId, request.transactionTimeoutMs(), known);
     return coordinators.askFor(
         call,
-        WRITE,
         TRANSACTIONAL_ID,
         transactionalId,
         coordinator -> coordinator.initialize(initialization));
@@ -89,9 +88,9 @@ public final class InitProducerIdHandler implements ApiHandler<InitProducerIdReq
 
   /** Who may write to any topic may do so idempotently (KIP-679). */
   private static boolean mayWriteIdempotently(Rights rights) {
-    return rights.coverCluster(IDEMPOTENT_WRITE)
-        || rights.coverSome(WRITE, TOPIC)
-        || rights.allowOnCluster(IDEMPOTENT_WRITE);
+    return rights.cover(CLUSTER, CLUSTER_NAME)
+        || rights.coverSome(TO_PRODUCE, TOPIC)
+        || rights.allowOnCluster();
   }
 
   private static InitProducerIdResponse refusal(ErrorCode error) {

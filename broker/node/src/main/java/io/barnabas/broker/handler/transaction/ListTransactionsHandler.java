@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.access.Rights;
@@ -45,6 +44,6 @@ public final class ListTransactionsHandler implements ApiHandler<ListTransaction
   }
 
   private static boolean isSeen(Rights rights, TransactionState state) {
-    return rights.cover(DESCRIBE, TRANSACTIONAL_ID, state.transactionalId());
+    return rights.cover(TRANSACTIONAL_ID, state.transactionalId());
   }
 }

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler.transaction;
 
-import static io.barnabas.metadata.acl.Operation.READ;
-import static io.barnabas.metadata.acl.Operation.WRITE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
@@ -55,11 +53,10 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
     call.answer(
         call.rights()
             .ifAllowed(
-                WRITE,
                 TRANSACTIONAL_ID,
                 request.transactionalId(),
                 () -> {
-                  call.rights().require(READ, GROUP, request.groupId());
+                  call.rights().require(GROUP, request.groupId());
                   return commit(call);
                 })
             .exceptionally(Failure.told(why -> refusal(call, told(why, call.version()))))
@@ -80,8 +77,7 @@ public final class TxnOffsetCommitHandler implements ApiHandler<TxnOffsetCommitR
     TxnOffsetCommitRequest request = call.request();
     Sifted<TxnOffsetCommitRequestTopic> topics =
         Sifted.of(
-            request.topics(),
-            topic -> call.rights().allowTopic(READ, topic.name(), topic.topicId()));
+            request.topics(), topic -> call.rights().allowTopic(topic.name(), topic.topicId()));
     request.topics(topics.refused());
     TxnOffsetCommitResponse refused = refusal(call, ErrorCode.TOPIC_AUTHORIZATION_FAILED);
     request.topics(topics.allowed());

@@ -1,0 +1,406 @@
+package io.barnabas.broker.access;
+
+import static io.barnabas.broker.access.Needs.nothing;
+import static io.barnabas.broker.access.Needs.on;
+import static io.barnabas.broker.access.Needs.onCluster;
+import static io.barnabas.broker.access.Needs.onEach;
+import static io.barnabas.broker.access.Needs.onTopics;
+import static io.barnabas.metadata.acl.Operation.ALTER;
+import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
+import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
+import static io.barnabas.metadata.acl.Operation.CREATE;
+import static io.barnabas.metadata.acl.Operation.CREATE_TOKENS;
+import static io.barnabas.metadata.acl.Operation.DELETE;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
+import static io.barnabas.metadata.acl.Operation.DESCRIBE_TOKENS;
+import static io.barnabas.metadata.acl.Operation.IDEMPOTENT_WRITE;
+import static io.barnabas.metadata.acl.Operation.READ;
+import static io.barnabas.metadata.acl.Operation.WRITE;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.metadata.acl.ResourceType.DELEGATION_TOKEN;
+import static io.barnabas.metadata.acl.ResourceType.GROUP;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
+import static io.barnabas.metadata.acl.ResourceType.USER;
+
+import io.barnabas.broker.handler.CoordinatorType;
+import io.barnabas.console.figures.SyncTimes;
+import io.barnabas.console.figures.TaskStatus;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.controller.RestoredTopic;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.token.TokenOffice;
+import io.barnabas.plugin.ExternalAuthorizer.Audit;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.message.AddOffsetsToTxnRequest;
+import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
+import io.barnabas.protocol.message.AlterConfigsRequest;
+import io.barnabas.protocol.message.CreateDelegationTokenRequest;
+import io.barnabas.protocol.message.CreatePartitionsRequest;
+import io.barnabas.protocol.message.CreateTopicsRequest;
+import io.barnabas.protocol.message.DeleteRecordsRequest;
+import io.barnabas.protocol.message.DeleteTopicsRequest;
+import io.barnabas.protocol.message.DescribeClusterRequest;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.DescribeLogDirsRequest;
+import io.barnabas.protocol.message.DescribeProducersRequest;
+import io.barnabas.protocol.message.DescribeTransactionsRequest;
+import io.barnabas.protocol.message.EndTxnRequest;
+import io.barnabas.protocol.message.FetchRequest;
+import io.barnabas.protocol.message.FindCoordinatorRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.InitProducerIdRequest;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.MetadataRequest;
+import io.barnabas.protocol.message.OffsetForLeaderEpochRequest;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.protocol.message.TxnOffsetCommitRequest;
+import io.barnabas.protocol.mirror.MirrorOrigin;
+import io.barnabas.protocol.mirror.MirrorWire;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Declares which operations each API needs, and on which resources of its request. Handlers enforce
+ * an entry through {@link Rights}, a plugin is asked by it, and the reference page lists it.
+ *
+ * <p>A handler names only a resource's type, which selects the entry's first operation on that
+ * type. Any other operation that a handler checks is a constant here.
+ */
+@Internal
+public final class ApiPermissions {
+  /** On the cluster, for the parts of client APIs that only brokers use. */
+  public static final Operation TO_ACT_AS_BROKER = CLUSTER_ACTION;
+
+  /** On the cluster, to change a mirror link, or to create a mirrored or restored topic. */
+  public static final Operation TO_COPY_TOPICS = ALTER;
+
+  /** On the topic or on the cluster, also for automatic creation. */
+  public static final Operation TO_CREATE_TOPIC = CREATE;
+
+  public static final Operation TO_DELETE_TOPIC = DELETE;
+  public static final Operation TO_SEE_NEW_CONFIGS = DESCRIBE_CONFIGS;
+
+  /** On the topics that a group's subscription matches. */
+  public static final Operation TO_SUBSCRIBE = DESCRIBE;
+
+  /** On the topic. On any topic, it also allows an idempotent producer (KIP-679). */
+  public static final Operation TO_PRODUCE = WRITE;
+
+  /** On the cluster, for its authorized operations (KIP-430) and for unknown coordinator types. */
+  public static final Operation TO_SEE_CLUSTER = DESCRIBE;
+
+  /** Filled on first use, to keep start-up short. Entries are immutable, so a race is harmless. */
+  private static final @Nullable Needs<?>[] ENTRIES = new Needs<?>[2 * ApiKey.values().length];
+
+  private ApiPermissions() {}
+
+  /** The operation that an API needs on a type of resource, at a broker's listeners. */
+  public static Operation operationOn(ResourceType type, ApiKey api) {
+    return of(api, false).operationOn(type);
+  }
+
+  /** An API's permissions for the reference page, without shortcuts. */
+  public static <T> List<T> list(
+      ApiKey api, boolean isController, BiFunction<Operation, ResourceType, T> form) {
+    return of(api, isController).listed().stream()
+        .map(it -> form.apply(it.operation(), it.type()))
+        .toList();
+  }
+
+  @SuppressWarnings("EnumOrdinal") // an index that never leaves the process
+  static Needs<?> of(ApiKey api, boolean isController) {
+    int index = 2 * api.ordinal() + (isController ? 1 : 0);
+    Needs<?> entry = ENTRIES[index];
+    if (entry == null) {
+      entry = isController ? ofController(api) : ofRecords(api);
+      ENTRIES[index] = entry;
+    }
+    return entry;
+  }
+
+  private static Needs<?> ofController(ApiKey api) {
+    return switch (api) {
+      case FETCH -> onCluster(CLUSTER_ACTION);
+      case DESCRIBE_CLUSTER ->
+          on(ALTER, CLUSTER)
+              .and(on(TO_ACT_AS_BROKER, CLUSTER))
+              .namedBy(
+                  (DescribeClusterRequest it, AuthorizationPrefetch ask) ->
+                      TaskStatus.nodeAskedIn(it).isPresent()
+                          ? ask.cluster(TO_ACT_AS_BROKER)
+                          : ask.cluster() && describeCluster(it, ask));
+      default -> ofRecords(api);
+    };
+  }
+
+  private static Needs<?> ofRecords(ApiKey api) {
+    return switch (api) {
+      case PRODUCE ->
+          on(TO_PRODUCE, TOPIC).and(on(WRITE, TRANSACTIONAL_ID)).namedBy(ApiPermissions::produce);
+      case FETCH -> on(READ, TOPIC).and(on(CLUSTER_ACTION, CLUSTER)).namedBy(ApiPermissions::fetch);
+      case LIST_OFFSETS ->
+          onTopics(DESCRIBE, (ListOffsetsRequest it) -> it.topics(), t -> t.name());
+      case OFFSET_FOR_LEADER_EPOCH ->
+          onTopics(DESCRIBE, (OffsetForLeaderEpochRequest it) -> it.topics(), t -> t.topic())
+              .orOnCluster(CLUSTER_ACTION);
+      case DELETE_RECORDS ->
+          onTopics(DELETE, (DeleteRecordsRequest it) -> it.topics(), t -> t.name());
+      case DESCRIBE_PRODUCERS ->
+          onTopics(READ, (DescribeProducersRequest it) -> it.topics(), t -> t.name());
+      case FIND_COORDINATOR ->
+          on(DESCRIBE, GROUP)
+              .and(on(DESCRIBE, TRANSACTIONAL_ID))
+              .namedBy(ApiPermissions::findCoordinator);
+      case INIT_PRODUCER_ID ->
+          on(WRITE, TRANSACTIONAL_ID)
+              .and(on(IDEMPOTENT_WRITE, CLUSTER))
+              .namedBy(ApiPermissions::initProducerId);
+      case ADD_PARTITIONS_TO_TXN ->
+          on(WRITE, TRANSACTIONAL_ID)
+              .and(on(WRITE, TOPIC))
+              .and(on(CLUSTER_ACTION, CLUSTER))
+              .namedBy(ApiPermissions::addPartitionsToTxn);
+      case ADD_OFFSETS_TO_TXN ->
+          on(WRITE, TRANSACTIONAL_ID, (AddOffsetsToTxnRequest it) -> it.transactionalId())
+              .and(on(READ, GROUP, it -> it.groupId()));
+      case TXN_OFFSET_COMMIT ->
+          on(WRITE, TRANSACTIONAL_ID, (TxnOffsetCommitRequest it) -> it.transactionalId())
+              .and(on(READ, GROUP, it -> it.groupId()))
+              .and(onTopics(READ, it -> it.topics(), t -> t.name(), t -> t.topicId()));
+      case END_TXN -> on(WRITE, TRANSACTIONAL_ID, (EndTxnRequest it) -> it.transactionalId());
+      case WRITE_TXN_MARKERS -> onCluster(CLUSTER_ACTION).orOnCluster(ALTER);
+      case DESCRIBE_TRANSACTIONS ->
+          onEach(
+                  DESCRIBE,
+                  TRANSACTIONAL_ID,
+                  (DescribeTransactionsRequest it) -> it.transactionalIds())
+              .and(on(DESCRIBE, TOPIC));
+      case LIST_TRANSACTIONS -> on(DESCRIBE, TRANSACTIONAL_ID);
+      default -> ofAdministration(api);
+    };
+  }
+
+  private static Needs<?> ofAdministration(ApiKey api) {
+    return switch (api) {
+      case METADATA ->
+          on(DESCRIBE, TOPIC).and(on(TO_CREATE_TOPIC, TOPIC)).namedBy(ApiPermissions::metadata);
+      case DESCRIBE_TOPIC_PARTITIONS -> on(DESCRIBE, TOPIC);
+      case DESCRIBE_CLUSTER -> on(TO_SEE_CLUSTER, CLUSTER).namedBy(ApiPermissions::describeCluster);
+      case DESCRIBE_LOG_DIRS -> on(DESCRIBE, CLUSTER).namedBy(ApiPermissions::describeLogDirs);
+      case CREATE_TOPICS ->
+          on(TO_CREATE_TOPIC, TOPIC)
+              .and(on(TO_SEE_NEW_CONFIGS, TOPIC))
+              .namedBy(ApiPermissions::createTopics);
+      case DELETE_TOPICS ->
+          on(DESCRIBE, TOPIC)
+              .and(on(TO_DELETE_TOPIC, TOPIC))
+              .orOnCluster(TO_DELETE_TOPIC)
+              .namedBy(ApiPermissions::deleteTopics);
+      case CREATE_PARTITIONS ->
+          onTopics(ALTER, (CreatePartitionsRequest it) -> it.topics(), t -> t.name());
+      case DESCRIBE_CONFIGS ->
+          onConfigs(
+              DESCRIBE_CONFIGS,
+              (DescribeConfigsRequest it) -> it.resources(),
+              r -> r.resourceType(),
+              r -> r.resourceName());
+      case ALTER_CONFIGS ->
+          onConfigs(
+              ALTER_CONFIGS,
+              (AlterConfigsRequest it) -> it.resources(),
+              r -> r.resourceType(),
+              r -> r.resourceName());
+      case INCREMENTAL_ALTER_CONFIGS ->
+          onConfigs(
+              ALTER_CONFIGS,
+              (IncrementalAlterConfigsRequest it) -> it.resources(),
+              r -> r.resourceType(),
+              r -> r.resourceName());
+      // A user's own tokens need no permission.
+      case CREATE_DELEGATION_TOKEN -> on(CREATE_TOKENS, USER).namedBy(ApiPermissions::createToken);
+      case DESCRIBE_DELEGATION_TOKEN ->
+          on(DESCRIBE, DELEGATION_TOKEN).and(on(DESCRIBE_TOKENS, USER));
+      case API_VERSIONS,
+          SASL_HANDSHAKE,
+          SASL_AUTHENTICATE,
+          RENEW_DELEGATION_TOKEN,
+          EXPIRE_DELEGATION_TOKEN,
+          GET_TELEMETRY_SUBSCRIPTIONS,
+          PUSH_TELEMETRY ->
+          nothing();
+      default -> ofCluster(api);
+    };
+  }
+
+  private static Needs<?> ofCluster(ApiKey api) {
+    return switch (api) {
+      case LIST_PARTITION_REASSIGNMENTS,
+          DESCRIBE_ACLS,
+          DESCRIBE_USER_SCRAM_CREDENTIALS,
+          DESCRIBE_QUORUM ->
+          onCluster(DESCRIBE);
+      case LIST_CONFIG_RESOURCES, DESCRIBE_CLIENT_QUOTAS -> onCluster(DESCRIBE_CONFIGS);
+      case ALTER_CLIENT_QUOTAS -> onCluster(ALTER_CONFIGS);
+      case ALTER_REPLICA_LOG_DIRS,
+          ELECT_LEADERS,
+          ALTER_PARTITION_REASSIGNMENTS,
+          UPDATE_FEATURES,
+          UNREGISTER_CONTROLLER,
+          UNREGISTER_BROKER,
+          CREATE_ACLS,
+          DELETE_ACLS,
+          ALTER_USER_SCRAM_CREDENTIALS,
+          ADD_RAFT_VOTER,
+          REMOVE_RAFT_VOTER ->
+          onCluster(ALTER);
+      case BROKER_REGISTRATION,
+          BROKER_HEARTBEAT,
+          ALTER_PARTITION,
+          ASSIGN_REPLICAS_TO_DIRS,
+          CONTROLLER_REGISTRATION,
+          ENVELOPE,
+          ALLOCATE_PRODUCER_IDS,
+          FETCH_SNAPSHOT,
+          VOTE,
+          BEGIN_QUORUM_EPOCH,
+          END_QUORUM_EPOCH,
+          UPDATE_RAFT_VOTER,
+          INITIALIZE_SHARE_GROUP_STATE,
+          READ_SHARE_GROUP_STATE,
+          WRITE_SHARE_GROUP_STATE,
+          DELETE_SHARE_GROUP_STATE,
+          READ_SHARE_GROUP_STATE_SUMMARY ->
+          onCluster(CLUSTER_ACTION);
+      default -> GroupPermissions.of(api);
+    };
+  }
+
+  private static boolean produce(ProduceRequest request, AuthorizationPrefetch ask) {
+    String id = request.transactionalId();
+    boolean mayTransact = id == null || ask.one(TRANSACTIONAL_ID, id);
+    List<String> names = new ArrayList<>();
+    for (var topic : request.topicData()) {
+      String name = ask.control().topicName(topic.name(), topic.topicId());
+      if (name != null) {
+        names.addAll(Collections.nCopies(Math.max(1, topic.partitionData().size()), name));
+      }
+    }
+    return ask.each(TOPIC, names) && mayTransact;
+  }
+
+  /** A consumer's topics are those of its fetch session, which the handler asks about. */
+  private static boolean fetch(FetchRequest request, AuthorizationPrefetch ask) {
+    return (request.replicaId() < 0 && request.replicaState().replicaId() == -1) || ask.cluster();
+  }
+
+  private static boolean findCoordinator(
+      FindCoordinatorRequest request, AuthorizationPrefetch ask) {
+    List<String> keys = ask.version() >= 4 ? request.coordinatorKeys() : List.of(request.key());
+    return switch (CoordinatorType.of(request.keyType())) {
+      case GROUP -> ask.each(GROUP, keys);
+      case TRANSACTION -> ask.each(TRANSACTIONAL_ID, keys);
+      case SHARE -> ask.cluster(TO_ACT_AS_BROKER);
+      case null -> ask.verdicts().ask(TO_SEE_CLUSTER, CLUSTER, keys, Audit.ALL);
+    };
+  }
+
+  private static boolean initProducerId(InitProducerIdRequest request, AuthorizationPrefetch ask) {
+    return request.transactionalId() != null
+        ? ask.one(TRANSACTIONAL_ID, request.transactionalId())
+        : ask.suffices(ask.needs().operationOn(CLUSTER))
+            || ask.verdicts().allows(TO_PRODUCE, TOPIC, null, Audit.ALLOWED);
+  }
+
+  private static boolean addPartitionsToTxn(
+      AddPartitionsToTxnRequest request, AuthorizationPrefetch ask) {
+    return ask.version() >= 4
+        ? ask.cluster()
+        : ask.one(TRANSACTIONAL_ID, request.v3AndBelowTransactionalId())
+            && ask.topics(request.v3AndBelowTopics(), t -> t.name());
+  }
+
+  private static boolean metadata(MetadataRequest request, AuthorizationPrefetch ask) {
+    Operation operation = ask.needs().operationOn(TOPIC);
+    return request.topics() == null
+        ? ask.verdicts().ask(operation, TOPIC, ask.control().topicNames(), Audit.ALLOWED)
+        : ask.topics(request.topics(), t -> t.name(), t -> t.topicId());
+  }
+
+  private static boolean describeCluster(
+      DescribeClusterRequest request, AuthorizationPrefetch ask) {
+    if (TaskStatus.nodeAskedIn(request).isPresent()) {
+      return ask.cluster();
+    }
+    if (request.includeClusterAuthorizedOperations() && ask.cluster(TO_SEE_CLUSTER)) {
+      ask.verdicts().askAllOperations(CLUSTER, CLUSTER_NAME);
+    }
+    return true;
+  }
+
+  private static boolean describeLogDirs(
+      DescribeLogDirsRequest request, AuthorizationPrefetch ask) {
+    return (SyncTimes.areAskedIn(request) && ask.suffices(TO_ACT_AS_BROKER)) || ask.cluster();
+  }
+
+  private static boolean createTopics(CreateTopicsRequest request, AuthorizationPrefetch ask) {
+    List<String> names = request.topics().stream().map(t -> t.name()).toList();
+    boolean mayUseTags =
+        request.topics().stream().noneMatch(it -> RestoredTopic.isIn(it) || MirrorOrigin.isIn(it))
+            || ask.cluster(TO_COPY_TOPICS);
+    boolean isAllowed = ask.suffices(TO_CREATE_TOPIC) || ask.each(TOPIC, names);
+    return ask.verdicts().ask(TO_SEE_NEW_CONFIGS, TOPIC, names, Audit.ALLOWED)
+        && isAllowed
+        && mayUseTags;
+  }
+
+  private static boolean deleteTopics(DeleteTopicsRequest request, AuthorizationPrefetch ask) {
+    List<String> names =
+        request.topics().isEmpty()
+            ? request.topicNames()
+            : ask.names(request.topics(), t -> t.name(), t -> t.topicId());
+    boolean areSeen = ask.each(TOPIC, names);
+    return ask.verdicts().ask(TO_DELETE_TOPIC, TOPIC, names, Audit.ALL) && areSeen;
+  }
+
+  private static boolean createToken(
+      CreateDelegationTokenRequest request, AuthorizationPrefetch ask) {
+    Principal owner = TokenOffice.ownerIn(request, ask.principal());
+    return owner.equals(ask.principal()) || ask.one(USER, owner.toString());
+  }
+
+  private static <Q, R> Needs<Q> onConfigs(
+      Operation operation,
+      Function<Q, List<R>> resources,
+      Function<R, Byte> type,
+      Function<R, String> name) {
+    return on(operation, TOPIC)
+        .and(on(operation, GROUP))
+        .and(on(operation, CLUSTER))
+        .namedBy(
+            (it, ask) ->
+                ask.all(resources.apply(it), r -> configs(type.apply(r), name.apply(r), ask)));
+  }
+
+  private static boolean configs(byte type, String name, AuthorizationPrefetch ask) {
+    return switch (ConfigResource.Type.forId(type)) {
+      case TOPIC -> ask.one(TOPIC, name);
+      case GROUP -> ask.one(GROUP, name);
+      case BROKER, BROKER_LOGGER, CLIENT_METRICS -> ask.cluster();
+      case null ->
+          type != MirrorWire.RESOURCE_TYPE
+              || (ask.needs().operationOn(CLUSTER) == ALTER_CONFIGS
+                  ? ask.cluster(TO_COPY_TOPICS) && ask.cluster()
+                  : ask.suffices(TO_ACT_AS_BROKER) || ask.cluster());
+    };
+  }
+}

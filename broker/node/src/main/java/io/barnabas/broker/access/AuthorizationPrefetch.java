@@ -1,0 +1,77 @@
+package io.barnabas.broker.access;
+
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
+import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
+import static io.barnabas.metadata.acl.ResourceType.TOPIC;
+
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.plugin.ExternalAuthorizer.Audit;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.Principal;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Asks an authorizer plugin, as Kafka would, for an API's permissions on the resources that a
+ * request names. The handler then finds the verdicts without waiting. Resources that turn up later,
+ * such as a group's topics, are left to {@link Rights#decide}. Checks return true if all is
+ * allowed.
+ */
+record AuthorizationPrefetch(
+    Needs<?> needs, Verdicts verdicts, AccessControl control, Principal principal, short version) {
+
+  @SuppressWarnings("unchecked") // a request's class is that of its API
+  boolean run(Message request) {
+    Operation shortcut = needs.shortcut();
+    return (shortcut != null && suffices(shortcut))
+        || ((Needs<Message>) needs).prefetch().test(request, this);
+  }
+
+  boolean one(ResourceType type, @Nullable String name) {
+    return name != null && verdicts.allows(needs.operationOn(type), type, name, Audit.ALL);
+  }
+
+  boolean each(ResourceType type, @Nullable List<String> names) {
+    return names == null || verdicts.ask(needs.operationOn(type), type, names, Audit.ALL);
+  }
+
+  <T> boolean topics(@Nullable List<T> topics, Function<T, @Nullable String> name) {
+    return topics(topics, name, _ -> Uuid.ZERO);
+  }
+
+  <T> boolean topics(
+      @Nullable List<T> topics, Function<T, @Nullable String> name, Function<T, Uuid> id) {
+    return topics == null || each(TOPIC, names(topics, name, id));
+  }
+
+  /** Leaves out unknown topic ids. */
+  <T> List<String> names(List<T> topics, Function<T, @Nullable String> name, Function<T, Uuid> id) {
+    return topics.stream()
+        .map(it -> control.topicName(name.apply(it), id.apply(it)))
+        .filter(Objects::nonNull)
+        .toList();
+  }
+
+  /** Checks every part of a request, also after a denial. */
+  <T> boolean all(List<T> parts, Predicate<T> check) {
+    return Sifted.of(parts, check).refused().isEmpty();
+  }
+
+  boolean cluster() {
+    return one(CLUSTER, CLUSTER_NAME);
+  }
+
+  boolean cluster(Operation operation) {
+    return verdicts.allows(operation, CLUSTER, CLUSTER_NAME, Audit.ALL);
+  }
+
+  /** Asks about the cluster without auditing a denial, because a narrower permission will do. */
+  boolean suffices(Operation operation) {
+    return verdicts.allows(operation, CLUSTER, CLUSTER_NAME, Audit.ALLOWED);
+  }
+}

@@ -1,0 +1,90 @@
+package io.barnabas.broker.access;
+
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.protocol.primitive.Uuid;
+import java.util.List;
+import java.util.function.BiPredicate;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One API's entry in {@link ApiPermissions}.
+ *
+ * @param shortcut an operation on the cluster that suffices in place of the listed permissions
+ * @param prefetch asks a plugin about the resources that a request names; true if all are allowed
+ */
+record Needs<Q>(
+    List<Need> listed,
+    @Nullable Operation shortcut,
+    BiPredicate<Q, AuthorizationPrefetch> prefetch) {
+
+  record Need(Operation operation, ResourceType type) {}
+
+  private static <Q> Needs<Q> of(
+      Operation operation, ResourceType type, BiPredicate<Q, AuthorizationPrefetch> prefetch) {
+    return new Needs<>(List.of(new Need(operation, type)), null, prefetch);
+  }
+
+  static <Q> Needs<Q> nothing() {
+    return new Needs<>(List.of(), null, (_, _) -> true);
+  }
+
+  /** On resources that {@link #namedBy} selects, or that the handler finds later. */
+  static <Q> Needs<Q> on(Operation operation, ResourceType type) {
+    return of(operation, type, (_, _) -> true);
+  }
+
+  static <Q> Needs<Q> on(
+      Operation operation, ResourceType type, Function<Q, @Nullable String> name) {
+    return of(operation, type, (it, ask) -> ask.one(type, name.apply(it)));
+  }
+
+  static <Q> Needs<Q> onEach(
+      Operation operation, ResourceType type, Function<Q, @Nullable List<String>> names) {
+    return of(operation, type, (it, ask) -> ask.each(type, names.apply(it)));
+  }
+
+  static <Q> Needs<Q> onCluster(Operation operation) {
+    return of(operation, ResourceType.CLUSTER, (_, ask) -> ask.cluster());
+  }
+
+  static <Q, T> Needs<Q> onTopics(
+      Operation operation, Function<Q, List<T>> topics, Function<T, @Nullable String> name) {
+    return onTopics(operation, topics, name, _ -> Uuid.ZERO);
+  }
+
+  static <Q, T> Needs<Q> onTopics(
+      Operation operation,
+      Function<Q, List<T>> topics,
+      Function<T, @Nullable String> name,
+      Function<T, Uuid> id) {
+    return of(operation, ResourceType.TOPIC, (it, ask) -> ask.topics(topics.apply(it), name, id));
+  }
+
+  /** As in Kafka, a plugin is asked for the next permission only if it has granted these. */
+  Needs<Q> and(Needs<Q> next) {
+    List<Need> all = Stream.concat(listed.stream(), next.listed.stream()).toList();
+    return new Needs<>(all, shortcut, prefetch.and(next.prefetch));
+  }
+
+  /** Replaces the prefetch, where the resources depend on a request's version or content. */
+  <R> Needs<R> namedBy(BiPredicate<R, AuthorizationPrefetch> selection) {
+    return new Needs<>(listed, shortcut, selection);
+  }
+
+  Needs<Q> orOnCluster(Operation operation) {
+    return new Needs<>(listed, operation, prefetch);
+  }
+
+  /** The first operation that is listed for a type. An undeclared type fails the request. */
+  Operation operationOn(ResourceType type) {
+    for (Need need : listed) {
+      if (need.type() == type) {
+        return need.operation();
+      }
+    }
+    throw new IllegalStateException("No permission on " + type + " is declared in " + listed);
+  }
+}
