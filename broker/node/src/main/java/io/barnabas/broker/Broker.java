@@ -143,7 +143,7 @@ public final class Broker {
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
     BrokerParts parts = parts(config, member, access, listeners, coordination);
-    ApiTable apis = ServedApis.of(parts).with(member.features().attach(parts));
+    ApiTable apis = ServedApis.of(parts).with(member.features().attach(parts.forFeatures()));
     BrokerMetrics metrics =
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());

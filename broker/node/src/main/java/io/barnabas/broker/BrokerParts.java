@@ -1,5 +1,6 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ControllerClient;
@@ -58,6 +59,10 @@ public record BrokerParts(
 
   HostedCoordinators<TransactionCoordinator> transactions() {
     return coordination.transactions();
+  }
+
+  BrokerServices forFeatures() {
+    return new BrokerServices(groups(), transactions(), coordination.shares().orElseThrow(), logDirs, securityValidator());
   }
 
   TopicLeaders leaders() {

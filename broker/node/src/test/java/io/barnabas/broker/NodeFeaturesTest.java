@@ -1,5 +1,6 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.feature.BrokerServices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -64,7 +65,7 @@ class NodeFeaturesTest {
     }
 
     @Override
-    public List<RequestHook<?>> attach(BrokerParts broker) {
+    public List<RequestHook<?>> attach(BrokerServices broker) {
       note("attach");
       return List.of(
           new RequestHook<ProduceRequest>(

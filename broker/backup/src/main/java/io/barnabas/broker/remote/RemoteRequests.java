@@ -1,6 +1,5 @@
 package io.barnabas.broker.remote;
 
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.handler.DescribeLogDirsHandler;
@@ -28,7 +27,7 @@ record RemoteRequests(Backup backup, RemoteMetrics metrics, DescribeLogDirsHandl
   private void takeRestorePointStep(
       Call<WriteTxnMarkersRequest> call, ApiHandler<WriteTxnMarkersRequest> next) {
     Optional.of(call.request())
-        .filter(it -> it.markers().isEmpty() && call.rights().allowOnCluster(CLUSTER_ACTION))
+        .filter(it -> it.markers().isEmpty() && call.rights().allowOnCluster())
         .flatMap(it -> backup.serve(call.shard(), it))
         .ifPresentOrElse(call::answer, () -> next.handle(call));
   }

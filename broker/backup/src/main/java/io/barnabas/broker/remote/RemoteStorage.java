@@ -1,6 +1,8 @@
 package io.barnabas.broker.remote;
 
-import io.barnabas.broker.BrokerParts;
+import java.util.function.Supplier;
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.cluster.SharedCopyLimit;
@@ -54,6 +56,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private final BrokerConfig started;
   private final OwnedBucket bucket;
   private final Partitions partitions;
+  private final Supplier<ClusterImage> published;
   private final Transport toBrokers;
   private final Backup backup;
   private final BackupConfig backupConfig;
@@ -72,11 +75,12 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private @Nullable OtherBrokers others;
 
   RemoteStorage(
-      BrokerConfig config, OwnedBucket bucket, Partitions partitions, Transport toBrokers) {
+      BrokerConfig config, OwnedBucket bucket, ClusterMember member, Transport toBrokers) {
+    this.published = member.image();
     this.started = config;
     this.toBrokers = toBrokers;
     this.bucket = bucket;
-    this.partitions = partitions;
+    this.partitions = member.partitions();
     backupConfig = config.backup();
     backup = new Backup(config, bucket.currentImage(), partitions);
     metrics = new RemoteMetrics(bucket, partitions, backup, this::on);
@@ -106,9 +110,9 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   }
 
   @Override
-  public List<RequestHook<?>> attach(BrokerParts broker) {
-    others = new OtherBrokers(started, partitions.shards(), toBrokers, broker.image());
-    backup.join(broker.coordination().transactions(), others);
+  public List<RequestHook<?>> attach(BrokerServices broker) {
+    others = new OtherBrokers(started, partitions.shards(), toBrokers, published);
+    backup.join(broker.transactions(), others);
     return new RemoteRequests(backup, metrics, new DescribeLogDirsHandler(broker.logDirs()))
         .hooks();
   }

@@ -14,6 +14,6 @@ public final class RemoteStorageFactory implements NodeFeature.Factory {
     return network
         .openObjectStore(config)
         .map(store -> new OwnedBucket(member.home(), store, member.controller(), config))
-        .map(bucket -> new RemoteStorage(config, bucket, member.partitions(), network.toBrokers()));
+        .map(bucket -> new RemoteStorage(config, bucket, member, network.toBrokers()));
   }
 }

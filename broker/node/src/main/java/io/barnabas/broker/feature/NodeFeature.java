@@ -1,6 +1,5 @@
 package io.barnabas.broker.feature;
 
-import io.barnabas.broker.BrokerParts;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.TopicTerms;
@@ -42,7 +41,7 @@ public interface NodeFeature {
    *
    * @return the hooks of the feature in the APIs that clients and brokers use
    */
-  default List<RequestHook<?>> attach(BrokerParts broker) {
+  default List<RequestHook<?>> attach(BrokerServices broker) {
     return List.of();
   }
 

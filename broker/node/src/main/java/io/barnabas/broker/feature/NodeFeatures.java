@@ -1,6 +1,5 @@
 package io.barnabas.broker.feature;
 
-import io.barnabas.broker.BrokerParts;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.TopicTerms;
@@ -61,7 +60,7 @@ public final class NodeFeatures {
     all.forEach(it -> it.onLoad(image));
   }
 
-  public List<RequestHook<?>> attach(BrokerParts broker) {
+  public List<RequestHook<?>> attach(BrokerServices broker) {
     return all.stream().flatMap(it -> it.attach(broker).stream()).toList();
   }
 

@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE_CONFIGS;
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
 import io.barnabas.broker.handler.mirror.MirrorRequests;
@@ -71,7 +70,6 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                 resource ->
                     ConfigPermission.allows(
                             call.rights(),
-                            DESCRIBE_CONFIGS,
                             resource.resourceType(),
                             resource.resourceName())
                         ? result(current, description, resource, form)
@@ -85,7 +83,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
       Call<DescribeConfigsRequest> call, ClusterImage current, DescribeConfigsResource resource) {
     CompletionStage<DescribeConfigsResult> result =
         ConfigPermission.allows(
-                call.rights(), DESCRIBE_CONFIGS, resource.resourceType(), resource.resourceName())
+                call.rights(), resource.resourceType(), resource.resourceName())
             ? mirrors.describe(call.shard(), current, resource)
             : CompletableFuture.completedStage(refusal(resource));
     call.answer(result.thenApply(it -> new DescribeConfigsResponse().results(List.of(it))));

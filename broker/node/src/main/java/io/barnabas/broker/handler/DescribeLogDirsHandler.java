@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 
 import io.barnabas.broker.handler.LogDirReport.LogDir;
 import io.barnabas.broker.handler.LogDirReport.LogSize;
@@ -49,7 +48,7 @@ public final class DescribeLogDirsHandler implements ApiHandler<DescribeLogDirsR
     Predicate<TopicPartition> asked = asked(call.request().topics());
     call.answer(
         call.rights()
-            .ifAllowed(DESCRIBE, () -> logDirs.report(call.shard()))
+            .ifAllowedOnCluster(() -> logDirs.report(call.shard()))
             .thenApply(all -> all.stream().map(dir -> result(dir, asked)).toList())
             .thenApply(results -> new DescribeLogDirsResponse().results(results))
             .thenCompose(amend)

@@ -1,7 +1,6 @@
 package io.barnabas.broker.handler;
 
 import static io.barnabas.environment.task.Stages.recovery;
-import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.cluster.ControllerClient;
@@ -87,7 +86,7 @@ public final class IncrementalAlterConfigsHandler
             call.request().resources(),
             it ->
                 ConfigPermission.allows(
-                    call.rights(), ALTER_CONFIGS, it.resourceType(), it.resourceName()));
+                    call.rights(), it.resourceType(), it.resourceName()));
     List<AlterConfigsResourceResponse> answered = alterLoggers(call, resources.allowed());
     List<AlterConfigsResource> own =
         resources.allowed().stream()

@@ -1,7 +1,5 @@
 package io.barnabas.broker.handler;
 
-import static io.barnabas.metadata.acl.Operation.ALTER;
-import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Failure;
@@ -94,7 +92,7 @@ public final class WriteTxnMarkersHandler implements ApiHandler<WriteTxnMarkersR
   }
 
   private static boolean mayWrite(Rights rights) {
-    return rights.coverCluster(ALTER) || rights.allowOnCluster(CLUSTER_ACTION);
+    return rights.coverAll() || rights.allowOnCluster();
   }
 
   /** Who writes markers does not know the errors of the coordinators that take some of them. */

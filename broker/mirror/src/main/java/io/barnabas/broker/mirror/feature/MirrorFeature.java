@@ -1,6 +1,6 @@
 package io.barnabas.broker.mirror.feature;
 
-import io.barnabas.broker.BrokerParts;
+import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.feature.FeatureMetrics;
@@ -64,15 +64,15 @@ public final class MirrorFeature implements NodeFeature, FeatureMetrics {
   }
 
   @Override
-  public List<RequestHook<?>> attach(BrokerParts broker) {
+  public List<RequestHook<?>> attach(BrokerServices broker) {
     var context =
         new MirrorContext(
             config,
             member,
             network,
             hosted,
-            broker.coordination().groups(),
-            broker.coordination().shares().orElseThrow());
+            broker.groups(),
+            broker.shares());
     links = new LinkCoordinators(context);
     return hooks(
         broker,
@@ -81,15 +81,15 @@ public final class MirrorFeature implements NodeFeature, FeatureMetrics {
   }
 
   /** Mirror requests travel in the config APIs, whose handlers authorize and audit them. */
-  private static List<RequestHook<?>> hooks(BrokerParts broker, MirrorRequests requests) {
-    var describe = new DescribeConfigsHandler(broker.config(), broker.image(), requests);
+  private List<RequestHook<?>> hooks(BrokerServices broker, MirrorRequests requests) {
+    var describe = new DescribeConfigsHandler(config, member.image(), requests);
     var alter =
         new IncrementalAlterConfigsHandler(
-            broker.controller(),
+            member.controllerClient(),
             broker.securityValidator(),
-            broker.config().nodeId(),
+            config.nodeId(),
             requests,
-            () -> broker.image().get().offset());
+            () -> member.image().get().offset());
     return List.of(
         new RequestHook<DescribeConfigsRequest>(
             ApiKey.DESCRIBE_CONFIGS,
