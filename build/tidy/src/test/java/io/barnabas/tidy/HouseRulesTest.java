@@ -75,6 +75,11 @@ class HouseRulesTest {
   }
 
   @Test
+  void every_test_belongs_to_a_tier() {
+    assertThat(findings(new TierRule(CHECKOUT::read))).isEmpty();
+  }
+
+  @Test
   void the_core_is_deterministic() {
     assertThat(findings(new DeterminismRule())).isEmpty();
   }

@@ -25,7 +25,6 @@ import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 import static io.barnabas.metadata.acl.ResourceType.USER;
 
-import io.barnabas.broker.handler.CoordinatorType;
 import io.barnabas.console.figures.SyncTimes;
 import io.barnabas.console.figures.TaskStatus;
 import io.barnabas.environment.Internal;
@@ -98,6 +97,11 @@ public final class ApiPermissions {
 
   /** On the cluster, for its authorized operations (KIP-430) and for unknown coordinator types. */
   public static final Operation TO_SEE_CLUSTER = DESCRIBE;
+
+  // The key types of FindCoordinator.
+  private static final byte GROUP_KEY = 0;
+  private static final byte TRANSACTION_KEY = 1;
+  private static final byte SHARE_KEY = 2;
 
   /** Filled on first use, to keep start-up short. Entries are immutable, so a race is harmless. */
   private static final @Nullable Needs<?>[] ENTRIES = new Needs<?>[2 * ApiKey.values().length];
@@ -306,11 +310,11 @@ public final class ApiPermissions {
   private static boolean findCoordinator(
       FindCoordinatorRequest request, AuthorizationPrefetch ask) {
     List<String> keys = ask.version() >= 4 ? request.coordinatorKeys() : List.of(request.key());
-    return switch (CoordinatorType.of(request.keyType())) {
-      case GROUP -> ask.each(GROUP, keys);
-      case TRANSACTION -> ask.each(TRANSACTIONAL_ID, keys);
-      case SHARE -> ask.cluster(TO_ACT_AS_BROKER);
-      case null -> ask.verdicts().ask(TO_SEE_CLUSTER, CLUSTER, keys, Audit.ALL);
+    return switch (request.keyType()) {
+      case GROUP_KEY -> ask.each(GROUP, keys);
+      case TRANSACTION_KEY -> ask.each(TRANSACTIONAL_ID, keys);
+      case SHARE_KEY -> ask.cluster(TO_ACT_AS_BROKER);
+      default -> ask.verdicts().ask(TO_SEE_CLUSTER, CLUSTER, keys, Audit.ALL);
     };
   }
 

@@ -1,6 +1,6 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
@@ -94,7 +94,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
     return log != null
         && !hasFault
         && log.highWatermark() == log.logEndOffset()
-        && !InternalTopics.contains(topicPartition().topic());
+        && !CoordinatorTopics.contains(topicPartition().topic());
   }
 
   <R> CompletionStage<R> ask(PartitionQuestion<R> question) {
@@ -271,7 +271,7 @@ final class HostedPartition implements ReplicaLifecycle.Host, PartitionMover.Hos
 
   @Override
   public boolean mayUseReserve() {
-    return InternalTopics.contains(topicPartition().topic()) && !life.terms().isArriving();
+    return CoordinatorTopics.contains(topicPartition().topic()) && !life.terms().isArriving();
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.ControllerRegistry;
@@ -11,12 +12,9 @@ import io.barnabas.metadata.image.Tiering;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 
 /** Keeps tiered topics and brokers that can't read the bucket out of one cluster. */
 final class TieringRules {
-  private static final Set<String> INTERNAL =
-      Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
   private TieringRules() {}
 
@@ -64,7 +62,7 @@ final class TieringRules {
         || Tiering.isEnabled(image.configs(ConfigResource.ofTopic(topic)))) {
       return;
     }
-    if (INTERNAL.contains(topic)) {
+    if (CoordinatorTopics.contains(topic)) {
       throw new InvalidConfigException("The internal topic " + topic + " can't be tiered");
     }
     List<Integer> brokers = new Tiering(image).unableBrokers();

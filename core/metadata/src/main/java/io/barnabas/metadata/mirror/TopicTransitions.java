@@ -1,5 +1,6 @@
 package io.barnabas.metadata.mirror;
 
+import io.barnabas.metadata.image.CoordinatorTopics;
 import static io.barnabas.protocol.mirror.MirrorState.DRAINING;
 import static io.barnabas.protocol.mirror.MirrorState.MIRRORING;
 import static io.barnabas.protocol.mirror.MirrorState.PAUSED;
@@ -39,8 +40,6 @@ import java.util.stream.IntStream;
  */
 public record TopicTransitions(ClusterImage image, String link, long nowMs) {
   private static final Set<MirrorState> FOLLOWING = Set.of(MIRRORING, PAUSED, DRAINING);
-  private static final Set<String> INTERNAL =
-      Set.of("__consumer_offsets", "__transaction_state", "__share_group_state");
 
   /** Of a topic's partitions. All its entries are in one znode. */
   private static final int MAX_WITH_GAPS = 1_000;
@@ -57,7 +56,7 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
       String name, Uuid sourceTopicId, long revision, List<MirrorPartition> partitions) {
     requireLink();
     LinkChange.allow(
-        !INTERNAL.contains(name), "The internal topic " + name + " can't be mirrored.");
+        !CoordinatorTopics.contains(name), "The internal topic " + name + " can't be mirrored.");
     String source = ofLink(MirrorSchema.SOURCE);
     if (source.isEmpty()) {
       throw new RefusedException(
