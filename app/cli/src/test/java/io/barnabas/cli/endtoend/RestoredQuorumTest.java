@@ -64,6 +64,12 @@ class RestoredQuorumTest {
     }
     assertThat(restore(1, RESTORE + " --standalone").out()).contains("Node 1 is ready.");
     assertThat(restore(1, RESTORE + " --standalone").exitCode()).isZero();
+    // The claim's key and content are those of 0.4.0: the node id and the directory id.
+    String claim = Files.readString(bucket.resolve("first-voter/RestoredRestoredRestoA-2"));
+    assertThat(claim).matches("1 [\\w-]{22}");
+    assertThat(folder.resolve("node1/meta.properties"))
+        .content()
+        .contains("directory.id=" + claim.substring(2));
 
     ToolRun second = restore(3, RESTORE + " --standalone");
     assertThat(second.exitCode()).isOne();

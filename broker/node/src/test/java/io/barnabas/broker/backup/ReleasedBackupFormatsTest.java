@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.Shard;
 import io.barnabas.metadata.controller.RestoredTopic;
+import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.primitive.RawTaggedField;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.replication.backup.Packs;
+import io.barnabas.replication.backup.SavedLog;
+import io.barnabas.replication.remote.Attempt;
 import io.barnabas.replication.remote.ShardStore;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -16,7 +20,10 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The bytes are those of 0.3.0, and never change. No two fields have the same value. */
+/**
+ * The bytes are those of 0.3.0, or of 0.4.0 where they belong to restore points, and never change.
+ * No two fields have the same value.
+ */
 class ReleasedBackupFormatsTest {
   private static final Uuid ID = new Uuid(1, 2);
   private static final SavedTopic TOPIC =
@@ -47,6 +54,36 @@ class ReleasedBackupFormatsTest {
       00000062ac17c5eb000177b90e77c16a97ebbb867049fb49a45bbcdf280180fbce780396e5d675cdca84cc21
       4270ff57b08d6304baf0186520c6f7b863f905ec4de92daed6b702cee6a843f4145975b5ef22345ad577c309
       29b27ce7694d6537fa14da5934b88e40720ffab4
+      """;
+
+  private static final RestorePoint POINT =
+      new RestorePoint(
+          new RestorePoint.Name(1, 2, 3, false, true, 0),
+          new Attempt(4, -5),
+          Map.of(
+              new SavedLog.Key("orders", new Uuid(6, 7), 8),
+              new SavedLog(
+                  9,
+                  10,
+                  11,
+                  new SavedLog.Merged(new Attempt(12, 13), 14, 15),
+                  List.of(new SavedLog.Piece(new Attempt(16, 17), 18, 19, 20, 21)),
+                  List.of(22L))),
+          List.of("é"));
+  private static final String POINT_BYTES =
+      """
+      000000a4525928bd00010000000000000004fffffffffffffffb000000010002c3a90000000100066f726465
+      727300000000000000060000000000000007000000080000000000000009000000000000000a000000000000
+      000b000000000000000c000000000000000d000000000000000e000000000000000f00000001000000000000
+      001000000000000000110000001200000013000000140000000000000015000000010000000000000016
+      """;
+
+  /** The copy that {@link #POINT} names, with an entry of the cluster's state. */
+  private static final String POINT_METADATA_BYTES =
+      """
+      00000073522c314f00010c34be8c88ff316759fe10c925d6a37672b0e5c636695dd2dbb856bed729656e56fd
+      fba4c35763374b20c8ff9407b0a8f6027b340c98f271a771de9ae750af759d0890b3cdff42a15c2506cc9c57
+      12f015474253c4063f81d2a992a1581e3e5e4336e5df112c8214338c3b8dcc2dfc53db9223
       """;
 
   private final BackedUpNode node = new BackedUpNode();
@@ -89,10 +126,68 @@ class ReleasedBackupFormatsTest {
                 new RawTaggedField(10_000, bytes("0000000000000001 0000000000000002 00000003"))));
   }
 
+  @Test
+  void aRestorePoint() {
+    String key = "backup/points/00000000000000000001-00000000000000000002-3-partial-break";
+    ShardStore bucket = connect();
+    node.await(POINT.write(bucket));
+    assertThat(node.bucket.content(key)).contains(bytes(POINT_BYTES));
+    assertThat(RestorePoint.Name.of(key, 0)).contains(POINT.name());
+    assertThat(node.await(POINT.name().read(bucket))).isEqualTo(POINT);
+  }
+
+  @Test
+  void theKeyOfACompletePoint() {
+    String key = "backup/points/00000000000000000001-00000000000000000002-3-complete";
+    var name = new RestorePoint.Name(1, 2, 3, true, false, 0);
+    assertThat(name.key()).isEqualTo(key);
+    assertThat(RestorePoint.Name.of(key, 0)).contains(name);
+  }
+
+  @Test
+  void theMetadataOfARestorePoint() {
+    String key = "metadata/00000000000000000001-00000000000000000004-fffffffffffffffb";
+    node.await(store.put(key, bytes(POINT_METADATA_BYTES)));
+    MetadataCopies copies = copies();
+
+    assertThat(node.await(copies.list())).containsExactly(POINT.metadataName());
+    MetadataCopies.Copy copy = node.await(copies.read(POINT.metadataName()));
+    assertThat(copy.timeMs()).isEqualTo(2);
+    assertThat(copy.settings()).isEqualTo(Map.of("retention.ms", "3"));
+    assertThat(ClusterState.SCHEMA_DELETIONS.get(copy.image())).isEqualTo(6);
+  }
+
+  /** A pack is its pieces without a header. Each piece has its CRC-32C in the point. */
+  @Test
+  void aPack() {
+    ShardStore bucket = connect();
+    PackWriter packs = new PackWriter(bucket);
+    node.await(packs.begin(1));
+    SavedLog.Piece first = node.await(packs.add(bucket.shard(), bytes("0a0b"), 4));
+    SavedLog.Piece second = node.await(packs.add(bucket.shard(), bytes("0c0d0e"), 5));
+    node.await(packs.flush());
+
+    var pack = new Attempt(1, first.pack().id());
+    assertThat(node.bucket.content(Packs.keyOf(pack))).contains(bytes("0a0b0c0d0e"));
+    assertThat(second).isEqualTo(new SavedLog.Piece(pack, 2, 3, 0xaaafbc91, 5));
+    assertThat(Packs.keyOf(new Attempt(1, -2)))
+        .isEqualTo("backup/packs/00000000000000000001-fffffffffffffffe-pack");
+  }
+
+  /** Brokers compare it for each restore point, and raise an alert if it differs. */
+  @Test
+  void theDigestOfTheSettings() {
+    assertThat(node.broker.config().backup().digest()).isEqualTo(0x6668348d);
+  }
+
   private MetadataCopies copies() {
+    return new MetadataCopies(connect(), node.broker.config().backup());
+  }
+
+  private ShardStore connect() {
     var world = node.broker.world();
     Shard shard = world.start(world.newVolume(Path.of("/reader")), 1).shards().getFirst();
-    return new MetadataCopies(new ShardStore(store, shard), node.broker.config().backup());
+    return new ShardStore(store, shard);
   }
 
   private static ByteBuffer bytes(String hex) {

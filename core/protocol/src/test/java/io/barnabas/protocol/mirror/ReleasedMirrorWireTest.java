@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
 import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResourceResult;
 import io.barnabas.protocol.message.DescribeConfigsResponse.DescribeConfigsResult;
@@ -11,6 +12,8 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsR
 import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse.AlterConfigsResourceResponse;
+import io.barnabas.protocol.mirror.Difference.Severity;
+import io.barnabas.protocol.mirror.MirrorAnswer.Origin;
 import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorCommand.Seen;
 import io.barnabas.protocol.mirror.MirrorDescription.Part;
@@ -31,8 +34,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the mirror tool and the brokers of 0.3.0 send and expect. Later tools and brokers talk to
- * both, so these bytes never change. No two fields have the same value, so that a swap shows.
+ * What the mirror tool and the brokers of 0.3.0 and 0.4.0 send and expect. Later tools and brokers
+ * talk to both, so these bytes never change. No two fields have the same value, so that a swap
+ * shows.
  */
 class ReleasedMirrorWireTest {
   private static final byte LINK = 109;
@@ -40,6 +44,13 @@ class ReleasedMirrorWireTest {
   private static final MirrorPartition.End END = new MirrorPartition.End(4, 5, 6);
   private static final List<MirrorCommand.TopicCut> CUTS =
       List.of(new MirrorCommand.TopicCut(SEEN, new Uuid(4, 5), 6, Map.of(7, 8L)));
+
+  private static final MirrorProgress.Gaps GAPS = new MirrorProgress.Gaps(10, 11, 12);
+  private static final List<OffsetSpan> SPANS = List.of(new OffsetSpan("s", 13, 14, 15));
+  private static final List<Difference> DIFFERENCES =
+      Stream.of(Severity.REMARK, Severity.PASSING, Severity.OMITTED, Severity.LASTING)
+          .map(it -> new Difference(it, "t", "u"))
+          .toList();
 
   private static final Map<String, MirrorCommand> COMMANDS =
       Map.ofEntries(
@@ -61,6 +72,7 @@ class ReleasedMirrorWireTest {
           Map.entry("NoteAcls", new MirrorCommand.NoteAcls(List.of(1L), List.of(2L))),
           Map.entry(
               "Begin", new MirrorCommand.Begin(List.of(new MirrorCommand.Begun(SEEN, List.of(4))))),
+          Map.entry("NoteGaps", new MirrorCommand.NoteGaps(SEEN, Map.of(4, GAPS))),
           Map.entry("Stop", new MirrorCommand.Stop(List.of(SEEN))),
           Map.entry(
               "Seal",
@@ -81,6 +93,33 @@ class ReleasedMirrorWireTest {
               .toList(),
           List.of(new LinkReport("a", 1, 2, "b", List.of("c"), List.of("d"), List.of())));
 
+  /** With the fields that 0.4.0 has appended. */
+  private static final MirrorDescription LATER_DESCRIPTION =
+      new MirrorDescription(
+          List.of(),
+          List.of(),
+          List.of(new MirrorProgress("a", 1, 2, Phase.COPYING, 3, 4, 5, 6, 7, 8, 9, "b", GAPS)),
+          List.of(new LinkReport("a", 1, 2, "b", List.of("c"), List.of("d"), DIFFERENCES)));
+
+  private static final Map<String, MirrorQuestion> QUESTIONS =
+      Map.of(
+          "Compare", new MirrorQuestion.Compare(List.of("a"), List.of("b"), true),
+          "CompareRecords", new MirrorQuestion.CompareRecords(SPANS, true),
+          "ReadOffsets", new MirrorQuestion.ReadOffsets(1));
+
+  private static final List<MirrorAnswer.Offset> OFFSETS =
+      Stream.of(Origin.LINK, Origin.EARLIER, Origin.CONSUMER, Origin.JUMP)
+          .map(it -> new MirrorAnswer.Offset("b", 1, 2, it))
+          .toList();
+  private static final Map<String, MirrorAnswer> ANSWERS =
+      Map.of(
+          "Compared",
+          new MirrorAnswer.Compared(DIFFERENCES, 1, 2, SPANS),
+          "Records",
+          new MirrorAnswer.Records(SPANS, List.of(new OffsetSpan("a", 1, 2, 3)), 4, 5),
+          "Offsets",
+          new MirrorAnswer.Offsets(List.of(new MirrorAnswer.Group("a", true, false, OFFSETS))));
+
   private final Properties released = new Properties();
 
   private static MirrorCommand change(Action action) {
@@ -95,9 +134,10 @@ class ReleasedMirrorWireTest {
 
   @BeforeEach
   void load() throws IOException {
-    try (Reader in =
-        new InputStreamReader(getClass().getResourceAsStream("/mirror-wire-0.3.0.txt"), UTF_8)) {
-      released.load(in);
+    for (String file : List.of("/mirror-wire-0.3.0.txt", "/mirror-wire-0.4.0.txt")) {
+      try (Reader in = new InputStreamReader(getClass().getResourceAsStream(file), UTF_8)) {
+        released.load(in);
+      }
     }
   }
 
@@ -117,6 +157,50 @@ class ReleasedMirrorWireTest {
           assertThat(MirrorWire.command(resource)).as(name).isEqualTo(command);
           assertThat(MirrorWire.request("east", command).resources()).containsExactly(resource);
         });
+  }
+
+  @Test
+  void everyQuestion() {
+    QUESTIONS.forEach(
+        (name, question) -> {
+          var resource =
+              new DescribeConfigsResource()
+                  .resourceType(LINK)
+                  .resourceName("east")
+                  .configurationKeys(List.of("?" + name, released.getProperty(name)));
+          assertThat(MirrorWire.question(resource)).as(name).contains(question);
+          assertThat(MirrorWire.ask("east", question).resources()).containsExactly(resource);
+        });
+  }
+
+  @Test
+  void everyAnswer() {
+    ANSWERS.forEach(
+        (name, answer) -> {
+          var entries = entries(name, name);
+          assertThat(MirrorWire.answer(response(entries), MirrorAnswer.class)).isEqualTo(answer);
+          assertThat(MirrorWire.entries(answer)).as(name).isEqualTo(entries);
+        });
+  }
+
+  @Test
+  void aDescriptionWithGapsAndDifferences() {
+    var entries = entries("description", "description.later");
+    assertThat(MirrorWire.description(response(entries))).isEqualTo(LATER_DESCRIPTION);
+    assertThat(MirrorWire.entries(LATER_DESCRIPTION)).isEqualTo(entries);
+  }
+
+  private List<DescribeConfigsResourceResult> entries(String name, String property) {
+    return List.of(
+        new DescribeConfigsResourceResult()
+            .name(name)
+            .value(released.getProperty(property))
+            .readOnly(true));
+  }
+
+  private static DescribeConfigsResponse response(List<DescribeConfigsResourceResult> entries) {
+    return new DescribeConfigsResponse()
+        .results(List.of(new DescribeConfigsResult().configs(entries)));
   }
 
   @Test

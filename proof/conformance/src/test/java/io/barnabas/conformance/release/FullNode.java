@@ -8,6 +8,7 @@ import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.Ports;
+import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.group.Eventually;
 import io.barnabas.conformance.plugin.Acme;
 import io.barnabas.conformance.plugin.AcmeNode;
@@ -25,6 +26,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.management.InstanceNotFoundException;
@@ -48,6 +50,9 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** A node with every feature that has routes or metrics of its own, and what it shows of them. */
 final class FullNode implements AutoCloseable {
   private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
+  private static final Pattern REGISTRATION = Pattern.compile("REGISTER_(\\w+)_RECORD");
+  private static final Pattern FEATURE =
+      Pattern.compile("\"(barnabas[.\\w]+)\",\"min\\w+\":(\\d+),\"max\\w+\":(\\d+)");
 
   /** An HTTP server of the node. */
   enum Port {
@@ -141,6 +146,35 @@ final class FullNode implements AutoCloseable {
           () -> "no records");
     }
     assertThat(send(Port.PROXY, "GET /topics/t/partitions/0/records").body()).contains("offset");
+  }
+
+  /** What the node has registered with beyond Kafka's, as in {@code BROKER barnabas.backup 0-1}. */
+  Set<String> privateFeatures() {
+    Set<String> lines = new TreeSet<>();
+    for (String record : metadataLog().lines().toList()) {
+      Matcher role = REGISTRATION.matcher(record);
+      if (role.find()) {
+        FEATURE
+            .matcher(record)
+            .results()
+            .map(
+                it -> "%s %s %s-%s".formatted(role.group(1), it.group(1), it.group(2), it.group(3)))
+            .forEach(lines::add);
+      }
+    }
+    return lines;
+  }
+
+  private String metadataLog() {
+    Path log = settings.dataFolder().resolve("__cluster_metadata-0/00000000000000000000.log");
+    try {
+      return Tools.ofBarnabas(
+              "io.barnabas.cli.dump.DumpLogCommand",
+              List.of("--cluster-metadata-decoder", "--files", log.toString()))
+          .output();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** As in {@code GET /subjects/{subject}}. */

@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No script, option, setting, API version, route or metric of a release has gone. {@code
- * -Dapi.record=COMMIT} adds those of this build to the lists.
+ * No script, option, setting, API version, registration feature, route or metric of a release has
+ * gone. {@code -Dapi.record=COMMIT} adds those of this build to the lists.
  */
 class ReleasedInterfacesTest {
   private static final Path LISTS = Path.of("src", "test", "resources", "released");
@@ -76,6 +76,16 @@ class ReleasedInterfacesTest {
     int highest = key.highestVersion() - (key.latestVersionUnstable() ? 1 : 0);
     for (int version = api.lowestVersion(); version <= highest; version++) {
       lines.add(listener + " " + key.apiName() + " " + version);
+    }
+  }
+
+  /** Released nodes compare a feature's whole range, so the range can't grow either. */
+  @Test
+  void aNodeStillRegistersWithEveryPrivateFeature(@TempDir Path folder) throws IOException {
+    try (FullNode node = new FullNode(folder)) {
+      node.awaitReady();
+      awaitAll(released("features.txt"), node::privateFeatures);
+      assertNoneHasGone("features.txt", node.privateFeatures());
     }
   }
 

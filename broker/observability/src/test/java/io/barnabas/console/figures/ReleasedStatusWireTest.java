@@ -1,0 +1,95 @@
+package io.barnabas.console.figures;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.protocol.message.DescribeClusterResponse;
+import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.nio.ByteBuffer;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/**
+ * The tagged fields in which the nodes of 0.4.0 report to other nodes, consoles and tools. These
+ * bytes never change.
+ */
+class ReleasedStatusWireTest {
+  @Test
+  void theRestorePoints() {
+    RawTaggedField request = text(10_000, "points 8");
+    assertThat(BackupStatus.question(8)).isEqualTo(request);
+    assertThat(BackupStatus.askedIn(List.of(request))).contains(8L);
+
+    var status =
+        new BackupStatus(
+            new BackupStatus.Summary(1, 2, 3, 4, -5),
+            List.of(new BackupStatus.Point(7, true), new BackupStatus.Point(6, false)),
+            List.of("a b"),
+            List.of("c d"));
+    RawTaggedField response =
+        text(
+            10_000,
+            "points 1 2 3 4 -5\npoint 7 complete\npoint 6 partial\ngap a b\ntrouble  c d\n");
+    assertThat(status.encode()).isEqualTo(response);
+    assertThat(BackupStatus.decode(List.of(response))).contains(status);
+  }
+
+  @Test
+  void theRemoteStorage() {
+    var status = new RemoteStatus(Map.of("a", "b c"), Map.of("d-1", 2L));
+    RawTaggedField response = text(10_000, "trouble a b c\nsize d-1 2\n");
+    assertThat(status.encode()).isEqualTo(response);
+    assertThat(RemoteStatus.decode(response)).isEqualTo(status);
+  }
+
+  @Test
+  void theSyncTimes() {
+    assertThat(SyncTimes.request().unknownTaggedFields()).containsExactly(text(10_001, ""));
+    assertThat(SyncTimes.areAskedIn(SyncTimes.request())).isTrue();
+
+    var times =
+        new SyncTimes(
+            List.of(
+                new SyncTimes.Directory("a", 1, true, "/b c"),
+                new SyncTimes.Directory("d", 2, false, "/e")));
+    var response =
+        new DescribeLogDirsResponse()
+            .unknownTaggedFields(List.of(text(10_001, "a 1 true /b c\nd 2 false /e")));
+    assertThat(times.response()).isEqualTo(response);
+    assertThat(SyncTimes.in(response)).isEqualTo(times);
+  }
+
+  @Test
+  void theTasks() {
+    assertThat(TaskStatus.request(7).unknownTaggedFields())
+        .containsExactly(new RawTaggedField(10_000, bytes("00000007")));
+    assertThat(TaskStatus.nodeAskedIn(TaskStatus.request(7))).hasValue(7);
+
+    var status = new TaskStatus(List.of("a", TaskStatus.PAST + "b", TaskStatus.RISK + "c"));
+    var response =
+        new DescribeClusterResponse()
+            .unknownTaggedFields(List.of(text(10_000, "a\npast b\nrisk: c")));
+    assertThat(status.response()).isEqualTo(response);
+    assertThat(TaskStatus.in(response)).contains(status);
+  }
+
+  @Test
+  void theDeliveriesOfASharePartition() {
+    var deliveries = new ShareDeliveries(1, 2, 3, true);
+    ByteBuffer response = bytes("00000000000000010000000000000002000000000000000301");
+    assertThat(ShareDeliveries.TAG).isEqualTo(10_000);
+    assertThat(deliveries.toBytes()).isEqualTo(response);
+    assertThat(ShareDeliveries.of(response)).contains(deliveries);
+  }
+
+  private static RawTaggedField text(int tag, String text) {
+    return new RawTaggedField(tag, UTF_8.encode(text));
+  }
+
+  private static ByteBuffer bytes(String hex) {
+    return ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+  }
+}
