@@ -126,7 +126,7 @@
                 <argument>${schemas.folder}</argument>
                 <argument>${kafka.version}</argument>
                 <argument>${kafka.older.version}</argument>
-                <argument>${project.basedir}/src/main/schema/MirrorCodec.json</argument>
+                <argument>${project.basedir}/src/main/schema</argument>
               </arguments>
             </configuration>
           </execution>

@@ -12,7 +12,7 @@ import java.util.TreeMap;
 /**
  * The command that the build of core/protocol runs. Its arguments are the folder of generated
  * sources, the folder under which the schemas of each jar are unpacked, the two Kafka releases, and
- * the schema of mirroring.
+ * the folder of our own schemas.
  *
  * <p>Messages of kafka-clients are joined from both releases. The records on disk have lost no
  * version between the two, so those of the newer release are enough.
@@ -35,12 +35,12 @@ public final class Generator {
   public static void main(String[] arguments) throws IOException {
     if (arguments.length != 5) {
       throw new IllegalArgumentException(
-          "usage: SOURCES SCHEMAS NEWER_RELEASE OLDER_RELEASE MIRROR_SCHEMA");
+          "usage: SOURCES SCHEMAS NEWER_RELEASE OLDER_RELEASE OWN_SCHEMAS");
     }
     SourceFolder sources = new SourceFolder(Path.of(arguments[0]));
-    new Generator(sources, Path.of(arguments[1]), arguments[2], arguments[3]).run();
-    MessageSchema own = SchemaReader.read(Path.of(arguments[4]));
-    sources.put(BASE + "mirror", own.name(), RecordCodecClass.source(own, BASE + "mirror"));
+    Generator generator = new Generator(sources, Path.of(arguments[1]), arguments[2], arguments[3]);
+    generator.run();
+    generator.writeOwn(Path.of(arguments[4]));
     sources.deleteRest();
   }
 
@@ -51,6 +51,16 @@ public final class Generator {
     writeCoordinator("Transaction", records("transaction-coordinator"));
     writeCoordinator("Share", records("share-coordinator"));
     writeAll("storage", records("storage"));
+  }
+
+  private void writeOwn(Path folder) throws IOException {
+    MessageSchema mirror = SchemaReader.read(folder.resolve("MirrorCodec.json"));
+    sources.put(BASE + "mirror", mirror.name(), RecordCodecClass.source(mirror, BASE + "mirror"));
+    writeAll(
+        "backup",
+        List.of(
+            SchemaReader.read(folder.resolve("CutRequest.json")),
+            SchemaReader.read(folder.resolve("CutResponse.json"))));
   }
 
   private void writeApis(List<MessageSchema> messages) throws IOException {

@@ -1,26 +1,38 @@
 package io.barnabas.broker.backup;
 
 import io.barnabas.log.TopicPartition;
+import io.barnabas.protocol.MalformedMessageException;
+import io.barnabas.protocol.Message;
+import io.barnabas.protocol.backup.CutRequest;
+import io.barnabas.protocol.backup.CutResponse;
+import io.barnabas.protocol.backup.CutResponse.CommitData;
+import io.barnabas.protocol.backup.CutResponse.OutcomeData;
+import io.barnabas.protocol.backup.CutResponse.PieceData;
+import io.barnabas.protocol.backup.CutResponse.SavedLogData;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;
+import io.barnabas.protocol.primitive.MessageWriter;
 import io.barnabas.protocol.primitive.RawTaggedField;
-import io.barnabas.replication.backup.Fields;
 import io.barnabas.replication.backup.SavedLog;
-import java.io.DataInput;
-import java.io.DataOutput;
-import java.io.IOException;
-import java.io.UncheckedIOException;
+import io.barnabas.replication.remote.Attempt;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 
 /**
  * What brokers tell each other to make a restore point. It is a tagged field of a WriteTxnMarkers
- * without markers, and so needs ClusterAction.
+ * without markers, and so needs ClusterAction. The field holds a {@link CutRequest} or a {@link
+ * CutResponse}.
  */
 final class CutWire {
   private static final int TAG = 10_000;
+  private static final short VERSION = 0;
   private static final int MAX_TEXT_CHARS = 2_000;
+
+  /** 0.4.0 reads modified UTF-8, and refuses the four bytes that UTF-8 has for these. */
+  private static final Pattern SUPPLEMENTARY = Pattern.compile("[\\x{10000}-\\x{10FFFF}]");
 
   private CutWire() {}
 
@@ -48,22 +60,16 @@ final class CutWire {
    */
   record Request(Step step, long cutId, long value, String text) {
     WriteTxnMarkersRequest encode() {
-      return new WriteTxnMarkersRequest()
-          .unknownTaggedFields(
-              field(
-                  out -> {
-                    out.writeUTF(step.name());
-                    out.writeLong(cutId);
-                    out.writeLong(value);
-                    out.writeUTF(shortened(text));
-                  }));
+      var data = new CutRequest().step(step.name()).cutId(cutId).value(value).text(onWire(text));
+      return new WriteTxnMarkersRequest().unknownTaggedFields(field(data));
     }
 
     static Optional<Request> in(WriteTxnMarkersRequest request) {
-      return find(
-          request.unknownTaggedFields(),
-          in ->
-              new Request(Step.valueOf(in.readUTF()), in.readLong(), in.readLong(), in.readUTF()));
+      return find(request.unknownTaggedFields(), bytes -> of(CutRequest.read(bytes, VERSION)));
+    }
+
+    private static Request of(CutRequest data) {
+      return new Request(Step.valueOf(data.step()), data.cutId(), data.value(), data.text());
     }
   }
 
@@ -71,32 +77,36 @@ final class CutWire {
    * @param trouble why the partition is not as at the cut; empty if it is
    */
   record Outcome(SavedLog.Key key, int leaderEpoch, Optional<SavedLog> saved, String trouble) {
-    private void write(DataOutput out) throws IOException {
-      key.write(out);
-      out.writeInt(leaderEpoch);
-      Fields.writeList(out, saved.stream().toList(), SavedLog::write);
-      out.writeUTF(shortened(trouble));
+    private OutcomeData toData() {
+      return new OutcomeData()
+          .topic(key.topic())
+          .topicId(key.topicId())
+          .partition(key.partition())
+          .leaderEpoch(leaderEpoch)
+          .saved(saved.stream().map(CutWire::logData).toList())
+          .trouble(onWire(trouble));
     }
 
-    private static Outcome read(DataInput in) throws IOException {
+    private static Outcome of(OutcomeData data) {
       return new Outcome(
-          SavedLog.Key.read(in),
-          in.readInt(),
-          Fields.readList(in, SavedLog::read).stream().findFirst(),
-          in.readUTF());
+          new SavedLog.Key(data.topic().intern(), data.topicId(), data.partition()),
+          data.leaderEpoch(),
+          data.saved().stream().findFirst().map(CutWire::logOf),
+          data.trouble());
     }
   }
 
   /** A decided commit, whose marker may lie beyond the cut. */
   record Commit(TopicPartition partition, long producerId) {
-    private void write(DataOutput out) throws IOException {
-      out.writeUTF(partition.topic());
-      out.writeInt(partition.partition());
-      out.writeLong(producerId);
+    private CommitData toData() {
+      return new CommitData()
+          .topic(partition.topic())
+          .partition(partition.partition())
+          .producerId(producerId);
     }
 
-    private static Commit read(DataInput in) throws IOException {
-      return new Commit(new TopicPartition(in.readUTF(), in.readInt()), in.readLong());
+    private static Commit of(CommitData data) {
+      return new Commit(new TopicPartition(data.topic(), data.partition()), data.producerId());
     }
   }
 
@@ -117,49 +127,94 @@ final class CutWire {
     }
 
     WriteTxnMarkersResponse encode() {
-      return new WriteTxnMarkersResponse()
-          .unknownTaggedFields(
-              field(
-                  out -> {
-                    out.writeUTF(shortened(refusal));
-                    out.writeBoolean(isDone);
-                    out.writeLong(imageOffset);
-                    out.writeInt(settings);
-                    Fields.writeList(out, outcomes, Outcome::write);
-                    Fields.writeList(out, commits, Commit::write);
-                  }));
+      var data =
+          new CutResponse()
+              .refusal(onWire(refusal))
+              .isDone(isDone)
+              .imageOffset(imageOffset)
+              .settings(settings)
+              .outcomes(outcomes.stream().map(Outcome::toData).toList())
+              .commits(commits.stream().map(Commit::toData).toList());
+      return new WriteTxnMarkersResponse().unknownTaggedFields(field(data));
     }
 
     static Response in(WriteTxnMarkersResponse response) {
-      return find(
-              response.unknownTaggedFields(),
-              in ->
-                  new Response(
-                      in.readUTF(),
-                      in.readBoolean(),
-                      in.readLong(),
-                      in.readInt(),
-                      Fields.readList(in, Outcome::read),
-                      Fields.readList(in, Commit::read)))
+      return find(response.unknownTaggedFields(), bytes -> of(CutResponse.read(bytes, VERSION)))
           .orElse(refused("it has no backup, or denies ClusterAction"));
     }
+
+    private static Response of(CutResponse data) {
+      return new Response(
+          data.refusal(),
+          data.isDone(),
+          data.imageOffset(),
+          data.settings(),
+          data.outcomes().stream().map(Outcome::of).toList(),
+          data.commits().stream().map(Commit::of).toList());
+    }
+  }
+
+  private static SavedLogData logData(SavedLog log) {
+    return new SavedLogData()
+        .timeMs(log.timeMs())
+        .startOffset(log.startOffset())
+        .endOffset(log.endOffset())
+        .catalogNumber(log.merged().catalog().number())
+        .catalogId(log.merged().catalog().id())
+        .catalogEndOffset(log.merged().endOffset())
+        .expiredNumber(log.merged().expiredNumber())
+        .tail(log.tail().stream().map(CutWire::pieceData).toList())
+        .committedProducerIds(log.committed());
+  }
+
+  private static SavedLog logOf(SavedLogData data) {
+    var catalog = new Attempt(data.catalogNumber(), data.catalogId());
+    return new SavedLog(
+        data.timeMs(),
+        data.startOffset(),
+        data.endOffset(),
+        new SavedLog.Merged(catalog, data.catalogEndOffset(), data.expiredNumber()),
+        data.tail().stream().map(CutWire::pieceOf).toList(),
+        List.copyOf(data.committedProducerIds()));
+  }
+
+  private static PieceData pieceData(SavedLog.Piece piece) {
+    return new PieceData()
+        .packNumber(piece.pack().number())
+        .packId(piece.pack().id())
+        .position(piece.position())
+        .sizeBytes(piece.sizeBytes())
+        .crc(piece.crc())
+        .endOffset(piece.endOffset());
+  }
+
+  private static SavedLog.Piece pieceOf(PieceData data) {
+    var pack = new Attempt(data.packNumber(), data.packId());
+    return new SavedLog.Piece(
+        pack, data.position(), data.sizeBytes(), data.crc(), data.endOffset());
   }
 
   static String shortened(String text) {
     return text.substring(0, Math.min(text.length(), MAX_TEXT_CHARS));
   }
 
-  private static List<RawTaggedField> field(Fields.Writer writer) {
-    return List.of(new RawTaggedField(TAG, ByteBuffer.wrap(Fields.write(writer))));
+  private static String onWire(String text) {
+    return SUPPLEMENTARY.matcher(shortened(text)).replaceAll("?");
   }
 
-  private static <T> Optional<T> find(List<RawTaggedField> fields, Fields.Reader<T> reader) {
+  private static List<RawTaggedField> field(Message message) {
+    MessageWriter out = new MessageWriter();
+    message.write(out, VERSION);
+    return List.of(new RawTaggedField(TAG, out.toOutbound().bytes()));
+  }
+
+  private static <T> Optional<T> find(List<RawTaggedField> fields, Function<ByteBuffer, T> reader) {
     try {
       return fields.stream()
           .filter(it -> it.tag() == TAG)
           .findFirst()
-          .map(it -> Fields.read(Fields.bytesOf(it.bytes().duplicate()), reader));
-    } catch (UncheckedIOException | IllegalArgumentException malformed) {
+          .map(it -> reader.apply(it.bytes().duplicate()));
+    } catch (MalformedMessageException | IllegalArgumentException malformed) {
       return Optional.empty();
     }
   }
