@@ -35,7 +35,8 @@ class ReleasedChartTest {
           // Names, sizes and numbers from the values.
           "kept[\\w.-]+|\\b\\d{2,}(m|Mi|Gi)?\\b(?![\\w.])",
           // The cluster's id, its voters and what else tells a node who it is.
-          "- \\{name: [A-Z_\\d]+, value.*",
+          // PODS and POD_SPECS are digests of the pod templates, which change with the image.
+          "- \\{name: (?!PODS,|POD_SPECS,)[A-Z_\\d]+, value.*",
           "declared.json: .*",
           SETTINGS);
 
@@ -74,7 +75,7 @@ class ReleasedChartTest {
   @MethodSource("values")
   void aLaterImageTakesTheReleasedChartsSettings(String values) throws IOException {
     Map<String, String> settings = new HashMap<>();
-    String brokers = render(unpack(values), values).get("StatefulSet kafka");
+    String brokers = brokersIn(render(unpack(values), values));
     String block = brokers.substring(brokers.indexOf("- name: SETTINGS"));
     for (String line : found(SETTINGS, block)) {
       settings.put(line.split("=", 2)[0], line.split("=", 2)[1].replace("$$", "$"));
@@ -91,7 +92,7 @@ class ReleasedChartTest {
   }
 
   private static void assertKept(Map<String, String> before, Map<String, String> after) {
-    assertThat(before).containsKey("StatefulSet kafka");
+    assertThat(brokersIn(before)).contains("- name: SETTINGS");
     assertThat(after.keySet()).containsAll(before.keySet());
     before.forEach(
         (name, object) -> {
@@ -110,6 +111,17 @@ class ReleasedChartTest {
                 .isEqualTo(found(IMMUTABLE, object));
           }
         });
+  }
+
+  /** The values may rename the StatefulSet. */
+  private static String brokersIn(Map<String, String> objects) {
+    List<String> sets =
+        objects.entrySet().stream()
+            .filter(it -> it.getKey().matches("StatefulSet kafka.*(?<!-controller)"))
+            .map(Map.Entry::getValue)
+            .toList();
+    assertThat(sets).hasSize(1);
+    return sets.getFirst();
   }
 
   private Path unpack(String values) throws IOException {
