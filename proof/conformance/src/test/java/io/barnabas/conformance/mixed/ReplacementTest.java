@@ -19,6 +19,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** A cluster of Apache Kafka is replaced node by node and given back, while clients work. */
 @Tag("long")
@@ -47,10 +49,11 @@ class ReplacementTest {
     }
   }
 
-  @Test
+  @ParameterizedTest
+  @MethodSource("io.barnabas.conformance.release.PreviousRelease#ofRollingUpgrades")
   @Timeout(1200)
-  void thePreviousReleaseIsUpgradedAndRolledBack() throws Exception {
-    Make previous = PreviousRelease.build();
+  void anEarlierReleaseIsUpgradedAndRolledBack(String commit) throws Exception {
+    Make previous = PreviousRelease.build(commit);
     try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withFixedVoters()) {
       replaceAndGiveBack(cluster, previous);
     }

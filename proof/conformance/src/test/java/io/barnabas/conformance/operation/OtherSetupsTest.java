@@ -15,6 +15,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Looks after clusters over ssh that were set up in other ways than the manual's. */
 @Tag("long")
@@ -44,12 +46,13 @@ class OtherSetupsTest {
 
   @TempDir Path folder;
 
-  @Test
-  void anEarlierReleaseIsUpgradedUnderLoad() throws IOException {
+  @ParameterizedTest
+  @MethodSource("io.barnabas.conformance.release.PreviousRelease#ofRollingUpgrades")
+  void anEarlierReleaseIsUpgradedUnderLoad(String commit) throws IOException {
     String archive = System.getProperty("previous.archive");
     String install =
         archive == null
-            ? "cp -a '" + PreviousRelease.build().home() + "' old"
+            ? "cp -a '" + PreviousRelease.build(commit).home() + "' old"
             : "mkdir old; tar -zxf '" + archive + "' -C old --strip-components 1";
     try (Machines machines = new Machines(folder)) {
       machines.type(install);

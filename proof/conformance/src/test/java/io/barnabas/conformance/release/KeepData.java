@@ -73,6 +73,7 @@ class KeepData {
       new KeptLargeBatches(cluster).write();
       KeptBucket bucket = new KeptBucket(cluster, folder);
       bucket.write();
+      new KeptPoints(cluster, folder).write();
       KeptLinks links = new KeptLinks(cluster, source, folder);
       source.start(release);
       links.write();
@@ -135,7 +136,7 @@ class KeepData {
     Path archive = Files.createDirectories(KeptCluster.ARCHIVES).resolve(name + ".tgz");
     String tar =
         "cd \"$0\"; tar -czf \"$1\" --sparse --owner=0 --group=0 --exclude=disk-reserve"
-            + " first-sample links.json bucket"
+            + " first-sample earlier-point links.json bucket"
             + " */data source/*/data $(find * -name version-2)";
     Command packed =
         Command.run("", List.of("sh", "-ec", tar, "" + folder, "" + archive.toAbsolutePath()));

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.OffsetSpec;
@@ -154,32 +155,39 @@ final class KeptBucket {
       long first = send(producer, TIERED, minute, null, "sealed " + round);
       send(producer, TIERED, minute + 1, null, "active " + round);
       Eventually.holds(
-          () -> offset(TIERED, OffsetSpec.earliestLocal()) > first,
-          () -> "local start " + offset(TIERED, OffsetSpec.earliestLocal()));
+          () -> cluster.offset(TIERED, OffsetSpec.earliestLocal()) > first,
+          () -> "local start " + cluster.offset(TIERED, OffsetSpec.earliestLocal()));
     }
   }
 
-  /** Returns when a restore would find all that was written so far. */
+  /** Returns when a restore would find all that was written so far. The spare may be down. */
   void awaitBackup() throws Exception {
     cluster.createTopic("last");
     cluster.send("last", List.of("written last"));
-    awaitBackupOf(new TopicPartition("last", 0));
-    awaitBackupOf(KeepData.PARTITION);
-    awaitInBackup("tiered-0: start offset " + START_OFFSET);
+    String options = cluster.hasSpare() ? " --allow-gaps" : "";
+    awaitInBackup(lineOf(new TopicPartition("last", 0)), options);
+    awaitInBackup(lineOf(KeepData.PARTITION), options);
+    awaitInBackup("tiered-0: start offset " + START_OFFSET, options);
   }
 
-  private void awaitBackupOf(TopicPartition partition) throws IOException {
-    awaitInBackup(
-        "%s: start offset 0, end offset %d"
-            .formatted(partition, offset(partition, OffsetSpec.latest())));
+  /** Returns the output of the first dry run that has all of the partition's records. */
+  String awaitBackupOf(TopicPartition partition) throws IOException {
+    return awaitInBackup(lineOf(partition), "");
+  }
+
+  private String lineOf(TopicPartition partition) {
+    return "%s: start offset 0, end offset %d"
+        .formatted(partition, cluster.offset(partition, OffsetSpec.latest()));
   }
 
   /** The tool of 0.3.0 does not read restore points. */
-  private void awaitInBackup(String line) throws IOException {
-    String dryRun = "restore --dry-run --config " + cluster.propertiesFile();
+  private String awaitInBackup(String line, String options) throws IOException {
+    String dryRun = "restore --dry-run --config " + cluster.propertiesFile() + options;
+    AtomicReference<String> output = new AtomicReference<>("");
     Eventually.holds(
-        () -> cluster.barnabasOfNodes(dryRun).output().contains(line),
+        () -> output.updateAndGet(_ -> cluster.barnabasOfNodes(dryRun).output()).contains(line),
         () -> cluster.barnabasOfNodes(dryRun));
+    return output.get();
   }
 
   /** Each round, counted from 1, reads all, and has the owner of the bucket upload more. */
@@ -228,9 +236,11 @@ final class KeptBucket {
     assertThat(read.subList(0, segments - START_OFFSET))
         .allMatch(it -> it.value().equals("minute " + it.offset()))
         .allMatch(it -> it.timestamp() == FIRST_TIMESTAMP_MS + it.offset() * MINUTE_MS);
-    assertThat(offset(TIERED, OffsetSpec.earliestLocal())).isGreaterThan(segments);
+    assertThat(cluster.offset(TIERED, OffsetSpec.earliestLocal())).isGreaterThan(segments);
     int middle = segments / 2 + 1;
-    assertThat(offset(TIERED, OffsetSpec.forTimestamp(FIRST_TIMESTAMP_MS + middle * MINUTE_MS - 1)))
+    assertThat(
+            cluster.offset(
+                TIERED, OffsetSpec.forTimestamp(FIRST_TIMESTAMP_MS + middle * MINUTE_MS - 1)))
         .isEqualTo(middle);
   }
 
@@ -248,12 +258,6 @@ final class KeptBucket {
     var topic = new ConfigResource(ConfigResource.Type.TOPIC, DELETED.topic());
     var configs = cluster.ask(admin -> admin.describeConfigs(List.of(topic)).all()).get(topic);
     assertThat(configs.get("max.message.bytes").value()).isEqualTo("54321");
-  }
-
-  private long offset(TopicPartition partition, OffsetSpec spec) {
-    return cluster
-        .ask(admin -> admin.listOffsets(Map.of(partition, spec)).partitionResult(partition))
-        .offset();
   }
 
   /** In order. */

@@ -34,6 +34,7 @@ import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.ListTopicsOptions;
 import org.apache.kafka.clients.admin.NewTopic;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
 import org.apache.kafka.clients.admin.ScramMechanism;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -324,6 +325,10 @@ final class KeptCluster implements AutoCloseable {
         .get(topic)
         .partitions()
         .getFirst();
+  }
+
+  long offset(TopicPartition partition, OffsetSpec spec) {
+    return ask(it -> it.listOffsets(Map.of(partition, spec)).partitionResult(partition)).offset();
   }
 
   /** The result of one call of the admin client. */

@@ -26,6 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
@@ -36,6 +37,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This version finds all that {@link KeepData} had earlier releases write, and writes on. */
@@ -73,20 +75,33 @@ class KeptDataTest {
     return archivesWithABucket().stream().filter(it -> modeOf(it) != Mode.SINGLE);
   }
 
+  static List<Path> archivesWithRestorePoints() throws IOException {
+    return archivesWith(KeptBucket.FOLDER + "/backup/points/");
+  }
+
   private static List<Path> archivesWithABucket() throws IOException {
+    return archivesWith(KeptBucket.FOLDER + "/owner/");
+  }
+
+  private static List<Path> archivesWith(String path) throws IOException {
     List<Path> found = new ArrayList<>();
     for (Path archive : archives()) {
       String names = outputOf(Command.run("", List.of("tar", "-ztf", archive.toString())));
-      if (names.contains(KeptBucket.FOLDER + "/owner/")) {
+      if (names.contains(path)) {
         found.add(archive);
       }
     }
     return found;
   }
 
-  static List<Path> archivesOfThePreviousRelease() throws IOException {
-    String name = PreviousRelease.name() + "-";
-    return archives().stream().filter(it -> it.getFileName().toString().startsWith(name)).toList();
+  static Stream<Arguments> archivesOfRollingUpgrades() throws IOException {
+    List<Path> all = archives();
+    return PreviousRelease.ofRollingUpgrades().stream()
+        .flatMap(
+            commit ->
+                all.stream()
+                    .filter(it -> commit.startsWith(it.getFileName().toString().split("-", 2)[0]))
+                    .map(archive -> Arguments.of(archive, commit)));
   }
 
   @ParameterizedTest
@@ -109,9 +124,9 @@ class KeptDataTest {
   @Tag("long")
   @Timeout(1200)
   @ParameterizedTest
-  @MethodSource("archivesOfThePreviousRelease")
-  void isUpgradedAndRolledBackNodeByNode(Path archive) throws Exception {
-    Make previous = PreviousRelease.build();
+  @MethodSource("archivesOfRollingUpgrades")
+  void isUpgradedAndRolledBackNodeByNode(Path archive, String commit) throws Exception {
+    Make previous = PreviousRelease.build(commit);
     try (KeptCluster cluster = unpack(archive)) {
       start(cluster, previous);
       cluster.rollTo(Make.barnabas());
@@ -136,6 +151,26 @@ class KeptDataTest {
     restoreAndCheck(archive);
   }
 
+  @ParameterizedTest
+  @MethodSource("archivesWithRestorePoints")
+  void isRestoredToAnEarlierPoint(Path archive) throws Exception {
+    extract(archive);
+    try (KeptCluster cluster =
+        new KeptCluster(folder.resolve("restored"), Mode.SINGLE, this::withBucketAndSource)) {
+      KeptPoints points = new KeptPoints(cluster, folder);
+      outputOf(
+          cluster.barnabas(
+              "restore --cluster-id RestoredRestoredRestoA --at %s --config %s"
+                  .formatted(points.earlierTime(), cluster.propertiesFile())));
+      cluster.start(Make.barnabas());
+
+      points.checkEarlier();
+      assertThat(cluster.offset(PARTITION, OffsetSpec.latest())).isZero();
+      new KeptSchemas(cluster).writeOnAndCheckRestored();
+      new KeptLargeBatches(cluster).writeOnAndCheck(1);
+    }
+  }
+
   /** The nodes' folders are not used. A new single node gets what an application would read. */
   private void restoreAndCheck(Path archive) throws Exception {
     extract(archive);
@@ -143,8 +178,13 @@ class KeptDataTest {
     try (KeptCluster cluster =
         new KeptCluster(folder.resolve("restored"), Mode.SINGLE, this::withBucketAndSource)) {
       String config = " " + cluster.propertiesFile();
-      outputOf(cluster.barnabas("verify --bucket" + config));
-      outputOf(cluster.barnabas("restore --cluster-id RestoredRestoredRestoA --config" + config));
+      String restore = "restore --cluster-id RestoredRestoredRestoA --config" + config;
+      if (KeptPoints.areIn(folder) && writtenIn != Mode.SINGLE) {
+        restorePartialPoint(cluster, restore);
+      } else {
+        outputOf(cluster.barnabas("verify --bucket" + config));
+        outputOf(cluster.barnabas(restore));
+      }
       cluster.start(Make.barnabas());
 
       assertThat(cluster.read(PARTITION, "read_committed", CODECS.getLast())).isEqualTo(CODECS);
@@ -154,6 +194,9 @@ class KeptDataTest {
       }
       new KeptLargeBatches(cluster).writeOnAndCheck(1);
       new KeptBucket(cluster, folder, writtenIn).writeOnAndCheck(1);
+      if (KeptPoints.areIn(folder)) {
+        new KeptPoints(cluster, folder).writeOnAndCheck(1);
+      }
       KeptLinks links = new KeptLinks(cluster, source, folder, writtenIn);
       links.checkStates();
       source.start(Make.barnabas());
@@ -162,6 +205,16 @@ class KeptDataTest {
         assertMetadata(admin);
       }
     }
+  }
+
+  /** A cluster's last restore points are partial, because at least its spare broker was down. */
+  private static void restorePartialPoint(KeptCluster cluster, String restore) {
+    String gap = "on-spare-0";
+    assertThat(cluster.barnabas(restore).errors()).contains(gap, "--allow-gaps");
+    assertThat(outputOf(cluster.barnabas(restore + " --allow-gaps")).lines())
+        .filteredOn(it -> it.startsWith("Gap"))
+        .allMatch(it -> it.startsWith("Gap: the point lacks"))
+        .anyMatch(it -> it.contains(gap));
   }
 
   private KeptCluster unpack(Path archive) throws IOException, SQLException {
@@ -185,7 +238,10 @@ class KeptDataTest {
   }
 
   private BrokerSettings withBucketAndSource(BrokerSettings node) {
-    return source.reachedBy(KeptBucket.usedBy(node, folder)).with("balancer.interval.ms", "500");
+    return source
+        .reachedBy(KeptBucket.usedBy(node, folder))
+        .with("balancer.interval.ms", "500")
+        .with("log.retention.check.interval.ms", "500");
   }
 
   private void start(KeptCluster cluster, Make make) throws IOException {
@@ -211,6 +267,9 @@ class KeptDataTest {
       if (cluster.hasSpare()) {
         new KeptDrain(cluster).check();
       }
+    }
+    if (KeptPoints.areIn(folder)) {
+      new KeptPoints(cluster, folder).writeOnAndCheck(round);
     }
     writeOnAndCheckTransactions(cluster, round);
     assertThat(cluster.lagHistory(GROUP)).contains(Long.toString(firstSample));

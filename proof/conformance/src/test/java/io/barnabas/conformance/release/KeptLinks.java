@@ -27,6 +27,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
+import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
@@ -60,6 +61,7 @@ final class KeptLinks {
   private static final String FAILED_OVER = "m-failed-over";
   private static final String FAILED = "m-failed";
   private static final String RECOVERED = "m-recovered";
+  private static final String OVERTAKEN = "m-overtaken";
   private static final String DELETED = "m-deleted";
   private static final String EXCLUDED = "m-excluded";
   private static final String OF_OTHER_LINK = "other";
@@ -94,7 +96,7 @@ final class KeptLinks {
     from.createUser();
     List<String> topics = new ArrayList<>(unfinished());
     topics.addAll(List.of(MIRRORING, PAUSED, DRAINING, CUT_OVER, FAILED_OVER, FAILED, RECOVERED));
-    topics.addAll(List.of(DELETED, EXCLUDED, OF_OTHER_LINK));
+    topics.addAll(List.of(OVERTAKEN, DELETED, EXCLUDED, OF_OTHER_LINK));
     for (String topic : topics) {
       from.createTopic(topic);
       from.send(topic, List.of(FIRST));
@@ -106,6 +108,7 @@ final class KeptLinks {
 
     run("--mirror east --pause --topics " + PAUSED);
     run("--mirror east --cutover --topics " + CUT_OVER);
+    leaveGap();
     cluster.ask(admin -> admin.deleteTopics(List.of(DELETED)).all());
     for (String topic : List.of(FAILED, RECOVERED)) {
       from.ask(admin -> admin.deleteTopics(List.of(topic)).all());
@@ -139,6 +142,20 @@ final class KeptLinks {
             + " --config acks=all"
             + often);
     run("--mirror west --create --topics " + OF_OTHER_LINK + " " + byFile + often);
+  }
+
+  /** The source deletes offset 1 before it is copied. */
+  private void leaveGap() throws Exception {
+    run("--mirror east --pause --topics " + OVERTAKEN);
+    source.cluster().send(OVERTAKEN, List.of("skipped", "copied"));
+    var before = Map.of(new TopicPartition(OVERTAKEN, 0), RecordsToDelete.beforeOffset(2));
+    source.cluster().ask(admin -> admin.deleteRecords(before).all());
+    run("--mirror east --resume --topics " + OVERTAKEN);
+    await(KeptLinks::hasGap);
+  }
+
+  private static boolean hasGap(JsonNode links) {
+    return links.findValues("notCopied").toString().matches(".*" + OVERTAKEN + "-0: .*1 to 1.*");
   }
 
   private void leaveTransactionOpen(String topic) throws Exception {
@@ -203,6 +220,10 @@ final class KeptLinks {
           .forEach(it -> it.keySet().removeAll(Set.of(topic + " state", topic + " ends")));
     }
     assertThat(found).isEqualTo(kept);
+    // Gaps are stored since 0.4.0.
+    if (kept.containsKey(OVERTAKEN + " state")) {
+      await(KeptLinks::hasGap);
+    }
     assertThat(hasAcl()).isTrue();
     Stream.of(MIRRORING, PAUSED, DRAINING).forEach(this::assertReadOnly);
   }

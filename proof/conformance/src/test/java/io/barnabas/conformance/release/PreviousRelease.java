@@ -20,6 +20,14 @@ public record PreviousRelease(Path home) implements Make {
   /** The commit of the first release. */
   public static final String FIRST = "105020b3";
 
+  /** 0.3.0, the first release with a bucket and mirror links. */
+  private static final String FIRST_WITH_A_BUCKET = "cde3cb18";
+
+  /** The commits of the releases from which tests upgrade a running cluster. */
+  public static List<String> ofRollingUpgrades() throws IOException {
+    return List.of(FIRST_WITH_A_BUCKET, commit());
+  }
+
   /** The latest release, as the files that are kept of it name it. */
   static String name() throws IOException {
     return commit().substring(0, FIRST.length());
@@ -58,7 +66,7 @@ public record PreviousRelease(Path home) implements Make {
     return tool("io.barnabas.cli.storage.StorageCommand", arguments);
   }
 
-  Command tool(String mainClass, List<String> arguments) throws IOException {
+  public Command tool(String mainClass, List<String> arguments) throws IOException {
     return Command.java(classPath(), mainClass, "", arguments);
   }
 

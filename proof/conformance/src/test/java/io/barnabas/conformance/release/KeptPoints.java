@@ -1,0 +1,125 @@
+package io.barnabas.conformance.release;
+
+import static io.barnabas.conformance.release.KeptCluster.outputOf;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.conformance.group.Eventually;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.OffsetSpec;
+import org.apache.kafka.clients.admin.RecordsToDelete;
+import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
+
+/**
+ * An earlier restore point with records that were deleted afterwards, and a topic that was restored
+ * from that point. Releases have restore points since 0.4.0.
+ */
+final class KeptPoints {
+  /** Holds the time of the earlier point. */
+  static final String FILE = "earlier-point";
+
+  private static final TopicPartition PURGED = new TopicPartition("purged", 0);
+  private static final TopicPartition COPY = new TopicPartition("purged-before", 0);
+  private static final List<String> EARLY = List.of("early 1", "early 2");
+  private static final String LATE = "late";
+  private static final Pattern POINT = Pattern.compile("at the restore point of (\\S+),");
+
+  /** Records of 1970 have expired, but the retention hold of a restored topic outlasts us. */
+  private static final String RETENTION_MS = "" + Duration.ofDays(50 * 365).toMillis();
+
+  private static final long EXPIRED_TIMESTAMP_MS = 1_000;
+
+  private final KeptCluster cluster;
+  private final Path folder;
+
+  KeptPoints(KeptCluster cluster, Path folder) {
+    this.cluster = cluster;
+    this.folder = folder;
+  }
+
+  static boolean areIn(Path folder) {
+    return Files.exists(folder.resolve(FILE));
+  }
+
+  void write() throws Exception {
+    writeExpired(PURGED.topic());
+    Matcher point = POINT.matcher(new KeptBucket(cluster, folder).awaitBackupOf(PURGED));
+    assertThat(point.find()).as("the dry run prints its restore point").isTrue();
+    Files.writeString(folder.resolve(FILE), point.group(1));
+
+    setRetention(PURGED.topic(), "-1");
+    cluster.send(PURGED.topic(), List.of(LATE));
+    var before = Map.of(PURGED, RecordsToDelete.beforeOffset(EARLY.size()));
+    cluster.ask(admin -> admin.deleteRecords(before).all());
+    outputOf(
+        cluster.barnabas(
+            "restore --topic %s --as %s --at %s --config %s --bootstrap-server %s"
+                .formatted(
+                    PURGED.topic(),
+                    COPY.topic(),
+                    earlierTime(),
+                    cluster.propertiesFile(),
+                    cluster.bootstrapServers())));
+    assertThat(folder.resolve(KeptBucket.FOLDER).resolve("backup/packs")).isNotEmptyDirectory();
+  }
+
+  private void writeExpired(String topic) throws Exception {
+    cluster.createTopic(topic);
+    setRetention(topic, RETENTION_MS);
+    try (var producer = cluster.producer(Map.of())) {
+      for (String value : EARLY) {
+        producer.send(new ProducerRecord<>(topic, 0, EXPIRED_TIMESTAMP_MS, null, value)).get();
+      }
+    }
+  }
+
+  private void setRetention(String topic, String ms) {
+    var set = new AlterConfigOp(new ConfigEntry("retention.ms", ms), AlterConfigOp.OpType.SET);
+    cluster.ask(
+        admin -> admin.incrementalAlterConfigs(Map.of(resource(topic), List.of(set))).all());
+  }
+
+  /** The value for {@code --at}. */
+  String earlierTime() throws IOException {
+    return Files.readString(folder.resolve(FILE));
+  }
+
+  /** Retention deletes a new topic's expired records, and spares those of the restored topic. */
+  void writeOnAndCheck(int round) throws Exception {
+    var control = new TopicPartition("expired-" + round, 0);
+    writeExpired(control.topic());
+    Eventually.holds(
+        () -> cluster.offset(control, OffsetSpec.earliest()) == EARLY.size(),
+        () -> "retention has not run");
+    assertThat(cluster.read(COPY, "read_committed", EARLY.getLast())).isEqualTo(EARLY);
+    assertThat(cluster.read(PURGED, "read_committed", LATE)).containsExactly(LATE);
+  }
+
+  /** For a cluster that was restored to the earlier point. */
+  void checkEarlier() {
+    assertThat(cluster.read(PURGED, "read_committed", EARLY.getLast())).isEqualTo(EARLY);
+    assertThat(cluster.offset(PURGED, OffsetSpec.latest())).isEqualTo(EARLY.size());
+    ConfigResource topic = resource(PURGED.topic());
+    var configs = cluster.ask(admin -> admin.describeConfigs(List.of(topic)).all());
+    assertThat(configs.values())
+        .map(it -> it.get("retention.ms").value())
+        .containsExactly(RETENTION_MS);
+    Set<String> topics = cluster.ask(admin -> admin.listTopics().names());
+    assertThat(topics).doesNotContain(COPY.topic());
+  }
+
+  private static ConfigResource resource(String topic) {
+    return new ConfigResource(ConfigResource.Type.TOPIC, topic);
+  }
+}
