@@ -29,7 +29,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
  * has to arrive once, in its order.
  */
 final class Load implements AutoCloseable {
-  private static final int PARTITIONS = 3;
+  static final int PARTITIONS = 3;
+
   private static final int PATIENCE_MS = 180_000;
   private static final Duration PACE = Duration.ofMillis(200);
 
@@ -179,6 +180,11 @@ final class Load implements AutoCloseable {
         consumer.poll(PACE).forEach(it -> arrived.get(it.partition()).put(it.offset(), it.value()));
       }
     }
+  }
+
+  /** The count of the numbers so far. */
+  int sent() {
+    return sent.get();
   }
 
   /** Waits until numbers have arrived that are not sent yet. */
