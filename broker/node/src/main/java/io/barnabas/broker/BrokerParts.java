@@ -1,10 +1,10 @@
 package io.barnabas.broker;
 
-import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.cluster.ActiveController;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.coordinator.HostedCoordinators;
+import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.group.ProtocolGate;
 import io.barnabas.broker.handler.AlterReplicaLogDirsHandler.LogDirChange;
 import io.barnabas.broker.handler.ListenerNames;
@@ -62,7 +62,12 @@ public record BrokerParts(
   }
 
   BrokerServices forFeatures() {
-    return new BrokerServices(groups(), transactions(), coordination.shares().orElseThrow(), logDirs, securityValidator());
+    return new BrokerServices(
+        groups(),
+        transactions(),
+        coordination.shares().orElseThrow(),
+        logDirs,
+        securityValidator());
   }
 
   TopicLeaders leaders() {

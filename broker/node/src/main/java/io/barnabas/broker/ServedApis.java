@@ -232,18 +232,16 @@ public final class ServedApis {
               it -> new ConsumerGroupDescribeHandler(it.groups(), it.offersConsumerGroups())),
 
           // Configs
-        both(
-            ApiKey.DESCRIBE_CONFIGS,
-            it -> new DescribeConfigsHandler(it.config(), it.image())),
-        both(
-            ApiKey.INCREMENTAL_ALTER_CONFIGS,
-            it ->
-                new IncrementalAlterConfigsHandler(
-                    it.controller(),
-                    it.securityValidator(),
-                    it.config().nodeId(),
-                    MirrorRequests.NONE,
-                    () -> it.image().get().offset())),
+          both(ApiKey.DESCRIBE_CONFIGS, it -> new DescribeConfigsHandler(it.config(), it.image())),
+          both(
+              ApiKey.INCREMENTAL_ALTER_CONFIGS,
+              it ->
+                  new IncrementalAlterConfigsHandler(
+                      it.controller(),
+                      it.securityValidator(),
+                      it.config().nodeId(),
+                      MirrorRequests.NONE,
+                      () -> it.image().get().offset())),
 
           // Transactions
           broker(

@@ -1,11 +1,11 @@
 package io.barnabas.broker;
 
-import io.barnabas.broker.feature.BrokerServices;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.request.RequestHook;
 import io.barnabas.broker.security.Network;

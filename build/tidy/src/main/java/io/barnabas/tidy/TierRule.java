@@ -22,7 +22,15 @@ import org.jspecify.annotations.Nullable;
  */
 record TierRule(Function<Path, String> files) implements JavaRule {
   private static final Set<String> TEST_ANNOTATIONS =
-      Set.of("Test", "ParameterizedTest", "RepeatedTest", "TestFactory", "TestTemplate", "Property", "ForReleases", "ForAssignors");
+      Set.of(
+          "Test",
+          "ParameterizedTest",
+          "RepeatedTest",
+          "TestFactory",
+          "TestTemplate",
+          "Property",
+          "ForReleases",
+          "ForAssignors");
 
   /** An outside project that OutsideProjectTest builds, and the program behind keep-data. */
   private static final String RUN_BY_OTHERS = "examples/spring-boot/.*|.*/release/KeepData\\.java";
@@ -95,7 +103,10 @@ record TierRule(Function<Path, String> files) implements JavaRule {
     return type.getKind() == Tree.Kind.CLASS
         && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT)
         && type.getMembers().stream()
-            .anyMatch(it -> it instanceof MethodTree method && has(method.getModifiers(), TEST_ANNOTATIONS));
+            .anyMatch(
+                it ->
+                    it instanceof MethodTree method
+                        && has(method.getModifiers(), TEST_ANNOTATIONS));
   }
 
   private static boolean has(ModifiersTree modifiers, Set<String> annotations) {

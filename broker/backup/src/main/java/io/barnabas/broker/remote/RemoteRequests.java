@@ -1,6 +1,5 @@
 package io.barnabas.broker.remote;
 
-
 import io.barnabas.broker.backup.Backup;
 import io.barnabas.broker.handler.DescribeLogDirsHandler;
 import io.barnabas.broker.request.ApiHandler;

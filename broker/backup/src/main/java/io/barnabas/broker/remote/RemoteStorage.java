@@ -1,12 +1,11 @@
 package io.barnabas.broker.remote;
 
-import java.util.function.Supplier;
-import io.barnabas.broker.cluster.ClusterMember;
-import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.backup.Backup;
+import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.cluster.SharedCopyLimit;
 import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.handler.DescribeLogDirsHandler;
@@ -44,6 +43,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**

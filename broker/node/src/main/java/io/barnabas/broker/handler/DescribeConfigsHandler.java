@@ -69,9 +69,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
             .map(
                 resource ->
                     ConfigPermission.allows(
-                            call.rights(),
-                            resource.resourceType(),
-                            resource.resourceName())
+                            call.rights(), resource.resourceType(), resource.resourceName())
                         ? result(current, description, resource, form)
                         : refusal(resource))
             .toList();
@@ -82,8 +80,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
   private void describeMirrors(
       Call<DescribeConfigsRequest> call, ClusterImage current, DescribeConfigsResource resource) {
     CompletionStage<DescribeConfigsResult> result =
-        ConfigPermission.allows(
-                call.rights(), resource.resourceType(), resource.resourceName())
+        ConfigPermission.allows(call.rights(), resource.resourceType(), resource.resourceName())
             ? mirrors.describe(call.shard(), current, resource)
             : CompletableFuture.completedStage(refusal(resource));
     call.answer(result.thenApply(it -> new DescribeConfigsResponse().results(List.of(it))));

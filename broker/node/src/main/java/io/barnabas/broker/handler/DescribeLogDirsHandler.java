@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-
 import io.barnabas.broker.handler.LogDirReport.LogDir;
 import io.barnabas.broker.handler.LogDirReport.LogSize;
 import io.barnabas.broker.partition.Failure;

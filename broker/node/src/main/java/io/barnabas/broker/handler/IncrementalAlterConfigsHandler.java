@@ -84,9 +84,7 @@ public final class IncrementalAlterConfigsHandler
     Sifted<AlterConfigsResource> resources =
         Sifted.of(
             call.request().resources(),
-            it ->
-                ConfigPermission.allows(
-                    call.rights(), it.resourceType(), it.resourceName()));
+            it -> ConfigPermission.allows(call.rights(), it.resourceType(), it.resourceName()));
     List<AlterConfigsResourceResponse> answered = alterLoggers(call, resources.allowed());
     List<AlterConfigsResource> own =
         resources.allowed().stream()

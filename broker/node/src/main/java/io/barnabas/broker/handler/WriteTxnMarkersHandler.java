@@ -1,6 +1,5 @@
 package io.barnabas.broker.handler;
 
-
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;

@@ -1,6 +1,5 @@
 package io.barnabas.broker.partition;
 
-import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogException;
 import io.barnabas.log.LogIdentity;
@@ -8,6 +7,7 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.log.directory.Inventory;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.replication.FutureReplica;

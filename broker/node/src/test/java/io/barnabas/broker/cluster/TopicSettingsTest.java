@@ -1,8 +1,8 @@
 package io.barnabas.broker.cluster;
 
-import io.barnabas.broker.feature.NodeFeatures;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.image.ClusterImage;

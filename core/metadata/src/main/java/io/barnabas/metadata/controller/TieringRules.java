@@ -1,6 +1,5 @@
 package io.barnabas.metadata.controller;
 
-import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.ControllerRegistry;
@@ -8,6 +7,7 @@ import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.Tiering;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.List;

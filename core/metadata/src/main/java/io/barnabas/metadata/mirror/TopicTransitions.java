@@ -1,6 +1,5 @@
 package io.barnabas.metadata.mirror;
 
-import io.barnabas.metadata.image.CoordinatorTopics;
 import static io.barnabas.protocol.mirror.MirrorState.DRAINING;
 import static io.barnabas.protocol.mirror.MirrorState.MIRRORING;
 import static io.barnabas.protocol.mirror.MirrorState.PAUSED;
@@ -11,6 +10,7 @@ import static io.barnabas.protocol.mirror.MirrorState.STOPPING;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.StateKey;
 import io.barnabas.metadata.image.TopicImage;

@@ -1,8 +1,8 @@
 package io.barnabas.broker.mirror.feature;
 
-import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.feature.BrokerServices;
 import io.barnabas.broker.feature.FeatureMetrics;
 import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.handler.DescribeConfigsHandler;
@@ -66,13 +66,7 @@ public final class MirrorFeature implements NodeFeature, FeatureMetrics {
   @Override
   public List<RequestHook<?>> attach(BrokerServices broker) {
     var context =
-        new MirrorContext(
-            config,
-            member,
-            network,
-            hosted,
-            broker.groups(),
-            broker.shares());
+        new MirrorContext(config, member, network, hosted, broker.groups(), broker.shares());
     links = new LinkCoordinators(context);
     return hooks(
         broker,
