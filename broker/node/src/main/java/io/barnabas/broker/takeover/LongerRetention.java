@@ -1,6 +1,5 @@
 package io.barnabas.broker.takeover;
 
-import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.OpenMode;
 import io.barnabas.environment.VolumeFile;
@@ -14,6 +13,7 @@ import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.record.RecordBatch;
 import java.io.IOException;
@@ -65,7 +65,7 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
   }
 
   private boolean hasDefaultRetention(ClusterImage image, String topic) {
-    if (image.topics().find(topic) == null || InternalTopics.contains(topic)) {
+    if (image.topics().find(topic) == null || CoordinatorTopics.contains(topic)) {
       return false;
     }
     TopicConfig effective = EffectiveConfig.ofTopic(config, image, topic);
