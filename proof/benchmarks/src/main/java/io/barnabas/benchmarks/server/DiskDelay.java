@@ -50,7 +50,10 @@ public final class DiskDelay {
     Histogram delays = new Histogram(SIGNIFICANT_DIGITS);
     long start = System.nanoTime();
     for (long due = 0; due < window.toNanos(); due += INTERVAL_NANOS) {
-      LockSupport.parkNanos(start + due - System.nanoTime());
+      // A park may return early.
+      for (long left; (left = start + due - System.nanoTime()) > 0; ) {
+        LockSupport.parkNanos(left);
+      }
       file.write(bytes, due / INTERVAL_NANOS * WRITE_BYTES % fileBytes);
       file.sync();
       delays.recordValue(System.nanoTime() - start - due);
