@@ -4,6 +4,21 @@
 set -eu
 root=$(cd "$(dirname "$0")" && pwd)
 . "$root/bin/select-jdk" || exit 1
+# `test` is for quick feedback, so it leaves the formatter and the checkers to `verify`.
+case " $* " in
+  *" verify "* | *" -Dquick "*) ;;
+  *" test "*) set -- -Dquick "$@" ;;
+esac
+# Maven would not compile a module again only because the checkers are now on.
+unchecked=$root/target/unchecked-since
+case " $* " in
+  *" -Dquick "*) [ -e "$unchecked" ] || { mkdir -p "$root/target" && : > "$unchecked"; } ;;
+  *) if [ -e "$unchecked" ]; then
+    find "$root" -path '*/target/maven-status/*' -name createdFiles.lst -newer "$unchecked" |
+      while read -r compiled; do : > "${compiled%/*}/inputFiles.lst"; done
+    rm "$unchecked"
+  fi ;;
+esac
 # Without the checkers a build ends before the second compiler has paid for its work.
 # With them, that compiler takes a third of the build's CPU time unless it inlines less.
 case " $* " in

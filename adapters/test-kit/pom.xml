@@ -18,6 +18,7 @@
     <!-- The oldest lines that the kit serves. Spring 7's tests need JUnit 6. -->
     <junit.version>5.14.4</junit.version>
     <oldest.spring.version>6.2.19</oldest.spring.version>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

@@ -14,6 +14,7 @@
   <properties>
     <!-- Whose native libraries the assembly keeps. The Dockerfile may name another. -->
     <assembly.processor>${os.arch}</assembly.processor>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-mirror</artifactId>
 
+  <properties>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-node</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-mirror-source</artifactId></dependency>

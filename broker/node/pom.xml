@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-node</artifactId>
 
+  <properties>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-replication</artifactId></dependency>

@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-tidy</artifactId>
 
+  <properties>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+  </properties>
+
   <dependencies>
     
   </dependencies>

@@ -14,6 +14,7 @@
   <properties>
     <main.release>21</main.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-metadata</artifactId>
 
+  <properties>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-environment</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>

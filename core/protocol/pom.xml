@@ -15,6 +15,7 @@
     <main.release>21</main.release>
     <schemas.folder>${project.build.directory}/schemas</schemas.folder>
     <messages.folder>${project.build.directory}/generated-sources/messages</messages.folder>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@
 
   <properties>
     <test.jvm.arguments>-Dio.netty.leakDetection.level=paranoid</test.jvm.arguments>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@
 
   <properties>
     <http.jars>apache5-client,http-client-spi,metrics-spi,utils,utils-lite,httpclient5,httpcore5,httpcore5-h2,reactive-streams</http.jars>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

@@ -13,6 +13,7 @@
 
   <properties>
     <main.release>21</main.release>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

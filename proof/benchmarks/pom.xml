@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-benchmarks</artifactId>
 
+  <properties>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-protocol</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>

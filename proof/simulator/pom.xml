@@ -14,6 +14,7 @@
   <properties>
     <!-- Simulations run long enough for the second compiler. -->
     <test.compiler>${test.both.compilers}</test.compiler>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

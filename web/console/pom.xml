@@ -14,6 +14,7 @@
   <properties>
     <!-- Only the second compiler makes password hashing fast. -->
     <test.compiler>${test.both.compilers}</test.compiler>
+    <slow.tests.phase>integration-test</slow.tests.phase>
   </properties>
 
   <dependencies>

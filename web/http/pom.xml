@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-http</artifactId>
 
+  <properties>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-network</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-observability</artifactId></dependency>

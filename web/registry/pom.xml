@@ -11,6 +11,10 @@
   </parent>
   <artifactId>barnabas-registry</artifactId>
 
+  <properties>
+    <slow.tests.phase>integration-test</slow.tests.phase>
+  </properties>
+
   <dependencies>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-schema</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId></dependency>

@@ -26,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 @Timeout(180)
+@Tag("slow")
 class LifeCycleTest {
   enum Mode {
     IN_PROCESS,

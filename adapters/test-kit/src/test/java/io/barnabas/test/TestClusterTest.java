@@ -10,6 +10,7 @@ import java.util.Map;
 import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,6 +18,7 @@ import org.springframework.kafka.test.EmbeddedKafkaBroker;
 
 @Timeout(120)
 @WithBarnabas(topics = "orders", partitions = 2)
+@Tag("slow")
 class TestClusterTest {
   private static long send(TestCluster cluster) throws Exception {
     try (var producer =

@@ -33,6 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
  * which macOS uses too.
  */
 @Timeout(240)
+@Tag("slow")
 class WindowsRulesTest {
   @Test
   void one_node_works(@TempDir Path temp) throws Exception {

@@ -25,7 +25,7 @@ class DiskBacklogTest {
     new Topics(client).create("orders", 1);
     cluster.world().runFor(2_000_000_000L);
     try (Warnings warnings = new Warnings()) {
-      delay.accept(cluster.process(1).shards().getFirst(), WAIT_NS);
+      cluster.process(1).shards().forEach(shard -> delay.accept(shard, WAIT_NS));
       cluster.process(1).stallSyncs(WAIT_NS);
       ProduceRequest request = Topics.request(-1, "orders", Map.of(0, Topics.batch(10)));
       client.send(9, request);

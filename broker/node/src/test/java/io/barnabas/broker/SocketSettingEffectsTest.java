@@ -22,6 +22,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Settings that act on real sockets only. */
 @Timeout(120)
+@Tag("slow")
 class SocketSettingEffectsTest {
   private static final Path SS = Path.of("/bin/ss");
   private static final String SASL =

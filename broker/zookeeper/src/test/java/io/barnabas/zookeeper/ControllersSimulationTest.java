@@ -17,11 +17,13 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Three controllers and an old tool write to one ZooKeeper, while sessions expire, writes break
  * off, and deposed controllers go on.
  */
+@Tag("slow")
 class ControllersSimulationTest {
   @Property(tries = 8)
   void whatAControllerShowsIsInZooKeeperAndIsNeverTakenBack(long seed) {

@@ -40,6 +40,10 @@ final class NewFileWarnings {
           messages.set(i, asError(message));
         }
       }
+      if (result.isSuccess()) {
+        // The remaining warnings are in exempt files, which nobody is to change for them.
+        messages.removeIf(NewFileWarnings::isWarningInFile);
+      }
     } catch (IOException e) {
       String text = "Warnings in new tests do not fail this build: " + e.getMessage();
       messages.add(new CompilerMessage(text, Kind.WARNING));

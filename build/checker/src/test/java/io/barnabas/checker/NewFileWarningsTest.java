@@ -41,6 +41,11 @@ class NewFileWarningsTest {
   }
 
   @Test
+  void aWarningInAnExemptFileIsNotPrinted() {
+    assertThat(compiled("Old", "old").getCompilerMessages()).isEmpty();
+  }
+
+  @Test
   void withoutTheHistoryTheBuildGoesOnAndSaysSo() {
     CompilerResult result = compiled("Added", "no-such-commit");
 

@@ -20,6 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs mvnw where there is no Maven, with a pin of a local archive, and neither curl nor wget. */
+@Tag("slow")
 class ToolchainTest {
   private static final String LAY_OUT =
       """

@@ -26,6 +26,7 @@ import java.util.concurrent.Semaphore;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +34,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker stops answering, or never stops: memory stays bounded, and nobody waits for ever. */
 @Timeout(50)
+@Tag("slow")
 class StuckBrokerTest {
   private static final TopicPartition PARTITION = new TopicPartition("t", 0);
   private static final String FOR_EVER = "1000000000";

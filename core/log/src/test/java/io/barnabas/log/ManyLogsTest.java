@@ -11,12 +11,14 @@ import io.barnabas.environment.simulated.SeededRandomness;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A sync that each log waits for in turn takes minutes on a broker with many. */
+@Tag("slow")
 class ManyLogsTest {
   private static final long SYNC_NS = 1_000_000_000;
 

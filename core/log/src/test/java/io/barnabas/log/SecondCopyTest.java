@@ -20,11 +20,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A directory is copied while it is in use, and after a clean shutdown again without deleting. */
+@Tag("slow")
 class SecondCopyTest implements LogListener {
   private static final LogConfig CONFIG =
       LogFixture.segmentsOf(600)

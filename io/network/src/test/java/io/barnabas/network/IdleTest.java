@@ -8,8 +8,10 @@ import io.barnabas.environment.Transport.FrameHandler;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CountDownLatch;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class IdleTest {
   private static final ConnectionLimits SHORT = ConnectionLimits.defaults().withMaxIdleMs(300);
 

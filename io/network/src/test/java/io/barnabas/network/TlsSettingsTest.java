@@ -21,12 +21,14 @@ import java.util.Map;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a listener really offers, as OpenSSL finds it, with keys that OpenSSL has written. */
+@Tag("slow")
 class TlsSettingsTest {
   private static final String P256 = "ec -pkeyopt ec_paramgen_curve:P-256";
 

@@ -18,11 +18,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /** Against Microsoft's emulator from npm. {@link ScriptedAzureTest} has what it lacks. */
+@Tag("slow")
 class AzuriteStoreTest extends CloudStoreContract {
   private final int port = Loopback.freeAddress().getPort();
   private AutoCloseable server = () -> {};

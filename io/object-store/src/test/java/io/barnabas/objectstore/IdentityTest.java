@@ -23,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Credentials that a process finds in its environment. Each child has no environment, home or host
  * names but this test's. {@code -Darchive=FOLDER} runs it on an unpacked archive.
  */
+@Tag("slow")
 class IdentityTest {
   private static final String AWS_GRANT =
       """

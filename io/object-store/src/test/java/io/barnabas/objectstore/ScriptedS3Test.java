@@ -29,6 +29,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The S3 client against answers that a healthy server does not give. */
+@Tag("slow")
 class ScriptedS3Test extends StoreFixture {
   private final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
   private volatile HttpHandler script = it -> answer(it, 200, "x");

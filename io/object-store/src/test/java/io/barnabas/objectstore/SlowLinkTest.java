@@ -15,9 +15,11 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transfers that take longer than the timeout, through a throttling relay. */
+@Tag("slow")
 class SlowLinkTest extends StoreFixture {
   private static final int MB = 1_000_000;
 

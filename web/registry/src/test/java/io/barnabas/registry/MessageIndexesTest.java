@@ -28,12 +28,14 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** In generated files, each message is fetched at the index path that its writer gives it. */
+@Tag("slow")
 class MessageIndexesTest {
   private static final int FILES = 25;
   private static final Pattern BRACE = Pattern.compile("(?:message (\\w+) )?\\{|}");

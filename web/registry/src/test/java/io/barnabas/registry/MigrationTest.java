@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.UUID;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Producers find the ids that another registry gave. Each test has subjects and ids of its own. */
+@Tag("slow")
 class MigrationTest {
   private static final String PROTOBUF = "'schemaType':'PROTOBUF'";
   private static final String JSON = "'schemaType':'JSON'";

@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What the registry makes of the topic it finds, and what it leaves there. */
+@Tag("slow")
 class SchemasTopicTest {
   private static final StoreConfig WRITES_EXISTING = new StoreConfig(true, 3, 512 << 20);
   private static final Map<String, String> COMPACTED_AT_ONCE =

@@ -16,10 +16,12 @@ import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.generic.GenericDatumWriter;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.io.EncoderFactory;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Whenever two schemas are called compatible, the real library reads data of one with the other.
  */
+@Tag("slow")
 class CompatibilityPropertyTest {
   private static final int PAIRS = 150;
   private static final int PADDING = 1000;

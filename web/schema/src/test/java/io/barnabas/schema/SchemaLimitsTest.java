@@ -12,12 +12,14 @@ import java.util.List;
 import java.util.concurrent.FutureTask;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Schemas that are made to exhaust time, stack or heap. */
+@Tag("slow")
 class SchemaLimitsTest {
   private static final String PROTO3 = "syntax = 'proto3'; ";
 

@@ -6,8 +6,10 @@ import io.barnabas.client.network.BrokerAddress;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.ServerSocket;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class PodStateTest {
   private static int freePort() throws IOException {
     for (int port = 27_100; ; port++) {

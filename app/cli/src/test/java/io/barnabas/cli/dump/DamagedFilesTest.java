@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 
 /** Whatever bytes a file has: the tool ends by itself, and never with an exception. */
+@Tag("slow")
 class DamagedFilesTest {
   private static final String BASE = "00000000000000000000";
   private static final List<String> OPTIONS =

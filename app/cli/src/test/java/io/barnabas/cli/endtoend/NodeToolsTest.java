@@ -23,12 +23,14 @@ import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The tools that list, move between and forget nodes, on a cluster of two. */
 @Timeout(180)
+@Tag("slow")
 class NodeToolsTest {
   @TempDir Path folder;
   private final List<BrokerProcess> running = new ArrayList<>();

@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,6 +25,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The tools on a broker that tiers to a folder. Each record has a segment of its own. */
 @Timeout(120)
+@Tag("slow")
 class TieredToolsTest {
   @TempDir Path data;
   @TempDir Path bucket;

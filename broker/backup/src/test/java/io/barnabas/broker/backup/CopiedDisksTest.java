@@ -15,11 +15,13 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A node starts from an old copy of its disk, with the original's bucket. */
+@Tag("slow")
 class CopiedDisksTest {
   private final BackedUpNode node = new BackedUpNode();
 

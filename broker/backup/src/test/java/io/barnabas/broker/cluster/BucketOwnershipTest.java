@@ -19,9 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Which cluster may use a bucket, and which brokers may be in that cluster. */
+@Tag("slow")
 class BucketOwnershipTest {
   private final TieredTopic tiered = new TieredTopic();
 

@@ -6,13 +6,17 @@ import io.barnabas.protocol.ErrorCode;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** One remote segment of three objects, in which each record is a block. */
+@Tag("slow")
 class RemoteReadAheadTest {
   private static final int RECORDS = 40;
 
-  private final TieredTopic tiered = new TieredTopic();
+  /** The shards divide the remote cache among them, and a smaller cache reads less ahead. */
+  private final TieredTopic tiered = new TieredTopic("num.network.threads=1");
+
   private final ReplicatedTopic topic = tiered.topic;
 
   @BeforeEach

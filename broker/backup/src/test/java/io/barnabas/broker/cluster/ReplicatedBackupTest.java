@@ -30,10 +30,12 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("slow")
 class ReplicatedBackupTest {
   private static ReplicatedTopic withGrace(long ms) {
     return backedUp(Map.of("min.insync.replicas", "2"), ms);

@@ -17,12 +17,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three records fill a segment. All times are simulated ones. */
+@Tag("slow")
 class TieringTest {
   private TieredTopic tiered;
   private ReplicatedTopic topic;

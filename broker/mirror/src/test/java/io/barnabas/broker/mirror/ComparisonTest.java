@@ -19,12 +19,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What a cutover must not take for success, and what a comparison says of it. */
+@Tag("slow")
 class ComparisonTest {
   /** As Kafka before 2.8. */
   private static final Map<ApiKey, Integer> NO_TOPIC_IDS =
@@ -262,6 +264,7 @@ class ComparisonTest {
   void aShareGroupThatMaySkipRecordsHoldsTheCutover(long atSource, long here, long mended) {
     start(Map.of());
     both.setShareStart(both.source, "queue", "orders", atSource);
+    both.settle(); // a copy that is under way would overwrite the next line's offset
     both.setShareStart(both.destination, "queue", "orders", here);
 
     assertHeld("so it may skip records");

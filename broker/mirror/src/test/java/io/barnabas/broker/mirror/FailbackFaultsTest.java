@@ -22,6 +22,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("slow")
 class FailbackFaultsTest {
   @ParameterizedTest
   @CsvSource({"CRASH, 4", "FAIL, 4", "CRASH, 0"})

@@ -11,8 +11,10 @@ import io.barnabas.protocol.mirror.MirrorCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class OffsetSyncTest {
   /** Their coordinators are on different brokers. */
   private static final List<String> GROUPS = List.of("a", "b");

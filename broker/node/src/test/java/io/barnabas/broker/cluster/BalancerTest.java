@@ -29,9 +29,11 @@ import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Three voters with eight partitions of three replicas, and a broker 4 that comes and goes. */
+@Tag("slow")
 class BalancerTest {
   private static final String DRAIN = "balancer.drain.brokers";
   private static final String RATE = "replica.move.max.bytes.per.second";

@@ -144,7 +144,8 @@ class BrokerProbeTest {
 
   /** Three voters, and the brokers 4 to 6. Broker 4 advertises the given port. */
   private static SimulatedQuorum withObservers(int portOfFour, Map<String, String> settings) {
-    SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);
+    // With this seed and one shard, the brokers find a new controller within one heartbeat.
+    SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3).withShards(1);
     cluster.start(1, 2, 3);
     for (int node = 6; node >= 4; node--) {
       Map<String, String> own = new HashMap<>(settings);

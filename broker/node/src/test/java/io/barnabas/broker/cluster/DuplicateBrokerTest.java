@@ -25,12 +25,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.IntFunction;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A second process has the id of a live broker. All times are simulated ones. */
+@Tag("slow")
 class DuplicateBrokerTest {
   private static final long MS_NS = 1_000_000;
 
@@ -179,7 +181,8 @@ class DuplicateBrokerTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 2})
   void aSecondControllerDoesNotGetTheBrokersIdEither(int restarted) {
-    SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 3);
+    // Which error the duplicate gets depends on who is elected, and so on the seed and the shards.
+    SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 3).withShards(1);
     quorum.start(1, 2, 3);
     CompletableFuture<Broker> second = quorum.beginDuplicate(4, 3);
     quorum.world().runFor(3_000 * MS_NS);

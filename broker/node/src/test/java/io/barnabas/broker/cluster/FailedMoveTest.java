@@ -13,11 +13,13 @@ import io.barnabas.protocol.message.AlterReplicaLogDirsResponse;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A disk fails briefly, at one step after the other of a move between log directories. */
+@Tag("slow")
 class FailedMoveTest {
   private static final List<Path> BOTH =
       List.of(SimulatedBroker.LOG_DIR, SimulatedBroker.ROOT.resolve("second"));

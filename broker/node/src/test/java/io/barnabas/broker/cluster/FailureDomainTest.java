@@ -46,12 +46,14 @@ import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Broker 1 has two disks. Partition 0 is on the good one, and partition 1 on the bad one. */
+@Tag("slow")
 class FailureDomainTest {
   private static final long SECOND_NS = 1_000_000_000;
   private static final Path GOOD = SimulatedBroker.LOG_DIR;
@@ -289,6 +291,7 @@ class FailureDomainTest {
   @Test
   void aLateDiskKeepsToItsSharesOfMemory() {
     cluster.world().useBudget(new ResourceBudget(32 << 20, 32 << 20, 65_536, 1));
+    cluster.withShards(1);
     start(1);
     topics.create("plain", 2, Map.of("compression.type", "gzip"));
     pass(2);

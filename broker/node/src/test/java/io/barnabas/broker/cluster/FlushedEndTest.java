@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A log's end that has left the journal, and is in no checkpoint yet, is not taken for torn. */
+@Tag("slow")
 class FlushedEndTest {
   private static final Path FLUSHED = SimulatedBroker.LOG_DIR.resolve("journal-flushed-offsets");
 

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** One file of one node's metadata log is corrupted, truncated or removed. */
+@Tag("slow")
 class MetadataRepairTest {
   private static final Path FOLDER = SimulatedBroker.LOG_DIR.resolve("__cluster_metadata-0");
   private static final Path FIRST_SEGMENT = FOLDER.resolve("00000000000000000000.log");

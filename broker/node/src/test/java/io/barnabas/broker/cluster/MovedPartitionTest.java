@@ -34,9 +34,11 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A partition of the brokers 1 and 2 that is given to broker 3. */
+@Tag("slow")
 class MovedPartitionTest {
   private static final Path LOG = SimulatedBroker.LOG_DIR.resolve("t-0");
 

@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** One broker starts on an earlier copy of its disk, before the others. */
+@Tag("slow")
 class OlderCopyTest {
   @ParameterizedTest
   @CsvSource({

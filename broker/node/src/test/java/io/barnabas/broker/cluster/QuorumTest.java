@@ -26,11 +26,13 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Three nodes, each a broker and a controller, simulated with Kafka's own Raft library. */
+@Tag("slow")
 class QuorumTest {
   private SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);
 

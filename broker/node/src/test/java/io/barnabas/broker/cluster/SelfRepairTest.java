@@ -14,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * Three segments of ten batches each, of 81 bytes; broker 1 is the last to stop and the first to
  * start.
  */
+@Tag("slow")
 class SelfRepairTest {
   private static ReplicatedTopic stopped(int minInSync, Map<String, String> settings) {
     ReplicatedTopic topic =

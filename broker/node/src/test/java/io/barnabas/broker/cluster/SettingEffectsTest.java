@@ -17,12 +17,14 @@ import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Shows what a client sees without a setting, with it in the file, and with it set at run time. */
+@Tag("slow")
 class SettingEffectsTest {
   @ParameterizedTest
   @CsvSource(

@@ -7,11 +7,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** No replica gives up its copy before another is known to have a better one. */
+@Tag("slow")
 class SharedDamageTest {
   private final ReplicatedTopic topic =
       new ReplicatedTopic(Map.of("min.insync.replicas", "2", "segment.ms", "1000"), Map.of());

@@ -24,12 +24,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three nodes that are controllers too, and lead a partition each. All times are simulated. */
+@Tag("slow")
 class SlowReplicaTest {
   private static final long MS_NS = 1_000_000;
 
@@ -306,6 +308,7 @@ class SlowReplicaTest {
 
   @Test
   void followersOnOrdinarySlowDisksShareTheirSyncs() {
+    cluster.withShards(1); // the bound holds for appends that one shard hands to the journal
     start(3, 2);
     var wide = new CreatableTopic().name("wide").numPartitions(24).replicationFactor((short) 3);
     cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(wide)));

@@ -10,11 +10,13 @@ import io.barnabas.protocol.message.DescribeQuorumResponse;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Controllers on slow disks and links. All times are simulated ones. */
+@Tag("slow")
 class SlowSyncTest {
   private static final long MS_NS = 1_000_000;
   private static final int SEEDS = Integer.getInteger("seeds", 4);

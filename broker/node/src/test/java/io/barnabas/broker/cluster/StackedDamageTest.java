@@ -19,11 +19,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage that no peer can repair meets deletions, more damage, or a peer that dies. */
+@Tag("slow")
 class StackedDamageTest {
   private static final Path SECOND_SEGMENT = FOLDER.resolve("00000000000000000010.log");
 

@@ -58,12 +58,14 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node 1 leads all partitions at first, and node 2 after it. All times are simulated ones. */
+@Tag("slow")
 class StaleReadTest {
   private static final long MS_NS = 1_000_000;
 

@@ -12,6 +12,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ProduceResponse;
 import java.io.IOException;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Damage meets other damage, or replicas that are behind. */
+@Tag("slow")
 class TwoFaultsTest {
   /** Broker 3 has every record, but left the ISR first and is not eligible. */
   @ParameterizedTest

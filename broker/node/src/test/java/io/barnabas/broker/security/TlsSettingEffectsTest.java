@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +35,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** Nodes in this process, whose trust store is PKCS12 and whose certificate is of another host. */
 @Timeout(120)
+@Tag("slow")
 class TlsSettingEffectsTest {
   private static final Duration DAY = Duration.ofDays(1);
 

@@ -34,11 +34,13 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A whole broker of three shards in virtual time, and members that speak the protocol. */
+@Tag("slow")
 class SimulatedShareGroupTest {
   private static final int PARTITIONS = 4;
   private static final byte ACCEPT = 1;

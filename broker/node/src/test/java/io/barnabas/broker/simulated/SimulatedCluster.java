@@ -24,13 +24,13 @@ import java.util.function.BooleanSupplier;
 public final class SimulatedCluster {
   public static final int CONTROLLER = 100;
   public static final int CONTROLLER_PORT = 9093;
-  private static final int SHARDS = 3;
   private static final long PATIENCE_NS = 120_000_000_000L;
   private static final long LOOK_NS = 10_000_000;
 
   private final SimulatedWorld world;
   private SimulatedObjectStore bucket;
   private final Map<Integer, Machine> machines = new TreeMap<>();
+  private int shards = 3;
 
   private static final class Machine {
     private final SimulatedVolume volume;
@@ -82,6 +82,12 @@ public final class SimulatedCluster {
     starting.forEach((node, started) -> machines.get(node).broker = await(started));
   }
 
+  /** For the nodes that start from now on, unless they set {@code num.network.threads}. */
+  public SimulatedCluster withShards(int count) {
+    shards = count;
+    return this;
+  }
+
   /** Starts a node with settings of its own; completes when it is ready. */
   public CompletableFuture<Broker> begin(int node, Map<String, String> settings) {
     Machine machine =
@@ -90,8 +96,8 @@ public final class SimulatedCluster {
     properties.putAll(settings);
     BrokerConfig config =
         BrokerConfig.parse(
-            properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
-    machine.process = world.start(machine.volume, SHARDS);
+            properties, new HostDefaults(shards, SimulatedBroker.LOG_DIR.toString()));
+    machine.process = world.start(machine.volume, config.numNetworkThreads());
     return Broker.start(
             config,
             machine.process.shards(),

@@ -27,7 +27,6 @@ import java.util.stream.IntStream;
 
 /** Nodes that are brokers and controllers, each on a machine of its own, in one simulated world. */
 public final class SimulatedQuorum {
-  private static final int SHARDS = 2;
   private static final long PATIENCE_NS = 120_000_000_000L;
   private static final long LOOK_NS = 10_000_000;
 
@@ -37,6 +36,7 @@ public final class SimulatedQuorum {
   private final SimulatedWorld world;
   private final Map<String, String> quorum;
   private final Map<Integer, Machine> machines = new TreeMap<>();
+  private int shards = 2;
 
   private static final class Machine {
     private final SimulatedVolume volume;
@@ -159,6 +159,12 @@ public final class SimulatedQuorum {
     machines.get(node).broker = await(started);
   }
 
+  /** For the nodes that start from now on, unless they set {@code num.network.threads}. */
+  public SimulatedQuorum withShards(int count) {
+    shards = count;
+    return this;
+  }
+
   /** Starts a node with settings of its own; completes when it is ready. */
   public CompletableFuture<Broker> begin(int node, Map<String, String> settings) {
     boolean isNew = !machines.containsKey(node);
@@ -168,8 +174,8 @@ public final class SimulatedQuorum {
     properties.putAll(settings);
     BrokerConfig config =
         BrokerConfig.parse(
-            properties, new HostDefaults(SHARDS, SimulatedBroker.LOG_DIR.toString()));
-    machine.process = world.start(machine.volume, SHARDS);
+            properties, new HostDefaults(shards, SimulatedBroker.LOG_DIR.toString()));
+    machine.process = world.start(machine.volume, config.numNetworkThreads());
     if (isNew && !quorum.containsKey("controller.quorum.auto.join.enable")) {
       format(machine.process, config.nodeId(), directoryId(node));
     }

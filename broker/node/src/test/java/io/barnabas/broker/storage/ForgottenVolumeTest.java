@@ -18,11 +18,13 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The container of node 3 is started without its volume, and formats the folder. */
+@Tag("slow")
 class ForgottenVolumeTest {
   private static final Path VOLUME = Path.of(A + ".away");
 

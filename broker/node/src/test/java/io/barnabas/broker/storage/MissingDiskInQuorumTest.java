@@ -30,12 +30,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Node 1 of a quorum loses a disk. Each topic has partition 0 on A and partition 1 on B. */
+@Tag("slow")
 class MissingDiskInQuorumTest {
   private final Map<String, String> settings = new HashMap<>(Map.of("log.dirs", BOTH));
   private SimulatedQuorum quorum = SimulatedQuorum.ofVoters(3, 3);

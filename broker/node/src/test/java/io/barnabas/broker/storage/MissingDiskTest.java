@@ -27,12 +27,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The life of a single broker's disks. Partition 0 is on A, with the metadata log, and 1 on B. */
+@Tag("slow")
 class MissingDiskTest {
   private static final long REFUSED = -1;
 

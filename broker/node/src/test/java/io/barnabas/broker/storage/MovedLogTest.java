@@ -36,6 +36,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Logs that are moved from one directory to another while they are used, and crashes meanwhile. */
+@Tag("slow")
 class MovedLogTest {
   private static final Path A = SimulatedBroker.ROOT.resolve("a");
   private static final Path B = SimulatedBroker.ROOT.resolve("b");

@@ -33,11 +33,13 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A broker's disk is copied twice to the same place, as by rsync without {@code --delete}. */
+@Tag("slow")
 class TwoPassCopyTest {
   private static final Path DATA = SimulatedBroker.LOG_DIR;
   private static final Path ORDERS = DATA.resolve("orders-0");

@@ -30,9 +30,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Brokers with a hundredth of the heap of a 2 GB container. */
+@Tag("slow")
 class BorrowedMemoryTest {
   private static final long HEAP_BYTES = (495L << 20) / 100;
   private static final long SECOND_NS = 1_000_000_000;

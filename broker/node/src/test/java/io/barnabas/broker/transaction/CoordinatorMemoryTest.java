@@ -16,9 +16,11 @@ import io.barnabas.protocol.message.OffsetCommitRequest.OffsetCommitRequestTopic
 import io.barnabas.protocol.message.OffsetCommitResponse;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A broker with a heap of 100 MB, and clients that bring very long names. */
+@Tag("slow")
 class CoordinatorMemoryTest {
   private static final String LONG = "x".repeat(30_000);
 

@@ -28,8 +28,10 @@ import java.util.Map;
 import java.util.Set;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class GroupReadingTest {
   private static final TopicPartition PARTITION = new TopicPartition("t", 0);
   private static final Duration PATIENCE = Duration.ofSeconds(30);

@@ -19,6 +19,7 @@ import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,6 +40,7 @@ import org.springframework.web.client.RestClient;
 
 /** Runs the example, and more of Spring Kafka on its two factories. */
 @Timeout(90)
+@Tag("slow")
 class LogPipelineTest {
   private static BrokerProcess broker;
   private static ConfigurableApplicationContext spring;

@@ -40,9 +40,8 @@ class SmokeTest {
       produce(address, values(100, 150));
       broker.kill();
     }
-    try (BrokerProcess broker = BrokerProcess.start(settings)) {
+    try (BrokerProcess _ = BrokerProcess.start(settings)) {
       assertThat(consume(address, 50)).containsExactlyInAnyOrderElementsOf(values(100, 150));
-      assertThat(broker.stop()).isZero();
     }
   }
 

@@ -8,8 +8,10 @@ import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BrokerSimulationTest {
   private static final SeedRange SEEDS = SeedRange.fromProperties(25, 100);
 

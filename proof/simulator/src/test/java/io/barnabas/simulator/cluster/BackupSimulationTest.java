@@ -7,6 +7,7 @@ import java.lang.classfile.instruction.FieldInstruction;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BackupSimulationTest {
   private static final String BACKUP = "io.barnabas.broker.backup.";
   private static final String REMOTE = "io.barnabas.replication.remote.";

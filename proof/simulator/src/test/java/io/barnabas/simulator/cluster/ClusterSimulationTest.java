@@ -14,6 +14,7 @@ import io.barnabas.simulator.Violation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class ClusterSimulationTest {
   @Test
   void everySeedHolds() {

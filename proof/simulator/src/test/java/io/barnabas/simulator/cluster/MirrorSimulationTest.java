@@ -16,6 +16,7 @@ import java.util.function.Predicate;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class MirrorSimulationTest {
   private static final String REPLICATION = "io.barnabas.replication.";
   private static final String MIRROR = REPLICATION + "mirror.PartitionMirror";

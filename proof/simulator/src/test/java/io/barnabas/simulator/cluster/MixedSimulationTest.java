@@ -28,6 +28,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.slf4j.LoggerFactory;
 
+@Tag("slow")
 class MixedSimulationTest {
   private static final Simulation SOUND = DefectLog.watching(new MixedSimulation());
   private static final String SHARES = "io.barnabas.coordinator.share.delivery.";

@@ -8,6 +8,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An exception in any callback or timer of the server fails the seed that meets it. */
+@Tag("slow")
 class PlantedExceptionsTest {
   @Test
   void noneIsHidden() throws ReflectiveOperationException {

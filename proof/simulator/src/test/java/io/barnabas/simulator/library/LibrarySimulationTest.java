@@ -3,8 +3,10 @@ package io.barnabas.simulator.library;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.simulator.SeedRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class LibrarySimulationTest {
   private static final SeedRange SEEDS = SeedRange.fromProperties(5);
 

@@ -8,9 +8,11 @@ import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** With a journal every acknowledged record is there after a crash, in order, once. */
+@Tag("slow")
 class JournalSimulationTest {
   private static final SeedRange SEEDS = SeedRange.fromProperties(50, 200);
 

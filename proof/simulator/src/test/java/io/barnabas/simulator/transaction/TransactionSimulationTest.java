@@ -11,8 +11,10 @@ import io.barnabas.simulator.SeedRange;
 import io.barnabas.simulator.SeedRange.FailedSeedException;
 import io.barnabas.simulator.Violation;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class TransactionSimulationTest {
   private static final SeedRange SEEDS = SeedRange.fromProperties(15, 60);
 

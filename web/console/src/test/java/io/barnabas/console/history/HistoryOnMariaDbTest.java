@@ -10,10 +10,12 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.sql.SQLException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the history in a real MariaDB, through its own driver and through MySQL's. */
+@Tag("slow")
 class HistoryOnMariaDbTest {
   /** As Kafka Eagle's file has them. */
   private static final String OPTIONS =

@@ -10,10 +10,12 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.sql.SQLException;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Keeps the history in a PostgreSQL, whose driver lies in a folder of its own. */
+@Tag("slow")
 class HistoryOnServerTest {
   private static final Path DRIVERS = Path.of("target", "drivers");
 

@@ -31,11 +31,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Asks a console for something only those may know who are let in. */
+@Tag("slow")
 class LoginsTest {
   private static final String PASSWORD = "hunger artist";
   private static final String FROM_ELSEWHERE = "X-Forwarded-For";

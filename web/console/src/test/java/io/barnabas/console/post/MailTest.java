@@ -33,10 +33,12 @@ import javax.net.ssl.SSLSocketFactory;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Sends to a mail server on loopback, whose certificate is for 127.0.0.1. */
+@Tag("slow")
 class MailTest {
   private static final String TEXT = "消费组 mail lags.\r\n.\r\nRCPT TO: everybody";
   private static final String LOGIN = "ann:se%40cret@";

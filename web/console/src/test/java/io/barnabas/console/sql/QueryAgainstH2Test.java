@@ -25,9 +25,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Generated queries must give the rows that H2 gives for the same records in a table. */
+@Tag("slow")
 class QueryAgainstH2Test {
   private static final int ROWS = 120;
   private static final long START_MS = Instant.parse("2026-12-24T23:00:00Z").toEpochMilli();

@@ -45,6 +45,7 @@ import org.jose4j.keys.EllipticCurves;
 import org.jose4j.lang.JoseException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledOnOs;
@@ -52,6 +53,7 @@ import org.junit.jupiter.api.condition.OS;
 
 /** Tokens and key sets of a provider whose certificate is from a private CA. */
 @Timeout(120)
+@Tag("slow")
 class SigningKeysTest {
   private static final String PREFIX = "sasl.oauthbearer.";
   private static final String UNAVAILABLE = "503";

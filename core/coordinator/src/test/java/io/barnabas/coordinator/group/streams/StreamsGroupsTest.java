@@ -22,9 +22,11 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Sessions last 45 s, and the first assignment waits for 3 s. Stateful tasks have one standby. */
+@Tag("slow")
 final class StreamsGroupsTest {
   private static final StreamsSettings SETTINGS =
       new StreamsSettings(

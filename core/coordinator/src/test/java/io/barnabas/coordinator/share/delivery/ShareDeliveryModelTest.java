@@ -17,11 +17,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import org.junit.jupiter.api.Tag;
 
 /**
  * Lets members do what they like, while leaders change, the coordinator and the dead-letter topic
  * fail, and retention deletes. A model of what members have been told judges each delivery.
  */
+@Tag("slow")
 class ShareDeliveryModelTest {
   private static final List<String> MEMBERS = List.of("a", "b", "c");
 
