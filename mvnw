@@ -5,9 +5,10 @@ set -eu
 root=$(cd "$(dirname "$0")" && pwd)
 . "$root/bin/select-jdk" || exit 1
 # `test` is for quick feedback, so it leaves the formatter and the checkers to `verify`.
+# A third thread keeps two cores busy while modules wait for each other.
 case " $* " in
   *" verify "* | *" -Dquick "*) ;;
-  *" test "*) set -- -Dquick "$@" ;;
+  *" test "*) set -- -Dquick -T3 "$@" ;;
 esac
 # Maven would not compile a module again only because the checkers are now on.
 unchecked=$root/target/unchecked-since

@@ -395,6 +395,15 @@
         <spotless.check.skip>true</spotless.check.skip>
         <enforcer.skip>true</enforcer.skip>
       </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <!-- Warnings are the business of the checked build. -->
+            <configuration><compilerArgument>-Xlint:-options,-removal</compilerArgument></configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- -Dlong runs the tests with @Tag("long") too. -->

@@ -15,6 +15,7 @@ import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Nested;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.springframework.beans.factory.DisposableBean;
@@ -45,6 +46,7 @@ import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 /** No bean here is a client, so a property that is left wrong reaches nothing. */
 @Timeout(120)
 @SpringTest.OfTheShop
+@Tag("slow")
 class SpringTest {
   @Retention(RetentionPolicy.RUNTIME)
   @SpringJUnitConfig(classes = Shop.class, initializers = Variables.class)

@@ -11,9 +11,11 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.integrity.Corruption;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The disk fills at each step in turn, and the broker restarts with its old checkpoints. */
+@Tag("slow")
 class FullTruncationTest implements LogListener {
   private static final int STEPS = 80;
   private LogFixture fixture;

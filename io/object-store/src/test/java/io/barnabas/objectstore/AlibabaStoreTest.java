@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.ObjectStoreException.Reason;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class AlibabaStoreTest extends StandInContract {
   AlibabaStoreTest() {
     super(new StandIn(false));

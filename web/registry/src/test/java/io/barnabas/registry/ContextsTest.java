@@ -14,10 +14,12 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Contexts and aliases. Each test has contexts and subjects of its own. */
+@Tag("slow")
 class ContextsTest {
   private static final StoreConfig STORE = new StoreConfig(true, 3, 512 << 20);
   private static final String OUTER =

@@ -11,9 +11,11 @@ import io.barnabas.protocol.mirror.MirrorCommand;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Tag("slow")
 class MirroredSchemasTest {
   private static final String[] FOREIGN = {
     "{'keytype':'CONFIG','subject':'x','magic':0}", "{'compatibilityLevel':'NONE'}"

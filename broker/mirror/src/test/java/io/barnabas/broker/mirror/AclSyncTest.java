@@ -9,8 +9,10 @@ import io.barnabas.protocol.mirror.MirrorCommand;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class AclSyncTest {
   private static final String ON = "mirror.acls.enable=true";
   private static final Map<String, String> CLOSED =

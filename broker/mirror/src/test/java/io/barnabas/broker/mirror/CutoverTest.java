@@ -14,8 +14,10 @@ import io.barnabas.protocol.mirror.MirrorPartition.End;
 import io.barnabas.protocol.mirror.MirrorState;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class CutoverTest {
   private final LinkedClusters both = new LinkedClusters();
 

@@ -12,12 +12,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A refused connection fences a dead broker, and no live one. All times are simulated ones. */
+@Tag("slow")
 class BrokerProbeTest {
   private static final long MS_NS = 1_000_000;
   private static final List<Integer> NODES = List.of(1, 2, 3);

@@ -24,6 +24,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /**
  * While the state of a log is open, clients are told nothing that makes them skip or share work.
  */
+@Tag("slow")
 class ClientsInAccidentsTest {
   private static final String GROUP = AccidentClient.GROUP;
   private static final long EARLIEST = -2;

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -22,6 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  * A replica whose disk keeps it from serving leaves the ISR, and comes back with the disk. Times
  * are simulated.
  */
+@Tag("slow")
 class HandOverTest {
   private final ReplicatedTopic topic =
       new ReplicatedTopic(

@@ -41,11 +41,13 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Transactions whose coordinator, partitions and groups are on different brokers. */
+@Tag("slow")
 class TransactionsAcrossBrokersTest {
   private static final String ID = "payments";
   private static final byte GROUP = 0;

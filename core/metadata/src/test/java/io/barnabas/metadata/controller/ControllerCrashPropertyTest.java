@@ -20,8 +20,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Tag;
 
 /** Random commands, and the machine stopping at any operation of its disk. */
+@Tag("slow")
 class ControllerCrashPropertyTest {
   private static final int TOPICS = 12;
   private static final Map<String, String> SMALL_SNAPSHOTS =

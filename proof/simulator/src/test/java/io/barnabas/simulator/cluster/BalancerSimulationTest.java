@@ -1,8 +1,10 @@
 package io.barnabas.simulator.cluster;
 
 import io.barnabas.simulator.SeedRange;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
+@Tag("slow")
 class BalancerSimulationTest {
   @Test
   void everySeedHolds() {
