@@ -59,13 +59,20 @@ class MutatedBytesTest {
   }
 
   private static void readOrRefuse(Peer peer, short version, byte[] bytes) throws Exception {
+    // The first read also loads classes, which allocates much more than any message.
+    assertThat(refusal(peer, version, bytes)).allSatisfy(it -> assertThat(it).hasNoCause());
     long before = THREADS.getCurrentThreadAllocatedBytes();
-    try {
-      peer.decode(ByteBuffer.wrap(bytes), version);
-    } catch (MalformedMessageException e) {
-      assertThat(e).hasNoCause();
-    }
+    refusal(peer, version, bytes);
     long allocated = THREADS.getCurrentThreadAllocatedBytes() - before;
     assertThat(allocated).isLessThan(FIXED_BYTES + BYTES_PER_INPUT_BYTE * bytes.length);
+  }
+
+  private static List<Throwable> refusal(Peer peer, short version, byte[] bytes) throws Exception {
+    try {
+      peer.decode(ByteBuffer.wrap(bytes), version);
+      return List.of();
+    } catch (MalformedMessageException e) {
+      return List.of(e);
+    }
   }
 }
