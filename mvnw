@@ -7,13 +7,13 @@ root=$(cd "$(dirname "$0")" && pwd)
 # `test` is for quick feedback, so it leaves the formatter and the checkers to `verify`.
 # A third thread keeps two cores busy while modules wait for each other.
 case " $* " in
-  *" verify "* | *" -Dquick "*) ;;
-  *" test "*) set -- -Dquick -T3 "$@" ;;
+  *" verify "* | *" -Dquick"*) ;;
+  *" test "*) set -- "$@" -Dquick -T3 ;;
 esac
 # Maven would not compile a module again only because the checkers are now on.
-unchecked=$root/target/unchecked-since
+unchecked=$root/.mvn/unchecked-since
 case " $* " in
-  *" -Dquick "*) [ -e "$unchecked" ] || { mkdir -p "$root/target" && : > "$unchecked"; } ;;
+  *" -Dquick"*) [ -e "$unchecked" ] || : > "$unchecked" ;;
   *) if [ -e "$unchecked" ]; then
     find "$root" -path '*/target/maven-status/*' -name createdFiles.lst -newer "$unchecked" |
       while read -r compiled; do : > "${compiled%/*}/inputFiles.lst"; done
@@ -23,7 +23,7 @@ esac
 # Without the checkers a build ends before the second compiler has paid for its work.
 # With them, that compiler takes a third of the build's CPU time unless it inlines less.
 case " $* " in
-  *" -Dquick "*) compiler=-XX:TieredStopAtLevel=1 ;;
+  *" -Dquick"*) compiler=-XX:TieredStopAtLevel=1 ;;
   *) compiler="-XX:MaxInlineLevel=4 -XX:InlineSmallCode=500 -XX:FreqInlineSize=70" ;;
 esac
 export MAVEN_OPTS="$compiler ${MAVEN_OPTS:-}"

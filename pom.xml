@@ -117,12 +117,13 @@
 
     <!-- The tiers, as JUnit tag expressions. `test` runs the quick tests, and `verify` adds the others. -->
     <quick.tests>!slow</quick.tests>
-    <test.groups>(${quick.tests}) &amp; !long</test.groups>
-    <verify.groups>!(${quick.tests})</verify.groups>
+    <test.groups>${quick.tests}</test.groups>
     <excludedGroups>long</excludedGroups>
     <!-- A module with slow tests sets integration-test here. The others save the start of a JVM. -->
     <slow.tests.phase>none</slow.tests.phase>
     <verify.phase>${slow.tests.phase}</verify.phase>
+    <!-- What a test prints goes to CLASS-output.txt below target/surefire-reports. -->
+    <maven.test.redirectTestOutputToFile>true</maven.test.redirectTestOutputToFile>
   </properties>
 
   <dependencyManagement>
@@ -286,8 +287,6 @@
             <junit.jupiter.extensions.autodetection.enabled>true</junit.jupiter.extensions.autodetection.enabled>
           </systemPropertyVariables>
           <trimStackTrace>false</trimStackTrace>
-          <!-- Into target/surefire-reports/CLASS-output.txt. -->
-          <redirectTestOutputToFile>true</redirectTestOutputToFile>
         </configuration>
         <executions>
           <execution>
@@ -299,7 +298,7 @@
             <phase>${verify.phase}</phase>
             <goals><goal>test</goal></goals>
             <configuration>
-              <groups>${verify.groups}</groups>
+              <groups>!(${quick.tests})</groups>
               <!-- A class can have tests in both tiers. -->
               <reportsDirectory>${project.build.directory}/surefire-reports/slow</reportsDirectory>
             </configuration>
@@ -413,18 +412,17 @@
       </activation>
       <properties>
         <excludedGroups/>
-        <verify.groups>!(${quick.tests}) | long</verify.groups>
-        <verify.phase>integration-test</verify.phase>
       </properties>
     </profile>
     <profile>
-      <!-- Tests that -Dtest names run in the test phase, whatever their tier. Must follow the profile long. -->
+      <!-- Tests that -Dtest names run in the test phase, whatever their tier, and their output is shown. -->
       <id>named-tests</id>
       <activation>
         <property><name>test</name></property>
       </activation>
       <properties>
         <test.groups/>
+        <maven.test.redirectTestOutputToFile>false</maven.test.redirectTestOutputToFile>
         <verify.phase>none</verify.phase>
       </properties>
     </profile>

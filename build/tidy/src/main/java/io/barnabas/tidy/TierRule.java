@@ -57,7 +57,7 @@ record TierRule(Function<Path, String> files) implements JavaRule {
 
     @Override
     public @Nullable Void visitClass(ClassTree type, @Nullable Void context) {
-      if (hasOwnTests(type)) {
+      if (hasTests(type)) {
         if (!source.unit().getTypeDecls().contains(type)) {
           require(has(type.getModifiers(), Set.of("Nested")), type, "annotate it with @Nested");
         } else {
@@ -99,14 +99,15 @@ record TierRule(Function<Path, String> files) implements JavaRule {
     }
   }
 
-  private static boolean hasOwnTests(ClassTree type) {
+  private static boolean hasTests(ClassTree type) {
+    boolean inherits = String.valueOf(type.getExtendsClause()).matches(".*(Test|Contract)");
     return type.getKind() == Tree.Kind.CLASS
         && !type.getModifiers().getFlags().contains(Modifier.ABSTRACT)
-        && type.getMembers().stream()
-            .anyMatch(
-                it ->
-                    it instanceof MethodTree method
-                        && has(method.getModifiers(), TEST_ANNOTATIONS));
+        && (inherits || type.getMembers().stream().anyMatch(TierRule::isTest));
+  }
+
+  private static boolean isTest(Tree member) {
+    return member instanceof MethodTree method && has(method.getModifiers(), TEST_ANNOTATIONS);
   }
 
   private static boolean has(ModifiersTree modifiers, Set<String> annotations) {

@@ -21,6 +21,7 @@ class TierRuleTest {
       textBlock =
           """
           plain  | class AIT { @Test void t() {} }                          | end its name in Test
+          plain  | class AIT extends StoreContract {}                       | end its name in Test
           plain  | class ATest { static class B { @Property void t() {} } } | @Nested
           absent | class ATest { @Test void t() {} }                        | modules of pom.xml
           plain  | class ATest { @Tag("slow") @Test void t() {} }           | slow.tests.phase
