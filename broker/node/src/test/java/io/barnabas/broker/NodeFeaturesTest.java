@@ -1,5 +1,7 @@
 package io.barnabas.broker;
 
+import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.broker.simulated.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -193,6 +195,18 @@ class NodeFeaturesTest {
     assertThat(machine.set("remote.storage.url", "s3://bucket").failedStart())
         .isInstanceOf(InvalidConfigException.class)
         .hasMessageContainingAll("remote.storage.url", "barnabas-broker");
+  }
+
+  @Test
+  void aDedicatedControllerWithoutTheFeatureAcceptsTheBrokersSettings() {
+    SimulatedCluster cluster = new SimulatedCluster(1);
+    cluster.stop(SimulatedCluster.CONTROLLER);
+    cluster.await(
+        cluster.begin(SimulatedCluster.CONTROLLER, Map.of("remote.storage.url", "s3://bucket")));
+    cluster.start(1);
+
+    Topics topics = new Topics(cluster.connect(1));
+    assertThat(topics.create(TOPIC, 1)).isNotEqualTo(Uuid.ZERO);
   }
 
   @Test

@@ -40,7 +40,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
@@ -100,8 +99,8 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   }
 
   @Override
-  public Set<String> requiredBy() {
-    return Set.of("remote.storage.url");
+  public boolean usesObjectStore() {
+    return true;
   }
 
   @Override

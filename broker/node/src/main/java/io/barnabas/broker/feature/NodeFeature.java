@@ -11,7 +11,6 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicImage;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 
 /**
  * An optional part of a node, in a module of its own. The node calls it on the home shard, in the
@@ -28,9 +27,9 @@ public interface NodeFeature {
     Optional<NodeFeature> create(BrokerConfig config, ClusterMember member, NodeTransports network);
   }
 
-  /** The settings that need this feature. A node without it refuses to start if they are set. */
-  default Set<String> requiredBy() {
-    return Set.of();
+  /** Whether it uses {@code remote.storage.url}. A broker refuses that setting if no feature does. */
+  default boolean usesObjectStore() {
+    return false;
   }
 
   /** Receives the metadata that the node starts with, before any replica is opened. */

@@ -19,8 +19,6 @@ import java.util.function.Consumer;
 
 /** The features of one node. Calls them in the order that {@link NodeFeature} promises. */
 public final class NodeFeatures {
-  private static final String BUCKET_SETTING = "remote.storage.url";
-
   /** Threads that read metrics iterate over it too. */
   private final List<NodeFeature> all = new CopyOnWriteArrayList<>();
 
@@ -47,11 +45,11 @@ public final class NodeFeatures {
       ClusterMember member,
       NodeTransports network) {
     factories.forEach(factory -> factory.create(config, member, network).ifPresent(all::add));
-    if (config.objectStore().isPresent()
-        && all.stream().noneMatch(it -> it.requiredBy().contains(BUCKET_SETTING))) {
+    if (config.cluster().isBroker()
+        && config.objectStore().isPresent()
+        && all.stream().noneMatch(NodeFeature::usesObjectStore)) {
       throw new InvalidConfigException(
-          BUCKET_SETTING
-              + " is set, but this node was assembled without tiered storage and backup."
+          "remote.storage.url is set, but this node was assembled without tiered storage and backup."
               + " Put barnabas-broker and its dependencies on the class path, or remove the setting.");
     }
   }
