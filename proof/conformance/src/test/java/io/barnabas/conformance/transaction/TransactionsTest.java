@@ -1,5 +1,6 @@
 package io.barnabas.conformance.transaction;
 
+import io.barnabas.conformance.group.Eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -86,6 +87,10 @@ class TransactionsTest {
       producer.send(records(topic, "copied"));
       producer.sendOffsets(group, topic, Map.of(0, 7L));
       producer.commit();
+      // The markers follow the response to EndTxn. Only clients with KIP-447 wait for them.
+      if (release.compareTo(Release.V2_8) < 0) {
+        Eventually.holds(() -> !member.committed(topic, 0, 1).isEmpty(), () -> "no offset");
+      }
       assertThat(member.committed(topic, 0, 1)).isEqualTo(Map.of(0, Committed.at(7)));
     }
   }
