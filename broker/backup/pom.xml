@@ -26,6 +26,16 @@
   <build>
     <plugins>
       <plugin>
+        <!-- The assembly, and all modules after it, wait for this one, so its tests take both cores. -->
+        <artifactId>maven-surefire-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>slow-tests</id>
+            <configuration><forkCount>2</forkCount></configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
           <execution>

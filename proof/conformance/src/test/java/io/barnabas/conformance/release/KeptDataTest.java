@@ -1,5 +1,6 @@
 package io.barnabas.conformance.release;
 
+import org.junit.jupiter.api.Order;
 import static io.barnabas.conformance.release.KeepData.CODECS;
 import static io.barnabas.conformance.release.KeepData.GROUP;
 import static io.barnabas.conformance.release.KeepData.PARTITION;
@@ -41,6 +42,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** This version finds all that {@link KeepData} had earlier releases write, and writes on. */
+@Order(1) // the longest class must not start late
 @Timeout(240)
 class KeptDataTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
