@@ -1,7 +1,5 @@
 package io.barnabas.broker;
 
-import io.barnabas.protocol.primitive.Uuid;
-import io.barnabas.broker.simulated.SimulatedCluster;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +10,7 @@ import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.request.RequestHook;
 import io.barnabas.broker.security.Network;
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.SimulatedCluster;
 import io.barnabas.broker.simulated.Topics;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.task.Defects;
@@ -25,6 +24,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorWire;
+import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -27,7 +27,9 @@ public interface NodeFeature {
     Optional<NodeFeature> create(BrokerConfig config, ClusterMember member, NodeTransports network);
   }
 
-  /** Whether it uses {@code remote.storage.url}. A broker refuses that setting if no feature does. */
+  /**
+   * Whether it uses {@code remote.storage.url}. A broker refuses that setting if no feature does.
+   */
   default boolean usesObjectStore() {
     return false;
   }

@@ -1,7 +1,7 @@
 package io.barnabas.conformance.group;
 
-import org.junit.jupiter.api.Tag;
 import io.barnabas.conformance.broker.SharedBroker;
+import org.junit.jupiter.api.Tag;
 
 @SharedBroker.WithoutFeatures
 @Tag("long")

@@ -1,6 +1,5 @@
 package io.barnabas.conformance.release;
 
-import org.junit.jupiter.api.Order;
 import static io.barnabas.conformance.release.KeepData.CODECS;
 import static io.barnabas.conformance.release.KeepData.GROUP;
 import static io.barnabas.conformance.release.KeepData.PARTITION;
@@ -33,6 +32,7 @@ import org.apache.kafka.common.acl.AclBindingFilter;
 import org.apache.kafka.common.config.ConfigResource;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;

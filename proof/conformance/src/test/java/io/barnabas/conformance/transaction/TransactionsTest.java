@@ -1,6 +1,5 @@
 package io.barnabas.conformance.transaction;
 
-import io.barnabas.conformance.group.Eventually;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
@@ -15,6 +14,7 @@ import io.barnabas.conformance.client.OfficialTransactions;
 import io.barnabas.conformance.client.Outgoing;
 import io.barnabas.conformance.client.Release;
 import io.barnabas.conformance.client.Topics;
+import io.barnabas.conformance.group.Eventually;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
