@@ -88,7 +88,7 @@ class TransactionsTest {
       producer.sendOffsets(group, topic, Map.of(0, 7L));
       producer.commit();
       // The markers follow the response to EndTxn. Only clients with KIP-447 wait for them.
-      if (release.compareTo(Release.V2_8) < 0) {
+      if (!release.isAtLeast(Release.V2_8)) {
         Eventually.holds(() -> !member.committed(topic, 0, 1).isEmpty(), () -> "no offset");
       }
       assertThat(member.committed(topic, 0, 1)).isEqualTo(Map.of(0, Committed.at(7)));
