@@ -46,7 +46,8 @@ class AssemblyTest {
                 new CompletableFuture<>())
             .toCompletableFuture();
     assertThat(machine.world().runUntil(started::isDone, 600_000_000_000L)).isTrue();
-    assertThatThrownBy(started::join).hasMessageContaining("UNSUPPORTED_VERSION");
+    assertThatThrownBy(started::join)
+        .hasMessageContainingAll("UNSUPPORTED_VERSION", "mirror links need barnabas-broker");
 
     machine.start();
     assertThat(MirrorWire.description(machine.connect().ask(4, MirrorWire.describe(""))).links())

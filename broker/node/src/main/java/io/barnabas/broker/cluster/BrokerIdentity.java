@@ -33,6 +33,11 @@ final class BrokerIdentity {
   private static final FeatureRange JOURNAL =
       new FeatureRange("barnabas.journal", (short) 0, (short) 1);
 
+  private static final String LACKS_FEATURE =
+      ". The cluster uses something that this node lacks: a later feature level needs a newer"
+          + " release, tiered topics need remote.storage.url, and mirror links need barnabas-broker"
+          + " on the class path";
+
   private final BrokerConfig config;
   private final LogDirs logDirs;
   private final ControllerLink controller;
@@ -136,7 +141,11 @@ final class BrokerIdentity {
         error == ErrorCode.DUPLICATE_BROKER_REGISTRATION
             ? "Another broker with the id %d is alive: give this one another node.id"
                 .formatted(config.nodeId())
-            : "The controller does not register node %d: %s".formatted(config.nodeId(), error));
+            : "The controller does not register node %d: %s%s"
+                .formatted(
+                    config.nodeId(),
+                    error,
+                    error == ErrorCode.UNSUPPORTED_VERSION ? LACKS_FEATURE : ""));
   }
 
   private List<Feature> features() {
