@@ -2,6 +2,7 @@ package io.barnabas.conformance.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.broker.backup.RestorePoint;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
@@ -41,6 +42,9 @@ class ZooKeeperBackupTest {
       write(cluster, "monday", "first note");
       cluster.stop();
       cluster.start(Make.barnabas());
+      // A point that is cut during the restart is partial, and restore would refuse it.
+      long restartedMs = System.currentTimeMillis();
+      cluster.await(() -> hasCompletePointAfter(restartedMs));
 
       try (Admin admin = cluster.admin()) {
         admin.deleteTopics(List.of("monday")).all().get();
@@ -86,6 +90,14 @@ class ZooKeeperBackupTest {
           () ->
               run(cluster.settings(0), "restore --dry-run")
                   .contains(topic + "-0: start offset 0, end offset " + end));
+    }
+  }
+
+  private boolean hasCompletePointAfter(long timeMs) throws IOException {
+    try (Stream<Path> files = Files.list(bucket.resolve("backup/points"))) {
+      return files
+          .flatMap(it -> RestorePoint.Name.of(bucket.relativize(it).toString(), 0).stream())
+          .anyMatch(it -> it.isComplete() && it.timeMs() > timeMs);
     }
   }
 
