@@ -1,5 +1,6 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.environment.simulated.Delays;
 import io.barnabas.environment.simulated.SimulatedWorld;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.PartitionImage;
@@ -17,9 +18,12 @@ import java.util.Map;
 public final class SessionSimulation implements Simulation {
   private static final long PHASE_NS = 5_000_000_000L;
 
+  /** With the usual stalls of 200 ms, three in a row would push a follower out of the ISR. */
+  private static final Delays DELAYS = new Delays(20_000, 500_000, 300_000, 5, 50_000_000);
+
   @Override
   public Outcome run(long seed) {
-    SimulatedWorld world = new SimulatedWorld(seed);
+    SimulatedWorld world = new SimulatedWorld(seed, DELAYS);
     Watch watch = new Watch();
     Patience patience = new Patience(world, watch, 6 * PHASE_NS);
     Mix mix = Mix.of(seed, seed % 2 == 0);
