@@ -5,8 +5,8 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.attribute.BasicFileAttributes;
-import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -18,26 +18,51 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
   /** The inode: the name may be another file's by now. Null where the system has none. */
   private final @Nullable Object key;
 
-  /** What a volume's files share; it has the ranges of those used most recently. */
+  /** What a volume's files share; it has the ranges of those used lately. Reads take no lock. */
   static final class Memory {
     private static final int MAX_FILES = 4096;
 
-    private final Map<Object, VerifiedRanges> ranges = new LinkedHashMap<>(16, 0.75f, true);
+    private final Map<Object, Remembered> files = new ConcurrentHashMap<>();
+    private final SecondChance<Remembered> eviction = new SecondChance<>();
 
-    synchronized boolean isEmpty() {
-      return ranges.isEmpty();
-    }
+    private static final class Remembered extends SecondChance.Entry {
+      private final Object key;
+      private final VerifiedRanges ranges = new VerifiedRanges();
 
-    private synchronized @Nullable VerifiedRanges find(@Nullable Object key) {
-      return ranges.get(key);
-    }
-
-    private synchronized VerifiedRanges of(Object key) {
-      VerifiedRanges found = ranges.computeIfAbsent(key, unknown -> new VerifiedRanges());
-      if (ranges.size() > MAX_FILES) {
-        ranges.remove(ranges.keySet().iterator().next());
+      Remembered(Object key) {
+        this.key = key;
       }
-      return found;
+    }
+
+    boolean isEmpty() {
+      return files.isEmpty();
+    }
+
+    private @Nullable VerifiedRanges find(@Nullable Object key) {
+      Remembered found = key == null ? null : files.get(key);
+      if (found == null) {
+        return null;
+      }
+      found.markUsed();
+      return found.ranges;
+    }
+
+    private VerifiedRanges of(Object key) {
+      VerifiedRanges found = find(key);
+      return found != null ? found : add(key);
+    }
+
+    private synchronized VerifiedRanges add(Object key) {
+      Remembered file = files.get(key);
+      if (file == null) {
+        if (eviction.size() >= MAX_FILES) {
+          eviction.evict(oldest -> files.remove(oldest.key) != null);
+        }
+        file = new Remembered(key);
+        files.put(key, file);
+        eviction.add(file);
+      }
+      return file.ranges;
     }
   }
 

@@ -9,32 +9,31 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the descriptors behind the open files of a volume: the least recently used idle one is
- * closed, and opened again when it is needed. Any thread; only on Windows is a system call made
- * under the lock.
+ * Bounds the descriptors behind the open files of a volume: an idle one that was not used lately is
+ * closed, and opened again when it is needed. A lease of an open descriptor takes only the lock of
+ * its own file. Any thread; only on Windows is a system call made under the cache's lock.
  */
 final class DescriptorCache {
   private static final Logger LOG = LoggerFactory.getLogger(DescriptorCache.class);
 
   private final long capacity;
-  private final Set<Handle> idle = new LinkedHashSet<>();
+  private final SecondChance<Handle> open = new SecondChance<>();
+  private final LongAdder leasedCount = new LongAdder();
   private final TreeMap<String, List<Handle>> byName = new TreeMap<>();
 
   /** Names that are being renamed, replaced or deleted. */
   private final List<Path> changing = new ArrayList<>();
 
-  private long openCount;
+  private volatile long openCount;
 
   DescriptorCache(long capacity) {
     this.capacity = capacity;
@@ -45,15 +44,18 @@ final class DescriptorCache {
     T run() throws IOException;
   }
 
-  /** One open file, whose descriptor stays open while it has a lease. Guarded by the cache. */
-  static final class Handle {
+  /**
+   * One open file, whose descriptor stays open while it has a lease. Its own lock guards the
+   * leases. The descriptor changes under both locks, the cache's first. The cache guards the rest.
+   */
+  final class Handle extends SecondChance.Entry {
     private final OpenOption[] reopenOptions;
     private Path path;
     private @Nullable FileChannel channel;
     private int leases = 1;
     private boolean opening = true;
     private boolean closed;
-    private boolean wasDetached;
+    private volatile boolean wasDetached;
 
     /** Whether its name may mean another file by now. */
     private boolean isNameless;
@@ -61,6 +63,40 @@ final class DescriptorCache {
     private Handle(Path path, OpenOption[] reopenOptions) {
       this.path = path;
       this.reopenOptions = reopenOptions;
+    }
+
+    /** Returns the descriptor, or null if the file has none now. */
+    private synchronized @Nullable FileChannel addLeases(int count) {
+      set(channel, leases + count);
+      return channel;
+    }
+
+    private synchronized @Nullable FileChannel leaseIfOpen() {
+      return channel == null ? null : addLeases(1);
+    }
+
+    private synchronized @Nullable FileChannel channel() {
+      return channel;
+    }
+
+    private synchronized boolean isLeased() {
+      return leases > 0;
+    }
+
+    private synchronized void set(@Nullable FileChannel newChannel, int newLeases) {
+      boolean wasHeld = channel != null && leases > 0;
+      channel = newChannel;
+      leases = newLeases;
+      if (wasHeld != (channel != null && leases > 0)) {
+        leasedCount.add(wasHeld ? -1 : 1);
+      }
+    }
+
+    /** Returns the descriptor that it had. */
+    private synchronized @Nullable FileChannel replace(@Nullable FileChannel newChannel) {
+      FileChannel before = channel;
+      set(newChannel, leases);
+      return before;
     }
   }
 
@@ -89,7 +125,7 @@ final class DescriptorCache {
 
   /** Its name may come to mean another file. */
   private static void keepForGood(Handle handle) {
-    handle.leases++;
+    handle.addLeases(1);
     handle.isNameless = true;
   }
 
@@ -128,15 +164,20 @@ final class DescriptorCache {
 
   /** The descriptor, good until {@link #release}. */
   FileChannel lease(Handle handle, boolean mayWait) throws IOException {
+    handle.markUsed();
+    FileChannel channel = handle.leaseIfOpen();
+    return channel != null ? channel : reopen(handle, mayWait);
+  }
+
+  private FileChannel reopen(Handle handle, boolean mayWait) throws IOException {
     Path path;
     synchronized (this) {
       if (handle.closed) {
         throw new ClosedChannelException();
       }
-      handle.leases++;
-      idle.remove(handle);
-      if (handle.channel != null) {
-        return handle.channel;
+      FileChannel channel = handle.addLeases(1);
+      if (channel != null) {
+        return channel;
       }
       path = handle.path;
     }
@@ -156,7 +197,7 @@ final class DescriptorCache {
     if (handle.channel != null) {
       return handle.channel;
     }
-    handle.leases--;
+    release(handle);
     throw failure;
   }
 
@@ -165,9 +206,10 @@ final class DescriptorCache {
     FileChannel winner;
     synchronized (this) {
       if (handle.channel == null && !handle.closed) {
-        handle.channel = opened;
+        handle.replace(opened);
         handle.opening = false;
-        openCount++;
+        open.add(handle);
+        openCount = open.size();
       }
       winner = handle.channel;
     }
@@ -181,47 +223,56 @@ final class DescriptorCache {
     return winner;
   }
 
-  synchronized void release(Handle handle) {
-    handle.leases--;
-    if (handle.leases == 0 && handle.channel != null) {
-      idle.add(handle);
-    }
+  void release(Handle handle) {
+    handle.addLeases(-1);
   }
 
   /** Whether it still has its first descriptor. */
-  synchronized boolean hasStayedOpen(Handle handle) {
-    return !handle.wasDetached && handle.channel != null && handle.channel.isOpen();
+  boolean hasStayedOpen(Handle handle) {
+    FileChannel channel = handle.channel();
+    return channel != null && channel.isOpen() && !handle.wasDetached;
   }
 
   /** Leases of unknown length, as a slow socket's, get half of the capacity. */
-  synchronized boolean allowsLongLease() {
-    return openCount - idle.size() < capacity / 2;
+  boolean allowsLongLease() {
+    return openCount < capacity / 2 || leasedCount.sum() < capacity / 2;
   }
 
   /** Closes one idle descriptor if more than so many are open, and says whether it did. */
   private boolean evict(long allowed) {
-    FileChannel evicted;
+    List<FileChannel> evicted = new ArrayList<>(1);
     synchronized (this) {
-      if (openCount <= allowed || idle.isEmpty()) {
+      if (openCount <= allowed || open.evict(it -> detachIfIdle(it, evicted)) == null) {
         return false;
       }
-      evicted = detach(idle.iterator().next());
     }
     try {
-      Objects.requireNonNull(evicted).close();
+      evicted.getFirst().close();
     } catch (IOException e) {
       LOG.warn("Closing an idle file failed", e);
     }
     return true;
   }
 
+  /** Returns false if it has a lease. Otherwise the caller is to close what it has added. */
+  private boolean detachIfIdle(Handle handle, List<FileChannel> detached) {
+    synchronized (handle) {
+      if (handle.isLeased()) {
+        return false;
+      }
+      FileChannel channel = detach(handle);
+      if (channel != null) {
+        detached.add(channel);
+      }
+      return true;
+    }
+  }
+
   private @Nullable FileChannel detach(Handle handle) {
-    FileChannel channel = handle.channel;
-    handle.channel = null;
     handle.wasDetached = true;
-    idle.remove(handle);
-    openCount -= channel == null ? 0 : 1;
-    return channel;
+    open.remove(handle);
+    openCount = open.size();
+    return handle.replace(null);
   }
 
   void close(Handle handle) throws IOException {
@@ -266,14 +317,15 @@ final class DescriptorCache {
   synchronized <T> T renameClosed(Path from, Path to, Call<T> change) throws IOException {
     Path source = from.toAbsolutePath();
     List<Handle> inside = within(source);
-    if (inside.stream().anyMatch(handle -> handle.leases > 0)) {
-      throw new AccessDeniedException(from.toString(), to.toString(), "a file in it is in use");
+    List<FileChannel> detached = new ArrayList<>();
+    boolean areIdle =
+        inside.stream().noneMatch(Handle::isLeased)
+            && inside.stream().allMatch(handle -> detachIfIdle(handle, detached));
+    for (FileChannel channel : detached) {
+      channel.close();
     }
-    for (Handle handle : inside) {
-      FileChannel channel = detach(handle);
-      if (channel != null) {
-        channel.close();
-      }
+    if (!areIdle) {
+      throw new AccessDeniedException(from.toString(), to.toString(), "a file in it is in use");
     }
     T result = change.run();
     inside.forEach(handle -> follow(handle, source, to.toAbsolutePath()));
