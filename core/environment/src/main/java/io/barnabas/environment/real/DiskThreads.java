@@ -24,8 +24,11 @@ import java.util.concurrent.atomic.AtomicInteger;
  * threads.
  */
 public final class DiskThreads implements AutoCloseable {
-  /** A second reader goes on while the first waits; more would only crowd the device. */
-  private static final int COLD_THREADS = 2;
+  /** A second reader goes on while the first waits. */
+  private static final int MIN_COLD_THREADS = 2;
+
+  /** More would only crowd the device. */
+  private static final int MAX_COLD_THREADS = 16;
 
   private final Volume volume;
   private final List<DiskThread> threads = new ArrayList<>();
@@ -36,31 +39,51 @@ public final class DiskThreads implements AutoCloseable {
   private final Map<Path, DiskThreads> directories = new HashMap<>();
   private final String suffix;
 
-  /**
-   * The first threads, which only have the write lane of one shard each; 0 if there are too few.
-   */
+  /** The first threads, which only have the shards' write lanes. */
   private final int writeThreads;
+
+  /**
+   * The threads of one log directory.
+   *
+   * @param writers fill the page cache, which takes a core each at full speed
+   * @param others open, sync and compact, and so mostly wait for the device
+   * @param coldReaders read from the device, and verify what they have read
+   */
+  record Counts(int writers, int others, int coldReaders) {
+    /** {@code num.io.threads} includes the writers while they are at most half of it. */
+    static Counts of(int ioThreads, int shards, int directories) {
+      if (ioThreads < 1) {
+        throw new IllegalArgumentException("At least one disk thread is needed, not " + ioThreads);
+      }
+      int coldReaders = Math.clamp(shards / directories / 2, MIN_COLD_THREADS, MAX_COLD_THREADS);
+      if (shards <= ioThreads / 2) {
+        return new Counts(shards, ioThreads - shards, coldReaders);
+      }
+      int writers = Math.max(ioThreads / 2, Math.ceilDiv(shards, directories));
+      return new Counts(ioThreads == 1 ? 0 : writers, ioThreads, coldReaders);
+    }
+  }
 
   /** Starts {@code count} threads that work on a volume, and those for cold reads. */
   public DiskThreads(Volume volume, int count) {
-    this(volume, count, 0, "");
+    this(volume, Counts.of(count, 0, 1), "");
   }
 
-  /** Starts {@code count} threads for each log directory. */
+  /** Starts the threads of each log directory; {@code count} is {@code num.io.threads}. */
   @Internal
   public static DiskThreads of(
       Volume volume, int count, int shards, List<Path> logDirs, Path metadataDir) {
-    Map<Path, Integer> counts = new LinkedHashMap<>();
-    logDirs.forEach(it -> counts.put(keyOf(it), count));
-    counts.putIfAbsent(keyOf(metadataDir), 1);
+    Map<Path, Counts> counts = new LinkedHashMap<>();
+    logDirs.forEach(it -> counts.put(keyOf(it), Counts.of(count, shards, logDirs.size())));
+    counts.putIfAbsent(keyOf(metadataDir), Counts.of(1, 0, 1));
     if (counts.size() == 1) {
-      return new DiskThreads(volume, count, shards, "");
+      return new DiskThreads(volume, Counts.of(count, shards, 1), "");
     }
     DiskThreads common = new DiskThreads(volume, 1);
     counts.forEach(
         (path, own) ->
             common.directories.put(
-                path, new DiskThreads(volume, own, shards, "-dir" + common.directories.size())));
+                path, new DiskThreads(volume, own, "-dir" + common.directories.size())));
     return common;
   }
 
@@ -68,17 +91,14 @@ public final class DiskThreads implements AutoCloseable {
     return directory.toAbsolutePath().normalize();
   }
 
-  private DiskThreads(Volume volume, int count, int shards, String suffix) {
-    if (count < 1) {
-      throw new IllegalArgumentException("At least one disk thread is needed, not " + count);
-    }
+  private DiskThreads(Volume volume, Counts counts, String suffix) {
     this.volume = volume;
     this.suffix = suffix;
-    writeThreads = shards <= count / 2 ? shards : 0;
-    for (int index = 0; index < count; index++) {
+    writeThreads = counts.writers();
+    for (int index = 0; index < writeThreads + counts.others(); index++) {
       threads.add(new DiskThread("disk-" + index + suffix, volume, newClock()));
     }
-    for (int index = 0; index < COLD_THREADS; index++) {
+    for (int index = 0; index < counts.coldReaders(); index++) {
       coldThreads.add(new DiskThread("cold-" + index + suffix, volume, newClock()));
     }
     threads.forEach(DiskThread::start);
@@ -145,7 +165,9 @@ public final class DiskThreads implements AutoCloseable {
 
     @Override
     public Lane writeLane(int shardIndex) {
-      return writeLanes.isEmpty() ? lane(shardIndex) : writeLanes.get(shardIndex);
+      return writeLanes.isEmpty()
+          ? lane(shardIndex)
+          : writeLanes.get(shardIndex % writeLanes.size());
     }
 
     @Override

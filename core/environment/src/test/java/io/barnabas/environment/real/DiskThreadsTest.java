@@ -19,6 +19,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 @Timeout(60)
 class DiskThreadsTest {
@@ -73,6 +75,32 @@ class DiskThreadsTest {
           other.coldLane(0).submit(_ -> true).toCompletableFuture().get();
         }
         disk.of(bad).writeLane(0).submit(_ -> true).toCompletableFuture().get();
+      } finally {
+        device.complete(null);
+      }
+    }
+  }
+
+  @ParameterizedTest
+  @CsvSource({"8,1,1, 1,7,2", "8,5,1, 5,8,2", "8,63,1, 63,8,16", "8,63,12, 6,8,2", "1,4,1, 0,1,2"})
+  void theThreadsFollowTheMachine(
+      int ioThreads, int shards, int directories, int writers, int others, int coldReaders) {
+    assertThat(DiskThreads.Counts.of(ioThreads, shards, directories))
+        .isEqualTo(new DiskThreads.Counts(writers, others, coldReaders));
+  }
+
+  @Test
+  void theWriteLanesOfManyShardsDoNotWaitForOtherWork() throws Exception {
+    Path directory = Path.of("data");
+    CompletableFuture<Void> device = new CompletableFuture<>();
+    try (DiskThreads own = DiskThreads.of(new NioVolume(), 8, 15, List.of(directory), directory)) {
+      Disk disk = own.diskOf(first);
+      try {
+        for (int key = 0; key < 64; key++) {
+          var _ = disk.lane(key).submit(_ -> device.join());
+        }
+        var _ = disk.writeLane(0).submit(_ -> device.join());
+        assertThat(disk.writeLane(14).submit(_ -> true).toCompletableFuture().get()).isTrue();
       } finally {
         device.complete(null);
       }
