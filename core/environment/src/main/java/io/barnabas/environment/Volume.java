@@ -127,6 +127,17 @@ public interface Volume {
     return delete(folder);
   }
 
+  /**
+   * Runs the parts in any order, or at the same time. When it returns or throws, none of them runs
+   * any more.
+   */
+  @Internal
+  default void runAll(List<? extends DiskWork<?>> parts) throws IOException {
+    for (DiskWork<?> part : parts) {
+      part.run(this);
+    }
+  }
+
   /** One name in a folder; the size is 0 for a folder. */
   record Entry(String name, boolean isFolder, long sizeBytes) {}
 

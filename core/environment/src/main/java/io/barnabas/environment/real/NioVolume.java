@@ -1,6 +1,8 @@
 package io.barnabas.environment.real;
 
+import io.barnabas.environment.DiskWork;
 import io.barnabas.environment.FileLockedException;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.Volume.Entry;
 import io.barnabas.environment.Volume.OpenMode;
@@ -38,6 +40,7 @@ public final class NioVolume implements Volume {
   private final CachedFile.Memory verified = new CachedFile.Memory();
   private final AtomicBoolean toldOfFallback = new AtomicBoolean();
   private final PacedDeletion deletion = PacedDeletion.ofMachine();
+  private final ParallelWork parallel = new ParallelWork();
 
   /** A volume whose open files keep their descriptors until the process runs out of them. */
   public NioVolume() {
@@ -54,6 +57,16 @@ public final class NioVolume implements Volume {
     descriptors = new DescriptorCache(maxDescriptors);
 
     aligned = new AlignedBuffer(directIoBytes, priority);
+  }
+
+  @Internal
+  @Override
+  public void runAll(List<? extends DiskWork<?>> parts) throws IOException {
+    if (parts.size() > 1) {
+      parallel.runAll(this, parts);
+    } else {
+      Volume.super.runAll(parts);
+    }
   }
 
   @Override

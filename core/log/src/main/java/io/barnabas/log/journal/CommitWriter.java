@@ -3,34 +3,45 @@ package io.barnabas.log.journal;
 import static io.barnabas.log.journal.JournalFormat.BLOCK_BYTES;
 
 import io.barnabas.environment.AlignedMemory;
+import io.barnabas.environment.DiskWork;
+import io.barnabas.environment.Volume;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 
-/** Puts commits into a file through one buffer of aligned memory. Blocking. */
+/**
+ * Puts commits into a file through aligned memory. A large commit is cut into ranges that are
+ * copied and written at the same time, so that the journal's thread does not limit a large machine,
+ * and the device has several requests. One sync follows them all. Blocking.
+ */
 final class CommitWriter {
-  private final ByteBuffer buffer;
+  private static final ByteBuffer PADDING = ByteBuffer.allocate(BLOCK_BYTES).asReadOnlyBuffer();
+
+  private final List<ByteBuffer> buffers = new ArrayList<>();
   private final ByteBuffer zeros;
+  private int maxRanges;
 
   /**
-   * @param bufferBytes most that is written with one call; whole blocks, with room for the largest
-   *     header of an entry
+   * @param bufferBytes most that is written with one call; whole blocks
+   * @param maxRanges each takes a buffer when it is first used
    */
-  CommitWriter(int bufferBytes) {
-    buffer = AlignedMemory.allocate(bufferBytes);
+  CommitWriter(int bufferBytes, int maxRanges) {
+    this.maxRanges = maxRanges;
+    buffers.add(AlignedMemory.allocate(bufferBytes));
     zeros = AlignedMemory.allocate(bufferBytes);
   }
 
   /** The memory, while no commit is being written. */
   ByteBuffer buffer() {
-    return buffer;
+    return buffers.getFirst();
   }
 
   /** How many bytes of entries a commit has. */
   static int entryBytes(List<JournalRequest.Write> writes) {
     int size = 0;
     for (JournalRequest.Write write : writes) {
-      size = Math.addExact(size, JournalFormat.sizeBytes(write));
+      size = Math.addExact(size, write.sizeBytes());
     }
     return size;
   }
@@ -40,66 +51,106 @@ final class CommitWriter {
   }
 
   /** Writes a commit at the file's end and makes it durable. */
-  void write(JournalFile file, List<JournalRequest.Write> writes) throws IOException {
-    JournalFormat.CommitHeader header =
-        new JournalFormat.CommitHeader(entryBytes(writes), writes.size());
+  void write(Volume volume, JournalFile file, List<JournalRequest.Write> writes)
+      throws IOException {
+    var header = new JournalFormat.CommitHeader(entryBytes(writes), writes.size());
     long start = file.endBytes();
+    long end = start + header.sizeBytes();
     file.reserve(header.sizeBytes(), zeros);
-    buffer.clear();
-    JournalFormat.putCommitHeader(buffer, file.sequence(), start, header);
-    long position = start;
-    for (JournalRequest.Write write : writes) {
-      position = put(file, position, write);
+    var commit = new Commit(file, start, header, writes);
+    int count = rangesFor(header.sizeBytes());
+    long rangeBytes = JournalFormat.aligned(Math.ceilDiv(header.sizeBytes(), count));
+    List<DiskWork<?>> ranges = new ArrayList<>(count);
+    for (long from = start; from < end; from += rangeBytes) {
+      ranges.add(
+          new Range(commit, from, Math.min(end, from + rangeBytes), buffers.get(ranges.size())));
     }
-    file.commit(finish(file, position));
+    volume.runAll(ranges);
+    file.commit(end);
   }
 
-  private long put(JournalFile file, long position, JournalRequest.Write write) throws IOException {
-    long at = position;
-    if (buffer.remaining() < JournalFormat.ENTRY_HEADER_BYTES + JournalFormat.MAX_NAME_BYTES) {
-      at = flushBlocks(file, at);
+  /** A range under half a buffer would not be worth a thread's wake-up. */
+  private int rangesFor(long commitBytes) {
+    int bufferBytes = buffer().capacity();
+    int wanted = Math.clamp(commitBytes / Math.max(BLOCK_BYTES, bufferBytes / 2), 1, maxRanges);
+    try {
+      while (buffers.size() < wanted) {
+        buffers.add(AlignedMemory.allocate(bufferBytes));
+      }
+    } catch (OutOfMemoryError e) {
+      maxRanges = buffers.size();
     }
-    JournalFormat.putEntryHeader(buffer, write);
-    if (write instanceof JournalRequest.Append append) {
-      for (ByteBuffer batches : append.batches()) {
-        at = put(file, at, batches);
+    return Math.min(wanted, maxRanges);
+  }
+
+  private record Commit(
+      JournalFile file,
+      long start,
+      JournalFormat.CommitHeader header,
+      List<JournalRequest.Write> writes) {}
+
+  /** Whole blocks of a commit, between two positions in the file. */
+  private static final class Range implements DiskWork<Boolean> {
+    private final Commit commit;
+    private final long to;
+    private final ByteBuffer buffer;
+
+    /** Where in the file the buffer's content belongs. */
+    private long position;
+
+    Range(Commit commit, long from, long to, ByteBuffer buffer) {
+      this.commit = commit;
+      this.to = to;
+      this.buffer = buffer;
+      position = from;
+    }
+
+    @Override
+    public Boolean run(Volume volume) throws IOException {
+      buffer.clear();
+      long at = commit.start();
+      if (position == at) {
+        JournalFormat.putCommitHeader(buffer, commit.file().sequence(), at, commit.header());
+      }
+      at += JournalFormat.COMMIT_HEADER_BYTES;
+      for (JournalRequest.Write write : commit.writes()) {
+        if (at < to && at + write.sizeBytes() > position) {
+          put(write, at);
+        }
+        at += write.sizeBytes();
+      }
+      put(PADDING.slice(0, (int) (JournalFormat.aligned(at) - at)), at);
+      flush();
+      return true;
+    }
+
+    private void put(JournalRequest.Write write, long start) throws IOException {
+      long at = put(write.header(), start);
+      for (ByteBuffer batches : write.batches()) {
+        at = put(batches, at);
       }
     }
-    return at;
-  }
 
-  private long put(JournalFile file, long position, ByteBuffer bytes) throws IOException {
-    long at = position;
-    int from = bytes.position();
-    while (from < bytes.limit()) {
-      if (!buffer.hasRemaining()) {
-        at = flushBlocks(file, at);
+    /** Takes this range's part of bytes that begin at a position; returns where they end. */
+    private long put(ByteBuffer bytes, long start) throws IOException {
+      long end = start + bytes.remaining();
+      for (long next = position + buffer.position(); next < Math.min(end, to); ) {
+        if (!buffer.hasRemaining()) {
+          flush();
+        }
+        int sizeBytes = (int) Math.min(buffer.remaining(), Math.min(end, to) - next);
+        buffer.put(buffer.position(), bytes, bytes.position() + (int) (next - start), sizeBytes);
+        buffer.position(buffer.position() + sizeBytes);
+        next += sizeBytes;
       }
-      int sizeBytes = Math.min(buffer.remaining(), bytes.limit() - from);
-      buffer.put(buffer.position(), bytes, from, sizeBytes);
-      buffer.position(buffer.position() + sizeBytes);
-      from += sizeBytes;
+      return end;
     }
-    return at;
-  }
 
-  /** Writes the whole blocks that are there, and keeps the rest. */
-  private long flushBlocks(JournalFile file, long position) throws IOException {
-    int end = buffer.position();
-    int whole = end & -BLOCK_BYTES;
-    file.write(position, buffer.position(0).limit(whole));
-    buffer.clear();
-    buffer.put(0, buffer, whole, end - whole);
-    buffer.position(end - whole);
-    return position + whole;
-  }
-
-  private long finish(JournalFile file, long position) throws IOException {
-    int end = buffer.position();
-    int padded = (int) JournalFormat.aligned(end);
-    buffer.put(end, zeros.clear(), 0, padded - end);
-    file.write(position, buffer.position(0).limit(padded));
-    buffer.clear();
-    return position + padded;
+    private void flush() throws IOException {
+      int sizeBytes = buffer.position();
+      commit.file().write(position, buffer.flip());
+      position += sizeBytes;
+      buffer.clear();
+    }
   }
 }

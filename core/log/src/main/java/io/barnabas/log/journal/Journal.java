@@ -19,7 +19,7 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The journal of one log directory. All shards append to it, each on its own thread; what waits at
+ * The journal of one log directory. All shards append to it, each from its own tasks; what waits at
  * the same time becomes durable together. Files are made when there is something to put into them.
  */
 public final class Journal {
@@ -35,12 +35,12 @@ public final class Journal {
   /** The logs that were found and deleted since. Their partitions may come back with new logs. */
   private final Set<JournalKey> forgotten = ConcurrentHashMap.newKeySet();
 
-  private Journal(Disk disk, JournalTerms terms, JournalRecovery found) {
+  private Journal(Disk disk, JournalTerms terms, JournalRecovery found, int shards) {
     this.terms = terms;
     this.recovered = found.entries();
     this.foundSequence = found.files().lastSequence();
     this.loss = found.loss();
-    this.lane = disk.commitLane(new JournalCommits(terms, found.files()));
+    this.lane = disk.commitLane(new JournalCommits(terms, found.files(), shards));
   }
 
   /**
@@ -69,7 +69,8 @@ public final class Journal {
         .disk()
         .laneOf(folder)
         .submit(volume -> JournalRecovery.run(volume, folder, terms, isNeeded.run(volume), isStale))
-        .thenApply(found -> new Journal(shard.disk().of(folder), terms, found));
+        .thenApply(
+            found -> new Journal(shard.disk().of(folder), terms, found, shard.budget().shards()));
   }
 
   /** Whether records that earlier runs have acknowledged may be missing. */
@@ -112,12 +113,12 @@ public final class Journal {
    */
   public CompletionStage<Long> append(
       Shard caller, JournalKey key, JournalSpan span, List<ByteBuffer> batches) {
-    return lane.submit(caller, new JournalRequest.Append(key, span, batches));
+    return lane.submit(caller, JournalFormat.append(key, span, batches));
   }
 
   /** Durably notes that a log ends at an offset; what was appended beyond it does not count. */
   public CompletionStage<Long> cut(Shard caller, JournalKey key, long offset) {
-    return lane.submit(caller, new JournalRequest.Cut(key, offset));
+    return lane.submit(caller, JournalFormat.cut(key, offset));
   }
 
   /**

@@ -18,12 +18,17 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
   private static final Logger LOG = LoggerFactory.getLogger(JournalCommits.class);
   private static final int BUFFER_BYTES = 1 << 20;
 
+  /** Of one commit that are written at the same time: enough to fill a fast device. */
+  private static final int MAX_RANGES = 8;
+
   private final JournalTerms terms;
   private final JournalFiles files;
+  private final int maxRanges;
   private final List<JournalRequest.Subscribe> subscriptions = new ArrayList<>();
   private @Nullable CommitWriter writer;
 
-  JournalCommits(JournalTerms terms, JournalFiles files) {
+  JournalCommits(JournalTerms terms, JournalFiles files, int shards) {
+    maxRanges = Math.min(MAX_RANGES, Math.ceilDiv(shards, 2));
     this.terms = terms;
     this.files = files;
   }
@@ -63,7 +68,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
     for (int i = 0; i < requests.size(); i++) {
       JournalRequest request = requests.get(i);
       if (request instanceof JournalRequest.Write write) {
-        int sizeBytes = JournalFormat.sizeBytes(write);
+        int sizeBytes = write.sizeBytes();
         if (entryBytes > 0 && entryBytes + sizeBytes > mostEntryBytes()) {
           finish(volume, writes, results, i);
           entryBytes = 0;
@@ -115,7 +120,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
     long before = files.lastSequence();
     JournalFile file = files.forCommit(volume, commitBytes, used.buffer());
     writes.forEach(write -> files.need(write.key()));
-    used.write(file, writes);
+    used.write(volume, file, writes);
     files.noteCommitted(volume, commitBytes);
     if (file.sequence() > before) {
       subscriptions.forEach(subscription -> tell(subscription, file.sequence()));
@@ -135,7 +140,7 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
   private CommitWriter writer() {
     CommitWriter known = writer;
     if (known == null) {
-      known = new CommitWriter((int) Math.min(BUFFER_BYTES, terms.fileBytes()));
+      known = new CommitWriter((int) Math.min(BUFFER_BYTES, terms.fileBytes()), maxRanges);
       writer = known;
     }
     return known;

@@ -121,14 +121,6 @@ final class JournalFormat {
         : hasMagic && isInPlace && commitHeader(source, named, position) == null;
   }
 
-  static int sizeBytes(JournalRequest.Write write) {
-    int size = ENTRY_HEADER_BYTES + name(write.key()).length;
-    return switch (write) {
-      case JournalRequest.Append append -> size + sizeBytes(append.batches());
-      case JournalRequest.Cut _ -> size;
-    };
-  }
-
   private static int sizeBytes(List<ByteBuffer> buffers) {
     int size = 0;
     for (ByteBuffer buffer : buffers) {
@@ -137,29 +129,27 @@ final class JournalFormat {
     return size;
   }
 
-  private static byte[] name(JournalKey key) {
-    return key.topic().getBytes(StandardCharsets.UTF_8);
+  /** The entry for batches that were appended to a log. */
+  static JournalRequest.Write append(JournalKey key, JournalSpan span, List<ByteBuffer> batches) {
+    return entry(TYPE_APPEND, key, span, batches);
   }
 
-  /** All of an entry but its batches. */
-  static void putEntryHeader(ByteBuffer target, JournalRequest.Write write) {
-    int start = target.position();
-    byte[] name = name(write.key());
-    target.putInt(0).putInt(sizeBytes(write));
-    switch (write) {
-      case JournalRequest.Append append -> {
-        putIdentity(target, TYPE_APPEND, append.key());
-        putSpan(target, append.span());
-        target.putInt(append.crc());
-      }
-      case JournalRequest.Cut(JournalKey key, long offset) -> {
-        putIdentity(target, TYPE_CUT, key);
-        putSpan(target, new JournalSpan(offset, offset, offset, offset, 0));
-        target.putInt(0);
-      }
-    }
-    target.putShort((short) name.length).put(name);
-    target.putInt(start, crc(target, start + 4, target.position()));
+  /** The entry that ends a log at an offset: of what was written before, nothing beyond counts. */
+  static JournalRequest.Write cut(JournalKey key, long offset) {
+    return entry(TYPE_CUT, key, new JournalSpan(offset, offset, offset, offset, 0), List.of());
+  }
+
+  private static JournalRequest.Write entry(
+      byte type, JournalKey key, JournalSpan span, List<ByteBuffer> batches) {
+    byte[] name = key.topic().getBytes(StandardCharsets.UTF_8);
+    ByteBuffer header = ByteBuffer.allocate(ENTRY_HEADER_BYTES + name.length);
+    int sizeBytes = Math.addExact(header.capacity(), sizeBytes(batches));
+    header.putInt(0).putInt(sizeBytes);
+    putIdentity(header, type, key);
+    putSpan(header, span);
+    header.putInt(crc(batches)).putShort((short) name.length).put(name);
+    header.putInt(0, crc(header, 4, header.position()));
+    return new JournalRequest.Write(key, header.flip(), batches, sizeBytes);
   }
 
   static void putSpan(ByteBuffer target, JournalSpan span) {

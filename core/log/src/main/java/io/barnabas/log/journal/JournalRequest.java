@@ -8,26 +8,14 @@ import java.util.function.LongConsumer;
 
 /** Lists what logs ask of the journal; those of one log are done in the order asked. */
 sealed interface JournalRequest {
-  /** Something that goes into a file. */
-  sealed interface Write extends JournalRequest {
-    JournalKey key();
-  }
-
   /**
-   * Batches that were appended to a log.
+   * An entry for a file. The shards encode it, as all of them share the journal's one thread.
    *
-   * @param batches their bytes; only read, until the request is done
-   * @param crc of the batches; shards compute it, as all of them share the journal's one thread
+   * @param header all of the entry but its batches
+   * @param batches only read, until the request is done
    */
-  record Append(JournalKey key, JournalSpan span, List<ByteBuffer> batches, int crc)
-      implements Write {
-    Append(JournalKey key, JournalSpan span, List<ByteBuffer> batches) {
-      this(key, span, batches, JournalFormat.crc(batches));
-    }
-  }
-
-  /** The log ends at an offset now: of what was written before, nothing beyond it counts. */
-  record Cut(JournalKey key, long offset) implements Write {}
+  record Write(JournalKey key, ByteBuffer header, List<ByteBuffer> batches, int sizeBytes)
+      implements JournalRequest {}
 
   /**
    * What a log has in files up to that of a sequence number is durable elsewhere.

@@ -23,9 +23,8 @@ public class JournalJazzerTest {
   public static List<ByteBuffer> seeds() {
     ByteBuffer seed = ByteBuffer.allocate(BLOCK).putInt(0).putInt(2);
     ByteBuffer batch = UTF_8.encode("batch");
-    JournalFormat.putEntryHeader(
-        seed, new JournalRequest.Append(KEY, new JournalSpan(0, 0, 1, 0, 0), List.of(batch)));
-    JournalFormat.putEntryHeader(seed.put(batch), new JournalRequest.Cut(KEY, 1));
+    seed.put(JournalFormat.append(KEY, new JournalSpan(0, 0, 1, 0, 0), List.of(batch)).header());
+    seed.put(batch).put(JournalFormat.cut(KEY, 1).header());
     return List.of(seed.putInt(0, seed.position() - Long.BYTES).flip());
   }
 
