@@ -12,6 +12,7 @@ import io.barnabas.broker.storage.LogDirMoves;
 import io.barnabas.broker.storage.LogDirWatch;
 import io.barnabas.broker.storage.LogDirs;
 import io.barnabas.broker.storage.OffsetCheckpoints;
+import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
@@ -21,6 +22,7 @@ import io.barnabas.log.directory.LogDirectory;
 import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalKey;
+import io.barnabas.log.segment.TailMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.ReplicationConfig;
 import io.barnabas.metadata.config.StorageConfig;
@@ -54,6 +56,9 @@ import org.jspecify.annotations.Nullable;
 public final class LocalPartitions {
   /** An interval of 0 must not keep the shard and the disk busy. */
   private static final long MIN_CHECKPOINT_INTERVAL_MS = 100;
+
+  /** For each shard and log directory: the requests that one connection may have open. */
+  private static final long TAIL_BURST_BYTES = 16 << 20;
 
   private final BrokerConfig config;
   private final Shard home;
@@ -103,6 +108,7 @@ public final class LocalPartitions {
     this.image = new PublishedImage(ClusterImage.empty(logDirs.clusterId()));
     this.brokers = new ImageBrokers(config.nodeId(), config.interBrokerListener(), image, ownEpoch);
     this.fetchers = shards.stream().map(shard -> newFetchers(shard, transport)).toList();
+    ShardFetchers.share(fetchers);
     this.partitions =
         new Partitions(
             shards.stream()
@@ -199,11 +205,14 @@ public final class LocalPartitions {
   }
 
   private void useJournals(Map<Path, Journal> journals) {
-    long tailBytes =
-        config.storage().tailCacheBytes()
-            / partitions.shards().size()
-            / config.storage().logDirs().size();
-    partitions.orderAll(shard -> shard.useJournals(journals, tailBytes));
+    int parts = partitions.shards().size() * config.storage().logDirs().size();
+    long tailBytes = config.storage().tailCacheBytes() / parts;
+    long burstBytes =
+        config.sets("log.tail.cache.bytes")
+            ? tailBytes
+            : Math.min(TAIL_BURST_BYTES, home.budget().of(Share.TAIL_CACHE) / parts);
+    partitions.orderAll(
+        shard -> shard.useJournals(journals, () -> TailMemory.withBursts(tailBytes, burstBytes)));
   }
 
   /** Takes in the directories that are opened after the start. */

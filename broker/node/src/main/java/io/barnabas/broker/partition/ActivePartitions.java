@@ -24,13 +24,13 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The partitions of a shard that periodic checks visit, and totals over all of them. On a large
- * shard an idle partition is left out until it is used. What changes without use, by a flush or a
+ * node an idle partition is left out until it is used. What changes without use, by a flush or a
  * compaction, is seen when {@link ShardHealth} gets round to it. To be used on the shard.
  */
 @Internal
 public final class ActivePartitions {
-  /** Visiting fewer costs next to nothing. */
-  static final int LARGE_SHARD = 1_000;
+  /** Visiting fewer, over all shards, costs next to nothing. */
+  static final int LARGE_NODE = 1_000;
 
   private static final int VISITS_PER_TURN = 500;
 
@@ -177,8 +177,8 @@ public final class ActivePartitions {
   }
 
   /** Leaves out those that were not used since the last call, and have nothing under way. */
-  void deactivateIdle() {
-    if (all.size() >= LARGE_SHARD) {
+  void deactivateIdle(int shards) {
+    if ((long) all.size() * shards >= LARGE_NODE) {
       entries().removeIf(Entry::deactivateIfIdle);
     }
   }

@@ -83,8 +83,7 @@ public final class PartitionBatch {
     <R> CompletionStage<R> add(Supplier<CompletionStage<R>> question) {
       CompletableFuture<R> answer = new CompletableFuture<>();
       Stages.Callback<R> onDone =
-          (result, failure) ->
-              tellAsker(owner, () -> ShardQuestion.complete(answer, result, failure));
+          (result, failure) -> tellAsker(owner, () -> Stages.complete(answer, result, failure));
       questions.add(() -> Stages.whenDone(Stages.attempt(question), onDone));
       return answer;
     }

@@ -57,8 +57,17 @@ final class ShardHealth {
    */
   private CompletionStage<Long> check() {
     CheckPeriod period = CheckPeriod.of(partitions.hostedCount());
-    long maxStalledChecks = period.checksFor(diskTimeoutMs);
+    // A large machine has many shards without a partition.
+    if (partitions.hostedCount() > 0 || !knownTroubled.isEmpty()) {
+      checkPartitions(period);
+    }
+    onChecked.run();
+    partitions.deactivateIdle(shard.budget().shards());
+    return CompletableFuture.completedStage(period.ms());
+  }
 
+  private void checkPartitions(CheckPeriod period) {
+    long maxStalledChecks = period.checksFor(diskTimeoutMs);
     Set<HostedPartition> stalled = new HashSet<>();
     Set<Path> directories = new TreeSet<>();
     Set<Path> troubled = new HashSet<>();
@@ -85,9 +94,6 @@ final class ShardHealth {
     Predicate<HostedPartition> isHung =
         it -> stalled.contains(it) || hung.contains(it.identity().directory());
     Defects.guardEach(partitions.list(), it -> it.check(!stalled.isEmpty() && isHung.test(it)));
-    onChecked.run();
-    partitions.deactivateIdle();
-    return CompletableFuture.completedStage(period.ms());
   }
 
   /** Work that only waits in our queues says nothing about the device. */

@@ -37,6 +37,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -102,16 +103,18 @@ public final class ShardPartitions {
     rooms = limits;
   }
 
-  /**
-   * Partitions that come from now on use the journals of their log directories.
-   *
-   * @param tailBytes memory for the ends of the logs here, in each directory
-   */
-  public void useJournals(Map<Path, Journal> opened, long tailBytes) {
+  /** Logs in these directories use their journals from now on. Each directory gets a new memory. */
+  @Internal
+  public void useJournals(Map<Path, Journal> opened, Supplier<TailMemory> memory) {
+    opened.forEach((path, it) -> journals.put(path, ShardJournal.of(shard, it, memory.get())));
+  }
 
-    opened.forEach(
-        (path, journal) ->
-            journals.put(path, ShardJournal.of(shard, journal, new TailMemory(tailBytes))));
+  /**
+   * @deprecated a node sizes the memory for the ends of its logs itself
+   */
+  @Deprecated
+  public void useJournals(Map<Path, Journal> opened, long tailBytes) {
+    useJournals(opened, () -> new TailMemory(tailBytes));
   }
 
   /** Partitions that come from now on can use the bucket. */

@@ -2,39 +2,22 @@ package io.barnabas.broker.partition;
 
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /** A question from one shard to what belongs to another; the answer comes back on the asker's. */
 public final class ShardQuestion {
   private ShardQuestion() {}
 
   /** Asks at once where both are the same shard. To be called on the asker's. */
-  @SuppressWarnings("ReferenceEquality")
   public static <R> CompletionStage<R> ask(
       Shard asker, Shard owner, Supplier<CompletionStage<R>> question) {
-    return owner == asker ? question.get() : askLater(asker, owner, question);
+    return Stages.ask(asker, owner, question);
   }
 
   /** Asks in a turn of its own, wherever both are. Any shard may call. */
   public static <R> CompletionStage<R> askLater(
       Shard asker, Shard owner, Supplier<CompletionStage<R>> question) {
-    CompletableFuture<R> answer = new CompletableFuture<>();
-    owner.execute(
-        () ->
-            Stages.whenDone(
-                Stages.attempt(question),
-                (result, failure) -> asker.execute(() -> complete(answer, result, failure))));
-    return answer;
-  }
-
-  static <R> void complete(CompletableFuture<R> answer, R result, @Nullable Throwable failure) {
-    if (failure == null) {
-      answer.complete(result);
-    } else {
-      answer.completeExceptionally(failure);
-    }
+    return Stages.askLater(asker, owner, question);
   }
 }

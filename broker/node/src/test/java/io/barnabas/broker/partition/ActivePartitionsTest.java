@@ -34,7 +34,7 @@ class ActivePartitionsTest {
   @BeforeEach
   void hostManyUntilAllAreIdle() {
     partitions.join(rooms, faults);
-    for (int i = 0; i < ActivePartitions.LARGE_SHARD; i++) {
+    for (int i = 0; i < ActivePartitions.LARGE_NODE; i++) {
       var identity =
           new LogIdentity(Path.of("/data/t-" + i), new TopicPartition("t", i), new Uuid(1, 2));
       partitions.host(PartitionPlace.fresh(identity), LoneBroker.leads(0));
@@ -100,7 +100,7 @@ class ActivePartitionsTest {
     volume.setHung(true);
     append();
     pass(7);
-    assertThat(faults.all()).hasSize(ActivePartitions.LARGE_SHARD);
+    assertThat(faults.all()).hasSize(ActivePartitions.LARGE_NODE);
 
     volume.setHung(false);
     pass(5);
@@ -123,7 +123,7 @@ class ActivePartitionsTest {
     pass(3);
 
     assertThat(faults.all()).containsOnlyKeys(failed.topicPartition());
-    assertThat(takeChanges().offsets().size()).isLessThan(ActivePartitions.LARGE_SHARD / 2);
+    assertThat(takeChanges().offsets().size()).isLessThan(ActivePartitions.LARGE_NODE / 2);
   }
 
   @Test
@@ -131,7 +131,7 @@ class ActivePartitionsTest {
     rooms.allow(Path.of("/data"), 0);
     append();
     pass(3);
-    assertThat(faults.all()).hasSize(ActivePartitions.LARGE_SHARD);
+    assertThat(faults.all()).hasSize(ActivePartitions.LARGE_NODE);
 
     rooms.allow(Path.of("/data"), 1 << 30);
     pass(5);
@@ -144,7 +144,7 @@ class ActivePartitionsTest {
     List<PartitionLog> visited = new ArrayList<>();
     active.activateNext(60);
     active.limitBy(visited::add);
-    assertThat(visited).hasSize(Math.ceilDiv(ActivePartitions.LARGE_SHARD, 60));
+    assertThat(visited).hasSize(Math.ceilDiv(ActivePartitions.LARGE_NODE, 60));
   }
 
   @Test

@@ -60,15 +60,7 @@ public final class Stages {
 
   /** Completes the target as the stage completes. */
   public static <T> void forward(CompletionStage<? extends T> stage, CompletableFuture<T> target) {
-    whenDone(
-        stage,
-        (result, cause) -> {
-          if (cause == null) {
-            target.complete(result);
-          } else {
-            target.completeExceptionally(cause);
-          }
-        });
+    whenDone(stage, (result, failure) -> complete(target, result, failure));
   }
 
   /** The argument of {@code exceptionally} and {@code exceptionallyCompose}. */
@@ -104,6 +96,42 @@ public final class Stages {
 
   public static CompletionStage<Void> done() {
     return CompletableFuture.completedStage(null);
+  }
+
+  /** Runs a message on its receiver: at once if that is the sender, which is the current shard. */
+  @SuppressWarnings("ReferenceEquality")
+  public static void tell(Shard sender, Shard receiver, Runnable message) {
+    if (sender == receiver) {
+      message.run();
+    } else {
+      receiver.execute(message);
+    }
+  }
+
+  /** Asks the owner, at once if that is the asker. The answer comes on the asker, which calls. */
+  @SuppressWarnings("ReferenceEquality")
+  public static <R> CompletionStage<R> ask(
+      Shard asker, Shard owner, Supplier<CompletionStage<R>> question) {
+    return owner == asker ? question.get() : askLater(asker, owner, question);
+  }
+
+  /** Asks in a task of its own, wherever both are. Any shard may call. */
+  public static <R> CompletionStage<R> askLater(
+      Shard asker, Shard owner, Supplier<CompletionStage<R>> question) {
+    CompletableFuture<R> answer = new CompletableFuture<>();
+    Callback<R> reply = (result, failure) -> asker.execute(() -> complete(answer, result, failure));
+    owner.execute(() -> whenDone(attempt(question), reply));
+    return answer;
+  }
+
+  /** Completes a future with the failure, if there is one, and else with the result. */
+  public static <R> void complete(
+      CompletableFuture<R> future, R result, @Nullable Throwable failure) {
+    if (failure == null) {
+      future.complete(result);
+    } else {
+      future.completeExceptionally(failure);
+    }
   }
 
   /** Completes on the shard after the delay. */

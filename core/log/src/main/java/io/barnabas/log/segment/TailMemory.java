@@ -14,6 +14,9 @@ import java.util.concurrent.CompletionStage;
  * The memory in which the logs of one shard keep their ends: its share of {@code
  * log.tail.cache.bytes}. What is in files too may be dropped when others need the room; what is not
  * is written first, and those who append wait for that.
+ *
+ * <p>Among many shards a share is smaller than a few requests. So a burst may go beyond it: tails
+ * are then written and dropped as in a shortage, but appends go on until a second, higher limit.
  */
 public final class TailMemory {
   static final int BLOCK_BYTES = 16 << 10;
@@ -21,6 +24,7 @@ public final class TailMemory {
   /** As much of a tail goes to its file at a time when nobody asks for more. */
   private static final int PIECE_BYTES = 1 << 20;
 
+  private final int keptBlocks;
   private final int maxBlocks;
   private final int pieceBytes;
   private final ArrayDeque<TailBlock> spare = new ArrayDeque<>();
@@ -56,8 +60,21 @@ public final class TailMemory {
    * @param pieceBytes a multiple of the volume's block
    */
   public TailMemory(long bytes, int pieceBytes) {
-    maxBlocks = Math.clamp(bytes / BLOCK_BYTES, 8, Integer.MAX_VALUE);
+    this(bytes, bytes, pieceBytes);
+  }
+
+  private TailMemory(long bytes, long burstBytes, int pieceBytes) {
+    keptBlocks = Math.clamp(bytes / BLOCK_BYTES, 8, Integer.MAX_VALUE);
+    maxBlocks = Math.clamp(burstBytes / BLOCK_BYTES, keptBlocks, Integer.MAX_VALUE);
     this.pieceBytes = pieceBytes;
+  }
+
+  /**
+   * Memory that keeps {@code bytes}, and takes up to {@code burstBytes} while tails are written.
+   */
+  @Internal
+  public static TailMemory withBursts(long bytes, long burstBytes) {
+    return new TailMemory(bytes, burstBytes, PIECE_BYTES);
   }
 
   /** How much of a tail waits before it is written unasked. */
@@ -121,7 +138,7 @@ public final class TailMemory {
   }
 
   private boolean hasRoom(int blocks) {
-    while (usedBlocks + blocks > maxBlocks && !droppable.isEmpty()) {
+    while (usedBlocks + blocks > keptBlocks && !droppable.isEmpty()) {
       droppable.removeFirst().dropWhatIsInFile();
     }
     return usedBlocks + blocks <= maxBlocks;
@@ -129,12 +146,17 @@ public final class TailMemory {
 
   /** Has the tails written that wait longest, as many as hold what is missing. */
   private void askForRoom() {
-    while (missingBlocks > 0 && !tails.isEmpty()) {
+    while (missingBlocks + burstBlocks() > 0 && !tails.isEmpty()) {
       SegmentTail oldest = tails.removeFirst();
       int blocks = oldest.askToBeWritten();
       asked.put(oldest, blocks);
       missingBlocks -= blocks;
     }
+  }
+
+  /** How many blocks are in use beyond those that are kept. */
+  private int burstBlocks() {
+    return Math.max(0, Math.min(usedBlocks, maxBlocks) - keptBlocks);
   }
 
   private void askAgain(SegmentTail tail) {
@@ -211,12 +233,15 @@ public final class TailMemory {
   void noteUse(SegmentTail tail) {
     askAgain(tail);
     tails.addLast(tail);
+    if (burstBlocks() > 0) {
+      askForRoom();
+    }
   }
 
   /** More of a tail is in its file than was before. */
   public void noteInFile(SegmentTail tail) {
     askAgain(tail);
-    if (!waiting.isEmpty()) {
+    if (!waiting.isEmpty() || burstBlocks() > 0) {
       tail.dropWhatIsInFile();
       admit();
     } else if (tails.contains(tail)) {

@@ -49,6 +49,26 @@ class TailMemoryTest {
   }
 
   @Test
+  void aBurstGoesOnWhileItsTailIsWrittenAndIsNotKept() {
+    TailMemory bursting = TailMemory.withBursts(8L * BLOCK, 32L * BLOCK);
+    Segment segment = segment(0);
+    SegmentTail tail = new SegmentTail(bursting, segment, 0, () -> asked++);
+    segment.keepTail(tail);
+    tail.append(List.of(bytes(8 * BLOCK, 0)));
+    assertThat(asked).isZero();
+
+    assertThat(bursting.reserve(12L * BLOCK).toCompletableFuture()).isDone();
+    tail.append(List.of(bytes(12 * BLOCK, 0)));
+    assertThat(asked).isOne();
+    assertThat(bursting.hasRoomFor(12L * BLOCK)).isFalse();
+
+    segment.noteWritten(20L * BLOCK);
+    segment.noteInFile(20L * BLOCK);
+    bursting.noteInFile(tail);
+    assertThat(bursting.usedBytes()).isZero();
+  }
+
+  @Test
   void whatIsInTheFileMakesRoom() {
     Segment segment = segment(0);
     SegmentTail tail = tail(segment);

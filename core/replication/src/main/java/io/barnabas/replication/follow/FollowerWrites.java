@@ -5,6 +5,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.fetch.FetchKey;
+import io.barnabas.replication.follow.ShardFollowers.Delivery;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,6 +15,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,7 +35,9 @@ final class FollowerWrites {
   private final Runnable onLimitCrossed;
   private final DeadlineTimer timer;
   private final Set<PartitionFollower> writing = new HashSet<>();
-  private final Set<Path> directories = new HashSet<>();
+
+  /** Immutable, since the fetcher reads it on its own shard. */
+  private Set<Path> directories = Set.of();
 
   /** Followers whose last write was late: no fetch waits for their next. */
   private final Set<FetchKey> slow = new HashSet<>();
@@ -59,7 +64,16 @@ final class FollowerWrites {
   }
 
   void noteDirectory(PartitionFollower follower) {
-    directories.add(directoryOf(follower));
+    Path directory = directoryOf(follower);
+    if (!directories.contains(directory)) {
+      directories =
+          Stream.concat(directories.stream(), Stream.of(directory))
+              .collect(Collectors.toUnmodifiableSet());
+    }
+  }
+
+  Set<Path> directories() {
+    return directories;
   }
 
   boolean mayFetch(PartitionFollower follower) {
@@ -77,22 +91,22 @@ final class FollowerWrites {
     private final List<Write> writes = new ArrayList<>();
     private final Runnable release;
     private final Runnable fetchNext;
-    private long bytes;
+    private final Delivery response;
     private long dueNs;
 
     // Both count one more until await().
     private int unfinished = 1;
     private int awaited = 1;
 
-    Round(Runnable release, Runnable fetchNext) {
+    Round(Delivery response, Runnable release, Runnable fetchNext) {
+      this.response = response;
       this.release = release;
       this.fetchNext = fetchNext;
     }
 
-    void add(PartitionFollower follower, long sizeBytes, CompletionStage<Void> done) {
+    void add(PartitionFollower follower, CompletionStage<Void> done) {
       boolean isAwaited = !slow.contains(follower.key());
       writes.add(new Write(follower, done));
-      bytes += sizeBytes;
       unfinished++;
       awaited += isAwaited ? 1 : 0;
       Stages.whenDone(done, (_, _) -> countDown(isAwaited));
@@ -101,7 +115,7 @@ final class FollowerWrites {
     /** Has the next fetch go out when the writes are done, or late. */
     void await() {
       current = this;
-      dueNs = timer.after(directories.size() > 1 ? PATIENCE_MS : ONE_DISK_PATIENCE_MS);
+      dueNs = timer.after(response.hasSeveralDirectories() ? PATIENCE_MS : ONE_DISK_PATIENCE_MS);
       if (awaited > 1) {
         timer.watch(dueNs);
       }
@@ -120,7 +134,7 @@ final class FollowerWrites {
     private void end() {
       current = null;
       if (unfinished > 0) {
-        leaveBehind(writes, bytes, dueNs);
+        leaveBehind(writes, response.sizeBytes(), dueNs);
       }
       fetchNext.run();
     }

@@ -15,18 +15,18 @@ import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchRequest.ReplicaState;
 import io.barnabas.protocol.message.FetchResponse;
-import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.replication.Brokers;
-import io.barnabas.replication.PartitionFollower;
-import io.barnabas.replication.fetch.FetchKey;
+import java.net.ConnectException;
 import java.net.InetSocketAddress;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches from one leader for all partitions of a shard that follow it, one request after the
- * other: the next one goes out when what the last one brought is durable, or late. One shard.
+ * Fetches from one leader over one connection, for the followers of one or several shards. The next
+ * request goes out when what the last one brought is durable, or late. One shard.
  */
 final class LeaderFetcher {
   private static final int RETRY_MS = 50;
@@ -40,9 +40,8 @@ final class LeaderFetcher {
   private final FetchSettings settings;
   private final int leader;
   private final ClientFetchSession session = new ClientFetchSession();
-  private final FollowerSession followers;
+  private final ServedShards served;
   private final Task fetches;
-  private final FollowerWrites writes;
   private @Nullable RequestChannel channel;
 
   /** Completes with the pause after the task's current run. */
@@ -60,24 +59,23 @@ final class LeaderFetcher {
     this.brokers = brokers;
     this.settings = settings;
     this.leader = leader;
-    followers = new FollowerSession(session, settings.partitionMaxBytes());
-    writes =
-        new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon, followers::onChangeOfAll);
+    served = new ServedShards(shard, session);
     fetches = new Tasks(shard).loop("replica fetch", Backoff.fixed(RETRY_MS), this::beginRun);
   }
 
-  void add(PartitionFollower follower) {
-    followers.add(follower);
-    fetchSoon(follower);
+  /**
+   * A shard has changes for the next request.
+   *
+   * @param isUrgent whether they end the wait of the current request
+   */
+  void onChange(ShardFollowers followers, boolean isUrgent) {
+    served.onChange(followers, isUrgent);
+    if (isUrgent) {
+      fetchSoon();
+    }
   }
 
-  void onChange(PartitionFollower follower) {
-    followers.onChange(follower);
-    writes.noteDirectory(follower);
-  }
-
-  private void fetchSoon(PartitionFollower follower) {
-    onChange(follower);
+  private void fetchSoon() {
     if (awaitsAnswer && channel != null) {
       // The leader answers what waits there when another request comes.
       awaitsAnswer = false;
@@ -89,13 +87,19 @@ final class LeaderFetcher {
     }
   }
 
-  void remove(PartitionFollower follower) {
-    followers.remove(follower);
-    writes.forget(follower);
-    if (followers.size() == 0 && channel != null) {
+  /** A shard has no followers of this leader left, or fetches for them elsewhere. */
+  void remove(ShardFollowers followers) {
+    served.remove(followers);
+    if (served.isEmpty() && channel != null) {
       channel.close();
       channel = null;
     }
+  }
+
+  CompletionStage<ListOffsetsResponse> ask(ListOffsetsRequest request) {
+    return channel == null
+        ? CompletableFuture.failedStage(new ConnectException("The channel is closed"))
+        : channel.ask(request, ListOffsetsResponse.class, settings.timeoutMs());
   }
 
   private long nowNs() {
@@ -110,30 +114,37 @@ final class LeaderFetcher {
   }
 
   private void fetch() {
-    try {
-      long nowNs = nowNs();
-      if (nowNs - runBeganNs > RUN_NS) {
-        run.complete(0L);
-        return;
-      }
-      // Until this broker is registered, the leader would credit its log to whoever holds the id.
-      boolean isRegistered = brokers.epochOf(brokers.self()) != Brokers.NO_EPOCH;
-      followers.update(writes, nowNs);
-      RequestChannel open = session.size() == 0 || !isRegistered ? null : channel();
-      if (open == null) {
-        run.complete(followers.size() == 0 ? Task.IDLE : RETRY_MS);
-        return;
-      }
-      awaitsAnswer = true;
-      Stages.whenDone(
-          open.borrow(request(), FetchResponse.class, settings.timeoutMs()), this::onAnswer);
-    } catch (RuntimeException | Error e) {
-      followers.onChangeOfAll();
-      fail(e);
+    if (nowNs() - runBeganNs > RUN_NS) {
+      run.complete(0L);
+    } else {
+      after(Stages.attempt(served::collectChanges), this::send);
+    }
+  }
+
+  /** Goes on with the run, or ends it with the failure. */
+  private void after(CompletionStage<?> step, Runnable next) {
+    Stages.onFailure(step.thenRun(next), this::fail);
+  }
+
+  private void send() {
+    // Until this broker is registered, the leader would credit its log to whoever holds the id.
+    boolean isRegistered = brokers.epochOf(brokers.self()) != Brokers.NO_EPOCH;
+    RequestChannel open = session.size() == 0 || !isRegistered ? null : channel();
+    served.onAttempt(open != null);
+    if (open == null) {
+      run.complete(served.isEmpty() ? Task.IDLE : RETRY_MS);
+      return;
+    }
+    awaitsAnswer = true;
+    Stages.whenDone(
+        open.borrow(request(), FetchResponse.class, settings.timeoutMs()), this::onAnswer);
+    if (served.hasUrgentChange()) {
+      fetchSoon();
     }
   }
 
   private void fail(Throwable failure) {
+    awaitsAnswer = false;
     session.replace();
     run.completeExceptionally(failure);
   }
@@ -154,7 +165,7 @@ final class LeaderFetcher {
 
   private FetchRequest request() {
     // A partition that is left out can only join the next request, and its producers wait for that.
-    int limitMs = session.size() < followers.size() ? RETRY_MS : Integer.MAX_VALUE;
+    int limitMs = session.size() < served.followerCount() ? RETRY_MS : Integer.MAX_VALUE;
     return session.fill(
         new FetchRequest()
             .replicaState(
@@ -172,41 +183,9 @@ final class LeaderFetcher {
       fail(failure);
       return;
     }
-    try {
-      workIn(answer.message(), writes.new Round(answer.release(), this::fetch));
-    } catch (RuntimeException | Error e) {
-      fail(e);
-    }
-  }
-
-  private void workIn(FetchResponse response, FollowerWrites.Round round) {
     // With an error, the session was pushed out, or another shard serves its connection now.
+    FetchResponse response = answer.message();
     session.answered(response.errorCode() == ErrorCode.NONE.code() ? response.sessionId() : 0);
-    for (FetchResponse.FetchableTopicResponse topic : response.responses()) {
-      for (PartitionData partition : topic.partitions()) {
-        PartitionFollower follower =
-            followers.find(new FetchKey(topic.topicId(), "", partition.partitionIndex()));
-        if (follower != null) {
-          followers.onChange(follower);
-          long bytes = partition.records() == null ? 0 : partition.records().sizeBytes();
-          round.add(follower, bytes, workIn(follower, partition));
-        }
-      }
-    }
-    round.await();
-  }
-
-  private CompletionStage<Void> workIn(PartitionFollower follower, PartitionData partition) {
-    ErrorCode error = ErrorCode.forCode(partition.errorCode());
-    if (error == ErrorCode.NONE) {
-      return follower.take(partition);
-    }
-    boolean isTiered = error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE;
-    if ((isTiered || error == ErrorCode.OFFSET_OUT_OF_RANGE) && channel != null) {
-      return new LeaderStart(channel, brokers.self(), settings.timeoutMs(), isTiered)
-          .find(follower);
-    }
-    follower.onRefused(error == null ? ErrorCode.UNKNOWN_SERVER_ERROR : error);
-    return Stages.done();
+    after(Stages.attempt(() -> served.deliver(answer)), this::fetch);
   }
 }

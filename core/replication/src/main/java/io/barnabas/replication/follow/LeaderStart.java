@@ -4,7 +4,6 @@ import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.environment.task.Stages;
 import io.barnabas.protocol.ErrorCode;
-import io.barnabas.protocol.channel.RequestChannel;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse.ListOffsetsPartitionResponse;
@@ -12,12 +11,16 @@ import io.barnabas.replication.PartitionFollower;
 import io.barnabas.replication.fetch.LogBound;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 
 /**
  * Asks a leader where its log begins, for a follower whose next offset the leader does not have any
  * more.
  */
-record LeaderStart(RequestChannel channel, int self, int timeoutMs, boolean isTiered) {
+record LeaderStart(
+    Function<ListOffsetsRequest, CompletionStage<ListOffsetsResponse>> leader,
+    int self,
+    boolean isTiered) {
 
   /** Has the follower begin there; completes when it has, or when it is to try again later. */
   CompletionStage<Void> find(PartitionFollower follower) {
@@ -26,8 +29,8 @@ record LeaderStart(RequestChannel channel, int self, int timeoutMs, boolean isTi
         start
             .request(List.of(follower.log().topicPartition()), _ -> follower.leaderEpoch())
             .replicaId(self);
-    return channel
-        .ask(request, ListOffsetsResponse.class, timeoutMs)
+    return leader
+        .apply(request)
         .thenApply(answer -> answer.topics().getFirst().partitions().getFirst())
         .handle(outcome((answer, _) -> answer))
         .thenCompose(answer -> begin(follower, answer));

@@ -1,0 +1,202 @@
+package io.barnabas.replication.follow;
+
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.FetchResponse.PartitionData;
+import io.barnabas.protocol.message.ListOffsetsRequest;
+import io.barnabas.protocol.message.ListOffsetsResponse;
+import io.barnabas.replication.PartitionFollower;
+import io.barnabas.replication.fetch.FetchKey;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+
+/**
+ * The partitions of one shard that follow one leader. Their {@link LeaderFetcher} is on this shard,
+ * or on the shard that fetches for all that have little traffic. One shard.
+ */
+final class ShardFollowers {
+  private final ShardFetchers own;
+  private final ShardFetchers shared;
+  private final Shard shard;
+  private final int self;
+  private final int leader;
+  private final FollowerSession followers;
+  private final FollowerWrites writes;
+  private final SessionChoice choice;
+
+  /** Has the fetcher that serves this shard now. */
+  private ShardFetchers host;
+
+  // What the fetcher was told since it last got changes.
+  private boolean isAnnounced;
+  private boolean isUrgent;
+
+  /** One partition of a response. */
+  record Fetched(FetchKey key, PartitionData data) {
+    long sizeBytes() {
+      return data.records() == null ? 0 : data.records().sizeBytes();
+    }
+  }
+
+  /**
+   * Describes a whole response, of which a shard gets a part.
+   *
+   * @param requests how many the fetcher has sent
+   * @param hasSeveralDirectories whether the session's partitions are on more than one disk
+   */
+  record Delivery(
+      long requests,
+      long receivedNs,
+      long sizeBytes,
+      int partitions,
+      boolean hasSeveralDirectories) {}
+
+  /**
+   * What a shard wants of the next request.
+   *
+   * @param hasMore whether it has to be asked for the request after that too
+   */
+  record Changes(
+      List<FollowerSession.Change> partitions,
+      int followerCount,
+      Set<Path> directories,
+      boolean hasMore) {
+    static final Changes NONE = new Changes(List.of(), 0, Set.of(), false);
+  }
+
+  ShardFollowers(
+      ShardFetchers own, ShardFetchers shared, FetchSettings settings, int self, int leader) {
+    this.own = own;
+    this.shared = shared;
+    this.self = self;
+    this.leader = leader;
+    host = shared;
+    shard = own.shard();
+    choice = new SessionChoice();
+    followers = new FollowerSession(settings.partitionMaxBytes());
+    writes = new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon, this::onChangeOfAll);
+  }
+
+  /** Any thread. */
+  Shard shard() {
+    return shard;
+  }
+
+  void add(PartitionFollower follower) {
+    followers.add(follower);
+    fetchSoon(follower);
+  }
+
+  void remove(PartitionFollower follower) {
+    followers.remove(follower);
+    writes.forget(follower);
+    if (followers.size() == 0) {
+      leave();
+    } else {
+      announce(false);
+    }
+  }
+
+  void onChange(PartitionFollower follower) {
+    note(follower);
+    announce(false);
+  }
+
+  private void fetchSoon(PartitionFollower follower) {
+    note(follower);
+    announce(true);
+  }
+
+  private void note(PartitionFollower follower) {
+    followers.onChange(follower);
+    writes.noteDirectory(follower);
+  }
+
+  private void onChangeOfAll() {
+    followers.onChangeOfAll();
+    announce(false);
+  }
+
+  private void announce(boolean endsWait) {
+    if (followers.size() > 0 && (endsWait ? !isUrgent : !isAnnounced)) {
+      isAnnounced = true;
+      isUrgent |= endsWait;
+      tell(fetcher -> fetcher.onChange(this, endsWait));
+    }
+  }
+
+  private void leave() {
+    isAnnounced = false;
+    isUrgent = false;
+    tell(fetcher -> fetcher.remove(this));
+  }
+
+  private void tell(Consumer<LeaderFetcher> message) {
+    ShardFetchers current = host;
+    Stages.tell(shard, current.shard(), () -> message.accept(current.fetcherOf(leader)));
+  }
+
+  /** The fetcher asks for the changes, between two requests. */
+  CompletionStage<Changes> changes(long requests) {
+    return CompletableFuture.completedStage(takeChanges(requests));
+  }
+
+  private Changes takeChanges(long requests) {
+    isAnnounced = false;
+    isUrgent = false;
+    var partitions = followers.takeChanges(writes, requests, shard.clock().monotonicNs());
+    return new Changes(partitions, followers.size(), writes.directories(), followers.hasMore());
+  }
+
+  /** Works this shard's part of a response in; completes when it is durable, or late. */
+  CompletionStage<Changes> take(Delivery delivery, List<Fetched> part, Runnable release) {
+    isAnnounced = true;
+    long nowNs = shard.clock().monotonicNs();
+    boolean wantsOwn = choice.wantsOwnSession(delivery, nowNs);
+    CompletableFuture<Void> ready = new CompletableFuture<>();
+    FollowerWrites.Round round = writes.new Round(delivery, release, () -> ready.complete(null));
+    for (Fetched fetched : part) {
+      PartitionFollower follower = followers.find(fetched.key());
+      if (follower != null) {
+        followers.onChange(follower);
+        round.add(follower, workIn(follower, fetched.data()));
+      }
+    }
+    round.await();
+    ShardFetchers wanted = wantsOwn ? own : shared;
+    return ready.thenApply(
+        _ -> wanted.equals(host) ? takeChanges(delivery.requests()) : moveTo(wanted));
+  }
+
+  /** Only here is it certain that the old fetcher has no request under way for this shard. */
+  private Changes moveTo(ShardFetchers next) {
+    leave();
+    host = next;
+    followers.onChangeOfAll();
+    announce(true);
+    return Changes.NONE;
+  }
+
+  private CompletionStage<Void> workIn(PartitionFollower follower, PartitionData partition) {
+    ErrorCode error = ErrorCode.forCode(partition.errorCode());
+    if (error == ErrorCode.NONE) {
+      return follower.take(partition);
+    }
+    boolean isTiered = error == ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE;
+    if (isTiered || error == ErrorCode.OFFSET_OUT_OF_RANGE) {
+      return new LeaderStart(this::ask, self, isTiered).find(follower);
+    }
+    follower.onRefused(error == null ? ErrorCode.UNKNOWN_SERVER_ERROR : error);
+    return Stages.done();
+  }
+
+  private CompletionStage<ListOffsetsResponse> ask(ListOffsetsRequest request) {
+    ShardFetchers current = host;
+    return Stages.ask(shard, current.shard(), () -> current.fetcherOf(leader).ask(request));
+  }
+}
