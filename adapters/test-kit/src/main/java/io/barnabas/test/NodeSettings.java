@@ -107,7 +107,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     // On some machines localhost is ::1 first.
     values.put("schema.registry.host", HOST);
     values.put("http.host", HOST);
-    values.put("num.network.threads", "1");
+    values.put("num.worker.threads", "1");
     values.put("group.initial.rebalance.delay.ms", "0");
     values.put("offsets.topic.num.partitions", "1");
     values.put("transaction.state.log.num.partitions", "1");

@@ -18,6 +18,10 @@ import java.util.Optional;
 record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   private static final long MEGABYTE = 1 << 20;
   private static final long DIRECT_BYTES_PER_SHARD = 16 * MEGABYTE;
+
+  /** Of heap and direct memory together. Shards divide the shares, so a small node wants few. */
+  private static final long BYTES_PER_DEFAULT_SHARD = 128 * MEGABYTE;
+
   private static final long DIRECT_BYTES_PER_DISK_THREAD = 4 * MEGABYTE;
   private static final int DESCRIPTORS_PER_SHARD = 64;
   private static final int HEAP_BYTES_PER_CONNECTION = 2 << 10;
@@ -57,10 +61,11 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
                 - Math.min(
                     process.descriptors() / 2,
                     storeOf(given).map(BrokerBudget::descriptorsOf).orElse(0)),
-            (int) Math.min(maxShards, given.numNetworkThreads()));
+            (int) Math.min(maxShards, wantedShards(given, process)));
     Map<String, Long> ceilings =
         Map.of(
             "num.network.threads", maxShards,
+            "num.worker.threads", maxShards,
             "num.io.threads", Math.max(2, direct / DIRECT_BYTES_PER_DISK_THREAD),
             // One request may exceed the share of requests, into what no share has.
             "socket.request.max.bytes", Math.max(direct / 8, (direct - 32 * MEGABYTE) / 4),
@@ -70,6 +75,16 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
             "log.tail.cache.bytes", budget.of(Share.TAIL_CACHE),
             "log.cleaner.dedupe.buffer.size", budget.of(Share.CLEANER));
     return new BrokerBudget(budget, given.clampedTo(ceilings));
+  }
+
+  /** A pod without a CPU limit sees all cores of its node, so only its memory tells its size. */
+  private static long wantedShards(BrokerConfig config, ResourceBudget process) {
+    if (config.sets("num.worker.threads")) {
+      return config.numWorkerThreads();
+    }
+    long byMemory = (process.heapBytes() + process.directBytes()) / BYTES_PER_DEFAULT_SHARD;
+    long least = config.sets("num.network.threads") ? config.numNetworkThreads() : 1;
+    return Math.max(least, Math.min(config.numWorkerThreads(), Math.max(2, byMemory)));
   }
 
   /** The part of the heap that the schema registry and the HTTP proxy take from the shares. */
@@ -108,6 +123,12 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   /** One line for each setting that asks for more than there is. */
   List<String> warnings(BrokerConfig current) {
     List<String> warnings = new ArrayList<>(current.clampWarnings());
+    if (current.sets("num.network.threads")
+        && current.numNetworkThreads() > current.numWorkerThreads()) {
+      warnings.add(
+          "num.network.threads=%d has no effect, because num.worker.threads=%d allows fewer threads"
+              .formatted(current.numNetworkThreads(), current.numWorkerThreads()));
+    }
     int wanted = current.sockets().maxConnections();
     if (wanted != Integer.MAX_VALUE && wanted > connections()) {
       warnings.add(
@@ -131,7 +152,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   }
 
   String summary() {
-    return "Memory budget: heap %d MB%s, direct memory %d MB, %d file descriptors, %d network threads; up to %d partitions, %d connections, requests of %d bytes"
+    return "Memory budget: heap %d MB%s, direct memory %d MB, %d file descriptors, %d worker threads; up to %d partitions, %d connections, requests of %d bytes"
         .formatted(
             resources.heapBytes() / MEGABYTE,
             httpPercent(config) > 0 ? " without the part of the schema registry or HTTP proxy" : "",

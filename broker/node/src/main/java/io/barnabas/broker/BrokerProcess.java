@@ -85,7 +85,10 @@ public final class BrokerProcess {
           .monitor(
               network.toBrokers(),
               new ProcessMetrics(
-                  shards.all(), limits.transport()::requestMemoryBytes, fitted.requestBytes()));
+                  shards::cpuNs,
+                  budget.shards(),
+                  limits.transport()::requestMemoryBytes,
+                  fitted.requestBytes()));
       broker.metrics().countFailures(network.plugins());
       broker.metrics().countConnections(limits.transport()::connectionUsage);
       Shard home = shards.all().getFirst();

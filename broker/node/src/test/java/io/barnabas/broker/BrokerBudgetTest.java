@@ -9,6 +9,8 @@ import io.barnabas.metadata.config.HostDefaults;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class BrokerBudgetTest {
   private static final ResourceBudget SMALL = new ResourceBudget(100_000_000, 64 << 20, 1024, 1);
@@ -22,12 +24,12 @@ class BrokerBudgetTest {
     BrokerBudget budget = budget(Map.of());
     assertThat(budget.warnings(budget.config())).isEmpty();
     assertThat(budget.config().storage().tailCacheBytes()).isLessThan(16 << 20);
-    assertThat(budget.summary()).contains("4 network threads", "484 connections");
+    assertThat(budget.summary()).contains("2 worker threads", "488 connections");
   }
 
   @Test
   void theSharesMakeRoomForTheRegistryAndTheProxy() {
-    assertThat(budget(Map.of()).resources()).isEqualTo(SMALL.withShards(4));
+    assertThat(budget(Map.of()).resources()).isEqualTo(SMALL.withShards(2));
     assertThat(budget(Map.of("schema.registry.port", "8081")).resources().heapBytes())
         .isEqualTo(81_250_000);
     BrokerBudget both = budget(Map.of("schema.registry.port", "8081", "http.port", "8082"));
@@ -35,10 +37,52 @@ class BrokerBudgetTest {
     assertThat(both.summary()).contains("heap 65 MB without the part of the schema registry");
   }
 
+  private static BrokerBudget onCores(int cores, Map<String, String> settings) {
+    ResourceBudget large = new ResourceBudget(8L << 30, 4L << 30, 65_536, 1);
+    return BrokerBudget.of(BrokerConfig.parse(settings, HostDefaults.of(cores, "data")), large);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"16,3,15", "64,3,63", "16,32,32", "2,3,3", "2,1,1"})
+  void kafkasNetworkThreadsAreAMinimum(int cores, String networkThreads, int shards) {
+    BrokerBudget budget = onCores(cores, Map.of("num.network.threads", networkThreads));
+    assertThat(budget.resources().shards()).isEqualTo(shards);
+    assertThat(budget.warnings(budget.config())).isEmpty();
+  }
+
+  @Test
+  void aSmallPodOnALargeNodeHasFewShardsUnlessItAsksForMore() {
+    ResourceBudget pod = new ResourceBudget(512 << 20, 512 << 20, 65_536, 1);
+    HostDefaults node = HostDefaults.of(64, "data");
+    Map.of(
+            Map.<String, String>of(), 8,
+            Map.of("num.network.threads", "3"), 8,
+            Map.of("num.network.threads", "12"), 12,
+            Map.of("num.worker.threads", "24"), 24)
+        .forEach(
+            (settings, shards) ->
+                assertThat(BrokerBudget.of(BrokerConfig.parse(settings, node), pod).resources())
+                    .isEqualTo(pod.withShards(shards)));
+  }
+
+  @Test
+  void theWorkerThreadsAreALimit() {
+    BrokerBudget budget = onCores(64, Map.of("num.worker.threads", "2"));
+    assertThat(budget.resources().shards()).isEqualTo(2);
+    assertThat(budget.warnings(budget.config())).isEmpty();
+
+    budget = onCores(64, Map.of("num.worker.threads", "2", "num.network.threads", "3"));
+    assertThat(budget.resources().shards()).isEqualTo(2);
+    assertThat(budget.warnings(budget.config()))
+        .singleElement()
+        .asString()
+        .contains("num.network.threads=3 has no effect", "num.worker.threads=2");
+  }
+
   @Test
   void theSharesMakeRoomForRemoteStorage() {
     assertThat(budget(Map.of("remote.storage.url", "file:///bucket")).resources())
-        .isEqualTo(new ResourceBudget(88_888_888, 64 << 20, 936, 4));
+        .isEqualTo(new ResourceBudget(88_888_888, 64 << 20, 936, 2));
   }
 
   @Test

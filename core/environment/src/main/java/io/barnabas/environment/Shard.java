@@ -4,9 +4,9 @@ import io.barnabas.environment.task.Supervisor;
 import java.util.concurrent.Executor;
 
 /**
- * One event loop and all that it owns (design rule 2): its connections, partitions and state
- * machines are touched by tasks of this shard only. Other shards reach them by {@link #execute},
- * the one method that may be called from any thread.
+ * A serial executor and all that it owns (design rule 2): its connections, partitions and state
+ * machines are touched by tasks of this shard only. Its tasks run one at a time, but not always on
+ * the same thread. Other shards reach them by {@link #execute}, which any thread may call.
  */
 public interface Shard extends Executor {
   /** This shard's place among the shards of the process, from 0. */
@@ -21,6 +21,28 @@ public interface Shard extends Executor {
    */
   @Override
   void execute(Runnable task);
+
+  /**
+   * Runs the task on this shard once the work that is ready on all shards has run, or after about a
+   * millisecond. It gathers what one request or commit causes on several shards. Any thread.
+   */
+  @Internal
+  default void executeWhenQuiet(Runnable task) {
+    execute(task);
+  }
+
+  /**
+   * As {@link #execute}, but the task may wait until the caller calls {@link #wake}. Tasks that are
+   * posted to several shards before that cost one wake-up together. Any thread.
+   */
+  @Internal
+  default void post(Runnable task) {
+    execute(task);
+  }
+
+  /** Has the posted tasks run. Any thread. */
+  @Internal
+  default void wake() {}
 
   Clock clock();
 

@@ -2,12 +2,12 @@ package io.barnabas.network;
 
 /** The memory that one connection's requests hold, counted here and for the process. One shard. */
 final class ConnectionMemory {
-  private final RequestMemory process;
+  private final ShardMemory shard;
   private long heldBytes;
   private boolean overdrawing;
 
-  ConnectionMemory(RequestMemory process) {
-    this.process = process;
+  ConnectionMemory(ShardMemory shard) {
+    this.shard = shard;
   }
 
   long heldBytes() {
@@ -15,17 +15,21 @@ final class ConnectionMemory {
   }
 
   RequestMemory process() {
-    return process;
+    return shard.process();
+  }
+
+  ShardMemory shard() {
+    return shard;
   }
 
   void take(int bytes) {
     heldBytes += bytes;
-    process.take(bytes);
+    shard.take(bytes);
   }
 
   void giveBack(int bytes) {
     heldBytes -= bytes;
-    process.giveBack(bytes);
+    shard.giveBack(bytes);
   }
 
   /** Whether this is the one connection that may exceed the limit of the process. */

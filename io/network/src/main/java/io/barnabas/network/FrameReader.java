@@ -99,7 +99,7 @@ final class FrameReader {
     int arrived = from.filled() - parsed;
     int wanted = capacityFor(from, arrived);
     // Reserved before it is allocated, or all shards could take the same room at once.
-    boolean isReserved = account.process().tryTake(wanted);
+    boolean isReserved = account.shard().tryTake(wanted);
     // A read that has begun needs somewhere to go.
     int least = Math.min(wanted, arrived + Math.max(arrived / 8, nextReadBytes()));
     deniedBytes = isReserved || account.isOverdrawing() || least == wanted ? 0 : wanted;
@@ -107,7 +107,7 @@ final class FrameReader {
       return move(from, allocator.directBuffer(deniedBytes == 0 ? wanted : least), arrived);
     } finally {
       if (isReserved) {
-        account.process().giveBack(wanted);
+        account.shard().giveBack(wanted);
       }
     }
   }

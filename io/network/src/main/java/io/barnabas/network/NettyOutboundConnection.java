@@ -51,12 +51,11 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
   private boolean awaitsTurnEnd;
   private @Nullable IOException reason;
 
-  NettyOutboundConnection(
-      Channel channel, ShardConnections siblings, RequestMemory memory, AnswerHandler handler) {
+  NettyOutboundConnection(Channel channel, ShardConnections siblings, AnswerHandler handler) {
     this.channel = channel;
     this.siblings = siblings;
     this.handler = handler;
-    reader = new FrameReader(new ConnectionMemory(memory), MAX_ANSWER_BYTES);
+    reader = new FrameReader(new ConnectionMemory(siblings.answerMemory()), MAX_ANSWER_BYTES);
     writer = new FrameWriter(channel);
   }
 

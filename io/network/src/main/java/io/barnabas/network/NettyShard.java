@@ -9,16 +9,16 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.Timers;
 import io.barnabas.environment.task.Supervisor;
-import io.netty.channel.SingleThreadEventLoop;
+import io.netty.channel.EventLoop;
 import java.util.function.Function;
 
 /**
- * A shard on an event loop of its own. A task given from another thread wakes the loop only when it
- * sleeps, so that it costs one queue entry while the loop is busy.
+ * A shard on a Netty event loop. A task given from another thread costs one queue entry while a
+ * thread is at work; only otherwise is one woken.
  */
 public final class NettyShard implements Shard {
   private final int index;
-  private final SingleThreadEventLoop loop;
+  private final ShardLoop loop;
   private final Clock clock;
   private final Randomness randomness;
   private final Timers timers;
@@ -29,7 +29,7 @@ public final class NettyShard implements Shard {
 
   NettyShard(
       int index,
-      SingleThreadEventLoop loop,
+      ShardLoop loop,
       Clock clock,
       Randomness randomness,
       Function<? super NettyShard, ? extends Disk> disks,
@@ -42,12 +42,17 @@ public final class NettyShard implements Shard {
     this.clock = clock;
     this.randomness = randomness;
     supervisor = new Supervisor(clock);
-    timers = new LoopTimers(loop);
+    timers = new LoopTimers(loop.events());
     disk = disks.apply(this);
   }
 
-  SingleThreadEventLoop loop() {
-    return loop;
+  EventLoop loop() {
+    return loop.events();
+  }
+
+  /** See {@link ShardLoop#executeAtTurnEnd}. */
+  void executeAtTurnEnd(Runnable task) {
+    loop.executeAtTurnEnd(task);
   }
 
   @Override
@@ -57,7 +62,7 @@ public final class NettyShard implements Shard {
 
   @Override
   public boolean isCurrent() {
-    return loop.inEventLoop();
+    return loop().inEventLoop();
   }
 
   /**
@@ -67,7 +72,25 @@ public final class NettyShard implements Shard {
    */
   @Override
   public void execute(Runnable task) {
-    loop.execute(task);
+    loop().execute(task);
+  }
+
+  @Internal
+  @Override
+  public void executeWhenQuiet(Runnable task) {
+    loop.executeWhenQuiet(task);
+  }
+
+  @Internal
+  @Override
+  public void post(Runnable task) {
+    loop.post(task);
+  }
+
+  @Internal
+  @Override
+  public void wake() {
+    loop.wake();
   }
 
   @Override

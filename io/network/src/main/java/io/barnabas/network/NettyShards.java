@@ -2,29 +2,26 @@ package io.barnabas.network;
 
 import io.barnabas.environment.Clock;
 import io.barnabas.environment.Disk;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Randomness;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.StateMemory;
-import io.netty.channel.SingleThreadIoEventLoop;
 import io.netty.util.ResourceLeakDetector;
-import io.netty.util.concurrent.FastThreadLocalThread;
-import io.netty.util.concurrent.Future;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 
 /** The shards of a process, which run from the start until {@link #close}. Any thread. */
 public final class NettyShards implements AutoCloseable {
   private static final String LEAK_DETECTION = "io.netty.leakDetection.level";
-  private static final int END_WITHIN_MS = 5_000;
 
   private final List<NettyShard> shards;
+  private final ShardThreads threads;
 
-  private NettyShards(List<NettyShard> shards) {
+  private NettyShards(List<NettyShard> shards, ShardThreads threads) {
     this.shards = shards;
+    this.threads = threads;
   }
 
   /**
@@ -56,13 +53,14 @@ public final class NettyShards implements AutoCloseable {
       ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
     StateMemory memory = new StateMemory(budget);
+    ShardThreads threads = new ShardThreads(count, index -> "shard-" + index, false);
     List<NettyShard> shards = new ArrayList<>(count);
     for (int index = 0; index < count; index++) {
-      SingleThreadIoEventLoop loop = loop("shard-" + index, false);
+      ShardLoop loop = threads.loop(index);
       shards.add(
           new NettyShard(index, loop, clock, randomness.apply(index), disks, budget, memory));
     }
-    return new NettyShards(List.copyOf(shards));
+    return new NettyShards(List.copyOf(shards), threads);
   }
 
   /**
@@ -72,23 +70,13 @@ public final class NettyShards implements AutoCloseable {
    */
   public static NettyShards startForClient(
       String name, Clock clock, Randomness randomness, Disk disk) {
-    SingleThreadIoEventLoop loop = loop(name, true);
+    ShardThreads threads = new ShardThreads(1, _ -> name, true);
+    ShardLoop loop = threads.loop(0);
     ResourceBudget budget = ResourceBudget.DEFAULT;
     return new NettyShards(
         List.of(
-            new NettyShard(
-                0, loop, clock, randomness, _ -> disk, budget, new StateMemory(budget))));
-  }
-
-  /** A loop without a group, whose end would start Netty's global thread for a second. */
-  private static SingleThreadIoEventLoop loop(String name, boolean isDaemon) {
-    ThreadFactory threads =
-        task -> {
-          Thread thread = new FastThreadLocalThread(task, name);
-          thread.setDaemon(isDaemon);
-          return thread;
-        };
-    return new GuardedLoop(threads, SocketIo.best().handlers());
+            new NettyShard(0, loop, clock, randomness, _ -> disk, budget, new StateMemory(budget))),
+        threads);
   }
 
   /** All shards, each at the place of its index. */
@@ -96,13 +84,15 @@ public final class NettyShards implements AutoCloseable {
     return shards;
   }
 
+  /** The processor time that the shards have used so far. Any thread. */
+  @Internal
+  public long cpuNs() {
+    return threads.cpuNs();
+  }
+
   /** Runs the tasks that wait, closes what connections are left, and ends the threads. */
   @Override
   public void close() {
-    List<Future<?>> ending = new ArrayList<>();
-    for (NettyShard shard : shards) {
-      ending.add(shard.loop().shutdownGracefully(0, END_WITHIN_MS, TimeUnit.MILLISECONDS));
-    }
-    ending.forEach(Future::awaitUninterruptibly);
+    threads.close();
   }
 }

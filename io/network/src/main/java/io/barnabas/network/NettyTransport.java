@@ -66,7 +66,8 @@ public final class NettyTransport implements TlsCapableTransport {
         shards.all().stream()
             .map(
                 shard ->
-                    new ShardConnections(shard, memory, responses, new Strangers(strangersBytes)))
+                    new ShardConnections(
+                        shard, memory, answerMemory, responses, new Strangers(strangersBytes)))
             .toList();
     admission = new Admission(ConnectionQuotas.of(processLimits), connections);
   }
@@ -170,8 +171,7 @@ public final class NettyTransport implements TlsCapableTransport {
       SocketLayer layer) {
     ShardConnections siblings = connections.get(shard.index());
     Channel channel = SocketIo.best().newChannel();
-    NettyOutboundConnection connection =
-        new NettyOutboundConnection(channel, siblings, answerMemory, handler);
+    NettyOutboundConnection connection = new NettyOutboundConnection(channel, siblings, handler);
     channel.config().setOption(ChannelOption.TCP_NODELAY, true);
     channel.config().setOption(ChannelOption.SO_KEEPALIVE, true);
     channel.config().setAllocator(allocator);
@@ -182,7 +182,8 @@ public final class NettyTransport implements TlsCapableTransport {
 
   /** Memory that unanswered requests of all connections hold now. */
   public long requestMemoryBytes() {
-    return memory.usedBytes();
+    long creditBytes = connections.stream().mapToLong(it -> it.memory().creditBytes()).sum();
+    return Math.max(0, memory.usedBytes() - creditBytes);
   }
 
   /** Memory of the responses that wait for their clients to read them. */

@@ -35,6 +35,10 @@ final class RequestMemory {
     void memoryFreed();
   }
 
+  long maxBytes() {
+    return maxBytes;
+  }
+
   long usedBytes() {
     return usedBytes.get();
   }
@@ -67,7 +71,7 @@ final class RequestMemory {
     return !waiters.isEmpty();
   }
 
-  void giveBack(int bytes) {
+  void giveBack(long bytes) {
     if (usedBytes.addAndGet(-bytes) < resumeBelowBytes && !waiters.isEmpty()) {
       wakeAll();
     }

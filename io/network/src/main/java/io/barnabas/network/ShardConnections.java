@@ -15,7 +15,8 @@ final class ShardConnections {
   private static final long SWEEP_EVERY_MS = 1_000;
 
   private final NettyShard shard;
-  private final RequestMemory memory;
+  private final ShardMemory memory;
+  private final ShardMemory answerMemory;
   private final Strangers strangers;
   private final SlowReaders slowReaders;
   private final TurnEnd turnEnd;
@@ -24,12 +25,17 @@ final class ShardConnections {
   private long seenWakeUps;
 
   ShardConnections(
-      NettyShard shard, RequestMemory memory, ResponseMemory responses, Strangers strangers) {
+      NettyShard shard,
+      RequestMemory memory,
+      RequestMemory answerMemory,
+      ResponseMemory responses,
+      Strangers strangers) {
     slowReaders = new SlowReaders(responses);
     this.shard = shard;
-    this.memory = memory;
+    this.memory = new ShardMemory(memory, shard.budget().shards());
+    this.answerMemory = new ShardMemory(answerMemory, shard.budget().shards());
     this.strangers = strangers;
-    turnEnd = new TurnEnd(shard.loop());
+    turnEnd = new TurnEnd(shard);
     sweeps = new Tasks(shard).loop("connection sweep", Backoff.fixed(SWEEP_EVERY_MS), this::sweep);
   }
 
@@ -37,8 +43,13 @@ final class ShardConnections {
     return shard;
   }
 
-  RequestMemory memory() {
+  ShardMemory memory() {
     return memory;
+  }
+
+  /** For the responses to outbound requests. */
+  ShardMemory answerMemory() {
+    return answerMemory;
   }
 
   Strangers strangers() {
@@ -72,10 +83,11 @@ final class ShardConnections {
   /** A shard without connections sleeps undisturbed. */
   private CompletionStage<Long> sweep() {
     long nowNs = shard.clock().monotonicNs();
-    boolean areRequestsWaiting = memory.hasWaiters() || memory.wakeUps() != seenWakeUps;
-    seenWakeUps = memory.wakeUps();
+    RequestMemory process = memory.process();
+    boolean areRequestsWaiting = process.hasWaiters() || process.wakeUps() != seenWakeUps;
+    seenWakeUps = process.wakeUps();
     Defects.guardEach(connections, connection -> connection.sweep(nowNs, areRequestsWaiting));
-    memory.wakeIfFree();
+    process.wakeIfFree();
     return CompletableFuture.completedStage(connections.isEmpty() ? Task.IDLE : SWEEP_EVERY_MS);
   }
 }

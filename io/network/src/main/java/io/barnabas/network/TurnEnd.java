@@ -1,7 +1,6 @@
 package io.barnabas.network;
 
 import io.barnabas.environment.task.Defects;
-import io.netty.channel.SingleThreadEventLoop;
 import java.util.ArrayDeque;
 
 /**
@@ -9,11 +8,11 @@ import java.util.ArrayDeque;
  * was answered in one turn of the loop leaves in one write a connection. One shard.
  */
 final class TurnEnd {
-  private final SingleThreadEventLoop loop;
+  private final NettyShard shard;
   private final ArrayDeque<Member> connections = new ArrayDeque<>();
 
-  TurnEnd(SingleThreadEventLoop loop) {
-    this.loop = loop;
+  TurnEnd(NettyShard shard) {
+    this.shard = shard;
   }
 
   /** A connection that is told of the end of a turn. */
@@ -24,7 +23,7 @@ final class TurnEnd {
   /** Calls {@link Member#endTurn} once; a connection is added once until it is called. */
   void add(Member connection) {
     if (connections.isEmpty()) {
-      loop.executeAfterEventLoopIteration(this::run);
+      shard.executeAtTurnEnd(this::run);
     }
     connections.add(connection);
   }

@@ -17,7 +17,7 @@ class FrameReaderTest {
   private static final int MAX_FRAME_BYTES = 1 << 20;
 
   private final RequestMemory process = new RequestMemory(1 << 30);
-  private final ConnectionMemory account = new ConnectionMemory(process);
+  private final ConnectionMemory account = new ConnectionMemory(new ShardMemory(process, 1));
   private final FrameReader reader = new FrameReader(account, MAX_FRAME_BYTES);
   private final List<FrameMemory> lent = new ArrayList<>();
   private final List<byte[]> received = new ArrayList<>();

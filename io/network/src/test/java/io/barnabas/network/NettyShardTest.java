@@ -37,7 +37,7 @@ class NettyShardTest {
         () -> {
           assertThat(shard.isCurrent()).isTrue();
           assertThat(shards.all().get(0).isCurrent()).isFalse();
-          assertThat(Thread.currentThread().getName()).isEqualTo("shard-1");
+          assertThat(Thread.currentThread().getName()).startsWith("shard-");
         });
   }
 
@@ -130,7 +130,7 @@ class NettyShardTest {
 
   @Test
   void aConnectionThatThrowsAtTheEndOfATurnKeepsNoOtherFromSending() {
-    TurnEnd turnEnd = new TurnEnd(shard.loop());
+    TurnEnd turnEnd = new TurnEnd(shard);
     CompletableFuture<Void> sameTurn = new CompletableFuture<>();
     CompletableFuture<Void> laterTurn = new CompletableFuture<>();
     onShard(

@@ -25,8 +25,7 @@ final class ChangedDefaults {
       List.of(
           new Change("log.message.timestamp.after.max.ms", "9223372036854775807", "3.9"),
           new Change("group.consumer.migration.policy", "disabled", "3.9"),
-          new Change("group.coordinator.rebalance.protocols", "classic", "3.9"),
-          new Change("num.network.threads", "3", "4.4"));
+          new Change("group.coordinator.rebalance.protocols", "classic", "3.9"));
 
   private static final List<Change> EARLIER =
       List.of(

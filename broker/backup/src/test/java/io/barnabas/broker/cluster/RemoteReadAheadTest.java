@@ -15,7 +15,7 @@ class RemoteReadAheadTest {
   private static final int RECORDS = 40;
 
   /** The shards divide the remote cache among them, and a smaller cache reads less ahead. */
-  private final TieredTopic tiered = new TieredTopic("num.network.threads=1");
+  private final TieredTopic tiered = new TieredTopic("num.worker.threads=1");
 
   private final ReplicatedTopic topic = tiered.topic;
 

@@ -191,8 +191,8 @@ final class FetchExecution {
     } else {
       long pollMs = polled == 0 ? remainingMs : POLL_MS + polled / POLLED_PER_MS;
       timer = shard.timers().schedule(Math.min(remainingMs, pollMs), this::wake);
-      // In a later turn, so that all partitions of one commit go into one response.
-      context.awaitNews(() -> shard.execute(this::wake));
+      // All partitions of one commit are to go into one response, whatever their shards.
+      context.awaitNews(() -> shard.executeWhenQuiet(this::wake));
     }
   }
 }

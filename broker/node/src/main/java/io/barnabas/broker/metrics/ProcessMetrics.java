@@ -1,5 +1,6 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.real.ProcessTasks;
 import io.barnabas.environment.task.Supervisor.Trouble;
@@ -24,18 +25,42 @@ public final class ProcessMetrics implements MetricSource {
 
   private final LongSupplier usedRequestBytes;
   private final long maxRequestBytes;
-  private final Set<Long> loopThreads = ConcurrentHashMap.newKeySet();
+  private final LongSupplier workersCpuNs;
+  private final int workers;
   private long sampledNs = System.nanoTime();
   private long sampledCpuNs;
   private double idle = Double.NaN;
   private long idleNs;
 
+  /**
+   * @param workersCpuNs the processor time that the shards have used so far
+   * @param workers how many threads may run the shards at a time
+   */
+  @Internal
   public ProcessMetrics(
-      List<? extends Shard> shards, LongSupplier usedRequestBytes, long maxRequestBytes) {
+      LongSupplier workersCpuNs, int workers, LongSupplier usedRequestBytes, long maxRequestBytes) {
+    this.workersCpuNs = workersCpuNs;
+    this.workers = workers;
     this.usedRequestBytes = usedRequestBytes;
     this.maxRequestBytes = maxRequestBytes;
-    shards.forEach(
-        shard -> shard.execute(() -> loopThreads.add(Thread.currentThread().threadId())));
+  }
+
+  /**
+   * Counts the time of the threads that run these shards now.
+   *
+   * @deprecated shards may change their threads, whose time is then missed
+   */
+  @Deprecated
+  public ProcessMetrics(
+      List<? extends Shard> shards, LongSupplier usedRequestBytes, long maxRequestBytes) {
+    this(cpuNsOf(shards), shards.size(), usedRequestBytes, maxRequestBytes);
+  }
+
+  private static LongSupplier cpuNsOf(List<? extends Shard> shards) {
+    Set<Long> threads = ConcurrentHashMap.newKeySet();
+    shards.forEach(shard -> shard.execute(() -> threads.add(Thread.currentThread().threadId())));
+    return () ->
+        threads.stream().mapToLong(ManagementFactory.getThreadMXBean()::getThreadCpuTime).sum();
   }
 
   @Override
@@ -71,22 +96,19 @@ public final class ProcessMetrics implements MetricSource {
     out.gauge(MetricTypes.TASKS, "StoppedCount", stopped);
   }
 
-  /** The event loops are Kafka's network threads and its request handlers in one. */
+  /** The worker threads are Kafka's network threads and its request handlers in one. */
   private synchronized void writeIdle(MetricWriter out) {
     double recent = idle();
     out.gauge(MetricTypes.SOCKETS, "NetworkProcessorAvgIdlePercent", recent);
     out.timeShare(MetricTypes.HANDLERS, "RequestHandlerAvgIdlePercent", idleNs, recent);
   }
 
-  /** From 0 to 1 despite Kafka's name: the time in which the event loops used no processor. */
+  /** From 0 to 1 despite Kafka's name: the time in which the workers used no processor. */
   private double idle() {
     long nowNs = System.nanoTime();
     if (nowNs - sampledNs >= MIN_SAMPLE_NS || Double.isNaN(idle)) {
-      long cpuNs =
-          loopThreads.stream()
-              .mapToLong(ManagementFactory.getThreadMXBean()::getThreadCpuTime)
-              .sum();
-      double capacityNs = (double) Math.max(1, nowNs - sampledNs) * Math.max(1, loopThreads.size());
+      long cpuNs = workersCpuNs.getAsLong();
+      double capacityNs = (double) Math.max(1, nowNs - sampledNs) * Math.max(1, workers);
       idle = Math.clamp(1 - (cpuNs - sampledCpuNs) / capacityNs, 0.0, 1.0);
       idleNs += (long) (idle * (nowNs - sampledNs));
       sampledNs = nowNs;

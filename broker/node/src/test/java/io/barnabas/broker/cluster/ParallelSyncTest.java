@@ -46,12 +46,6 @@ class ParallelSyncTest {
   @ParameterizedTest
   @ValueSource(ints = {1, 3})
   void aRequestWaitsForOneSync(int topics) {
-    // A request for partitions on several shards can wait for a second sync.
-    ReplicatedTopic topic =
-        new ReplicatedTopic(
-            Map.of("min.insync.replicas", "2"),
-            topics == 1 ? Map.of() : Map.of("num.network.threads", "1"));
-    SimulatedCluster cluster = topic.cluster;
     List<String> names = Stream.of("a", "b", "c").limit(topics).toList();
     names.forEach(name -> topic.create(name, Map.of()));
     WireClient client = cluster.connect(1);

@@ -308,7 +308,6 @@ class SlowReplicaTest {
 
   @Test
   void followersOnOrdinarySlowDisksShareTheirSyncs() {
-    cluster.withShards(1); // the bound holds for appends that one shard hands to the journal
     start(3, 2);
     var wide = new CreatableTopic().name("wide").numPartitions(24).replicationFactor((short) 3);
     cluster.connect(1).ask(7, new CreateTopicsRequest().topics(List.of(wide)));

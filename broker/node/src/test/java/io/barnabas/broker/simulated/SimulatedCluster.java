@@ -82,7 +82,7 @@ public final class SimulatedCluster {
     starting.forEach((node, started) -> machines.get(node).broker = await(started));
   }
 
-  /** For the nodes that start from now on, unless they set {@code num.network.threads}. */
+  /** For the nodes that start from now on, unless they set {@code num.worker.threads}. */
   public SimulatedCluster withShards(int count) {
     shards = count;
     return this;
@@ -97,7 +97,7 @@ public final class SimulatedCluster {
     BrokerConfig config =
         BrokerConfig.parse(
             properties, new HostDefaults(shards, SimulatedBroker.LOG_DIR.toString()));
-    machine.process = world.start(machine.volume, config.numNetworkThreads());
+    machine.process = world.start(machine.volume, config.numWorkerThreads());
     return Broker.start(
             config,
             machine.process.shards(),

@@ -159,7 +159,7 @@ public final class SimulatedQuorum {
     machines.get(node).broker = await(started);
   }
 
-  /** For the nodes that start from now on, unless they set {@code num.network.threads}. */
+  /** For the nodes that start from now on, unless they set {@code num.worker.threads}. */
   public SimulatedQuorum withShards(int count) {
     shards = count;
     return this;
@@ -175,7 +175,7 @@ public final class SimulatedQuorum {
     BrokerConfig config =
         BrokerConfig.parse(
             properties, new HostDefaults(shards, SimulatedBroker.LOG_DIR.toString()));
-    machine.process = world.start(machine.volume, config.numNetworkThreads());
+    machine.process = world.start(machine.volume, config.numWorkerThreads());
     if (isNew && !quorum.containsKey("controller.quorum.auto.join.enable")) {
       format(machine.process, config.nodeId(), directoryId(node));
     }

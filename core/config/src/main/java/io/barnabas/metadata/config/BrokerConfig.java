@@ -407,9 +407,17 @@ public final class BrokerConfig {
     return TopicConfig.resolve(layers, Map.of());
   }
 
-  /** Event loops, each with its share of connections and partitions: one a core by default. */
+  /** The least number of worker threads, unless {@code num.worker.threads} is set. */
   public int numNetworkThreads() {
     return values.intOf("num.network.threads");
+  }
+
+  /** The most shards, and so worker threads, that the node is to have if its memory allows. */
+  @Internal
+  public int numWorkerThreads() {
+    return values.find("num.worker.threads") instanceof Integer limit
+        ? limit
+        : Math.max(host.shards(), numNetworkThreads());
   }
 
   /** Threads for disk work. */

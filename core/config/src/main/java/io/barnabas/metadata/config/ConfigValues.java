@@ -40,7 +40,7 @@ final class ConfigValues {
         (name, ceiling) -> {
           if (values.get(name) instanceof Integer value) {
             lowered.put(name, (int) Math.min(value, ceiling));
-          } else {
+          } else if (values.containsKey(name)) {
             lowered.put(name, Math.min(longOf(name), ceiling));
           }
         });

@@ -5,7 +5,7 @@ import java.util.Map;
 /**
  * Defaults that depend on where the broker runs.
  *
- * @param shards event loops where the user did not say how many
+ * @param shards shards where the user did not say how many
  * @param logDir the folder for data where the user named none
  */
 public record HostDefaults(int shards, String logDir) {

@@ -76,15 +76,18 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   private void wakeAfterTurn(Shard caller) {
     try {
       waker = caller;
-      caller.execute(this::wake);
+      caller.executeWhenQuiet(this::wake);
     } catch (RejectedExecutionException e) {
       wake();
     }
   }
 
   private void wake() {
-    waker = null;
-    inbox.wake();
+    // Of the shards that one request has reached, the first to come here wakes for all.
+    if (waker != null) {
+      waker = null;
+      inbox.wake();
+    }
   }
 
   @Override
@@ -158,13 +161,14 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
     for (Shard caller : callers) {
       handOver(caller, group, complete);
     }
+    callers.forEach(Shard::wake);
     onEnded.run();
   }
 
   @SuppressWarnings("ReferenceEquality")
   private void handOver(Shard shard, List<Waiting<E, R>> group, IntConsumer complete) {
     try {
-      shard.execute(
+      shard.post(
           () -> {
             for (int i = 0; i < group.size(); i++) {
               if (group.get(i).caller() == shard) {

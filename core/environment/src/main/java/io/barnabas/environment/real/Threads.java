@@ -1,11 +1,14 @@
 package io.barnabas.environment.real;
 
-/** Waiting for threads of this package to end. */
-final class Threads {
+import io.barnabas.environment.Internal;
+
+/** Waiting for threads to end. */
+@Internal
+public final class Threads {
   private Threads() {}
 
   /** Waits for the end even when interrupted, and keeps the interrupt for the caller. */
-  static void joinUninterrupted(Thread thread) {
+  public static void joinUninterrupted(Thread thread) {
     boolean interrupted = false;
     while (thread.isAlive()) {
       try {

@@ -15,7 +15,7 @@ record Barnabas(boolean hasFeatures) implements Make {
   /**
    * A small machine would have one. With three, two shards that are not the home shard talk too.
    */
-  private static final int SHARDS = 3;
+  private static final int SHARDS = Integer.getInteger("conformance.shards", 15);
 
   @Override
   public List<String> prepare(BrokerSettings settings, String java, List<String> commonOptions)
@@ -32,7 +32,7 @@ record Barnabas(boolean hasFeatures) implements Make {
             hasFeatures ? ClassPath.ofBroker() : ClassPath.withoutFeatures(),
             "kafka.Kafka"));
     command.add(properties.toString());
-    command.addAll(List.of("--override", "num.network.threads=" + SHARDS));
+    command.addAll(List.of("--override", "num.worker.threads=" + SHARDS));
     return command;
   }
 

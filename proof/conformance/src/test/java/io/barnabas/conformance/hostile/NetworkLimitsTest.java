@@ -67,7 +67,7 @@ class NetworkLimitsTest {
     try (SmallBroker broker =
         new SmallBroker(
             settings,
-            "ulimit -n 1024; j=$1; shift; exec \"$j\" -XX:ActiveProcessorCount=64 \"$@\" --override num.network.threads=63")) {
+            "ulimit -n 1024; j=$1; shift; exec \"$j\" -XX:ActiveProcessorCount=64 \"$@\" --override num.worker.threads=63")) {
       for (int i = 0; i < 1200; i++) {
         Wire wire = broker.connect();
         clients.add(wire);
@@ -78,7 +78,7 @@ class NetworkLimitsTest {
       broker.write(broker.topic(20), 40, SmallBroker.batch(CompressionType.NONE, 1, new byte[MB]));
       assertThat(broker.process.stderr())
           .anyMatch(
-              line -> line.contains("num.network.threads=63") && line.contains("clamped to 4"));
+              line -> line.contains("num.worker.threads=63") && line.contains("clamped to 4"));
       assertThatThrownBy(() -> broker.topic(10_000))
           .hasStackTraceContaining("max.broker.partitions");
     }

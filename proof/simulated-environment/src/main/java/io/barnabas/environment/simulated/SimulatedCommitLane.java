@@ -41,6 +41,7 @@ final class SimulatedCommitLane<E, R> implements CommitLane<E, R> {
     waiting.add(added);
     if (waiting.size() == 1) {
       turns.closeUntil(process.syncsStalledUntilNs());
+      turns.closeUntil(process.quietAtNs());
       process.world().add(arrivalNs(turns), process, "commit", () -> thread.run(this::commit));
     }
     return added.stage();

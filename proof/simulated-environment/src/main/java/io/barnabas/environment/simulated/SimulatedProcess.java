@@ -77,6 +77,11 @@ public final class SimulatedProcess {
     return stateMemory;
   }
 
+  /** When the messages that are under way between its shards, and their replies, have arrived. */
+  long quietAtNs() {
+    return nowNs() + (shards().size() == 1 ? 0 : 4 * world().delays().taskMaxNs());
+  }
+
   long syncsStalledUntilNs() {
     return syncsStalledUntilNs;
   }

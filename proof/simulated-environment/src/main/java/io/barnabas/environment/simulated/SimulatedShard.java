@@ -52,6 +52,17 @@ public final class SimulatedShard implements Shard {
     executeAt(inbox.arrivalNs(world.nowNs(), delayNs), "task", task);
   }
 
+  /** Among several shards, tasks that are given later may overtake this one. */
+  @Internal
+  @Override
+  public void executeWhenQuiet(Runnable task) {
+    if (process.shards().size() == 1) {
+      execute(task);
+    } else {
+      executeAt(process.quietAtNs(), "task when quiet", task);
+    }
+  }
+
   /** Has a task run on this shard at a time. */
   void executeAt(long dueNs, String what, Runnable task) {
     process.world().add(dueNs, process, what, () -> run(task));

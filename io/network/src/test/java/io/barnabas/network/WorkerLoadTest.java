@@ -1,0 +1,75 @@
+package io.barnabas.network;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The clocks are the test's own. */
+class WorkerLoadTest {
+  /** What the watchdog's period makes of a window. */
+  private static final long STEP_NS = 16_000_000;
+
+  private long nowNs = 1_000_000_000;
+  private long cpuNs;
+  private final WorkerLoad load = new WorkerLoad(63, () -> cpuNs);
+
+  /** Passes a window in which the work and the machine allow so many cores to be busy. */
+  private void pass(double cores) {
+    nowNs += STEP_NS;
+    cpuNs += (long) (Math.min(cores, load.width()) * STEP_NS);
+    load.measure(nowNs, 0);
+  }
+
+  private void pass(int windows, double cores) {
+    for (int i = 0; i < windows; i++) {
+      pass(cores);
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(doubles = {0.01, 0.4, 0.8})
+  void oneWorkerIsEnoughUntilItIsFull(double cores) {
+    pass(50, cores);
+    assertThat(load.width()).isOne();
+  }
+
+  @Test
+  void aFloodGetsAllWorkersWithinFiveWindows() {
+    pass(5, 64);
+    assertThat(load.width()).isEqualTo(63);
+  }
+
+  @Test
+  void workersThatFindNoCoreDoNotCallForMore() {
+    pass(50, 2);
+    assertThat(load.width()).isEqualTo(4);
+  }
+
+  @Test
+  void workersLeaveWithTheLoad() {
+    pass(5, 64);
+    pass(8);
+    assertThat(load.width()).isEqualTo(13);
+    pass(0.3);
+    assertThat(load.width()).isOne();
+  }
+
+  @Test
+  void aFloodThatHasEndedUnmeasuredIsForgotten() {
+    pass(5, 64);
+    load.onFirstWorker(nowNs + WorkerLoad.VALID_NS);
+    assertThat(load.width()).isEqualTo(63);
+    load.onFirstWorker(nowNs + WorkerLoad.VALID_NS + 1);
+    assertThat(load.width()).isOne();
+  }
+
+  @Test
+  void stalledWorkersAreReplaced() {
+    load.measure(nowNs, 2);
+    assertThat(load.width()).isEqualTo(3);
+    load.measure(nowNs + 1, 0);
+    assertThat(load.width()).isOne();
+  }
+}
