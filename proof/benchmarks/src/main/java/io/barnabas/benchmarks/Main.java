@@ -25,6 +25,8 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -44,6 +46,8 @@ public final class Main implements Callable<Integer> {
 
   /** Long enough that a lull of the compilers does not end a warm-up. */
   private static final Duration STEADY_STEP = Duration.ofSeconds(4);
+
+  private static final Pattern LARGER = Pattern.compile("barnabas-([1-9]\\d{0,2})(-one)?");
 
   private static final List<Metric> CHARTED =
       List.of(
@@ -111,8 +115,9 @@ public final class Main implements Callable<Integer> {
       names = "--brokers",
       split = ",",
       description =
-          "Which brokers take turns, of: kafka, kafka-sync, barnabas, barnabas-pagecache."
-              + " Default: kafka,barnabas, and all with --headline")
+          "Which brokers take turns, of: kafka, kafka-sync, barnabas, barnabas-pagecache,"
+              + " barnabas-N (its JVM is told of N processors), barnabas-N-one (the same with one shard)."
+              + " Default: kafka,barnabas, and all with --headline, where N is 16")
   private List<String> brokers = List.of();
 
   @Option(
@@ -162,7 +167,13 @@ public final class Main implements Callable<Integer> {
     if (brokers.isEmpty()) {
       brokers =
           isHeadline
-              ? List.of("kafka", "kafka-sync", "barnabas", "barnabas-pagecache")
+              ? List.of(
+                  "kafka",
+                  "kafka-sync",
+                  "barnabas",
+                  "barnabas-pagecache",
+                  "barnabas-16-one",
+                  "barnabas-16")
               : List.of("kafka", "barnabas");
     }
     List<Contestant> contestants = contestants(target);
@@ -205,7 +216,7 @@ public final class Main implements Callable<Integer> {
     boolean encrypts = part.rows().stream().anyMatch(Row::isEncrypted);
     boolean takesVariants = !isHeadline || !part.isSteady();
     return contestants.stream()
-        .filter(it -> takesVariants || it.hasDefaults())
+        .filter(it -> takesVariants || it.hasDefaults() || it.processors() > 0)
         .map(it -> encrypts ? it.encrypting() : it)
         .toList();
   }
@@ -255,7 +266,18 @@ public final class Main implements Callable<Integer> {
             "barnabas-pagecache",
             new Barnabas(
                 Contestant.BARNABAS_PAGECACHE, home, List.of("log.durability=pagecache"), false));
-    return brokers.stream().map(name -> known(known.get(name), "--brokers", name)).toList();
+    return brokers.stream()
+        .map(name -> known(known.getOrDefault(name, larger(name, home)), "--brokers", name))
+        .toList();
+  }
+
+  private static @Nullable Contestant larger(String name, Path home) {
+    Matcher parts = LARGER.matcher(name);
+    if (!parts.matches()) {
+      return null;
+    }
+    Barnabas told = Barnabas.toldOf(Integer.parseInt(parts.group(1)), home);
+    return parts.group(2) == null ? told : told.withOneShard();
   }
 
   private List<Row> rows() {

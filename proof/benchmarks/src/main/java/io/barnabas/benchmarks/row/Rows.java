@@ -29,6 +29,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
       List.of(
           new StartRow(2),
           new MemoryRow("memory-idle", Metric.IDLE_MEMORY),
+          new IdleRow(),
           new ProduceRow(
               "produce-batches",
               Metric.BATCHES,
@@ -155,6 +156,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
     return List.of(
         new StartRow(0),
         named("memory-idle"),
+        named("cpu-idle"),
         named("warm-up"),
         named("quiet-p99"),
         named("batches-16kb"),
@@ -187,6 +189,8 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
                     Shape.batches(4, 5, BATCH_RECORDS))),
             new AuthorizedRow(
                 produce("singles-authorizer", Metric.AUTHORIZED_SINGLES, Shape.batches(32, 1, 1))),
+            new RecompressionRow(
+                produce("recompression", Metric.RECOMPRESSION, Shape.batches(4, 5, BATCH_RECORDS))),
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),
             new ClusterRow(),

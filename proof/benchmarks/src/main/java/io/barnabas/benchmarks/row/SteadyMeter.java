@@ -14,7 +14,7 @@ record SteadyMeter(Session session, String row, List<BrokerProcess> nodes) {
   /**
    * @param cpuPercent of one core, of all nodes together, without their JIT compilers
    */
-  record Window(SteadyClients.Outcome outcome, double cpuPercent) {}
+  record Window(SteadyClients.Outcome outcome, double cpuPercent, double wakeUpsPerSecond) {}
 
   /**
    * Waits for the clients' compilers too, or the broker that goes first would have slower clients.
@@ -28,12 +28,14 @@ record SteadyMeter(Session session, String row, List<BrokerProcess> nodes) {
   Window measure(SteadyClients clients, int perSecond) throws IOException {
     warmUp(() -> clients.run(session.windows().warmUp(), perSecond));
     session.profiler().begin(nodes.getFirst().pid());
+    double wakeUpsBefore = sum(ProcessFigures::wakeUps);
     double before = sum(ProcessFigures::workSeconds);
     double clientsBefore = CLIENTS.cpuSeconds();
     long startNanos = System.nanoTime();
     SteadyClients.Outcome outcome = clients.run(session.windows().measured(), perSecond);
     double seconds = (System.nanoTime() - startNanos) / 1e9;
     double cpu = sum(ProcessFigures::workSeconds) - before;
+    double wakeUps = sum(ProcessFigures::wakeUps) - wakeUpsBefore;
     session
         .results()
         .addGeneratorShare(
@@ -43,7 +45,7 @@ record SteadyMeter(Session session, String row, List<BrokerProcess> nodes) {
       session.note(
           row, "the rate was not held: %d %% of it".formatted((int) (100 * outcome.rateShare())));
     }
-    return new Window(outcome, 100 * cpu / seconds);
+    return new Window(outcome, 100 * cpu / seconds, wakeUps / seconds);
   }
 
   double sum(ThreeNodes.Figure figure) throws IOException {

@@ -15,7 +15,7 @@ import java.util.List;
  * @param warmUps multiplies the bound of the warm-up, for a load that runs much new code
  */
 record SteadyRow(String name, Traffic traffic, int warmUps, Metrics metrics) implements Row {
-  record Metrics(Metric cpu, Metric p50, Metric p99, Metric memory) {}
+  record Metrics(Metric cpu, Metric p50, Metric p99, Metric memory, Metric wakeUps) {}
 
   @Override
   public void measure(Session session) throws IOException {
@@ -35,6 +35,7 @@ record SteadyRow(String name, Traffic traffic, int warmUps, Metrics metrics) imp
       session.record(metrics.cpu(), window.cpuPercent());
       session.record(metrics.p50(), metrics.p99(), window.outcome().endToEndNanos());
       session.record(metrics.memory(), meter.sum(ProcessFigures::residentBytes) / 1e6);
+      session.record(metrics.wakeUps(), window.wakeUpsPerSecond());
     }
   }
 }

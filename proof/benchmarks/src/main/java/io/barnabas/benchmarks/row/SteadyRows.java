@@ -15,7 +15,11 @@ public final class SteadyRows {
               Traffic.busy("none"),
               7,
               new SteadyRow.Metrics(
-                  Metric.PLAIN_CPU, Metric.PLAIN_P50, Metric.PLAIN_P99, Metric.PLAIN_MEMORY)),
+                  Metric.PLAIN_CPU,
+                  Metric.PLAIN_P50,
+                  Metric.PLAIN_P99,
+                  Metric.PLAIN_MEMORY,
+                  Metric.PLAIN_WAKE_UPS)),
           new SteadyRow(
               "steady-lz4",
               Traffic.busy("lz4"),
@@ -24,7 +28,8 @@ public final class SteadyRows {
                   Metric.COMPRESSED_CPU,
                   Metric.COMPRESSED_P50,
                   Metric.COMPRESSED_P99,
-                  Metric.COMPRESSED_MEMORY)),
+                  Metric.COMPRESSED_MEMORY,
+                  Metric.COMPRESSED_WAKE_UPS)),
           new EncryptedRow(
               new SteadyRow(
                   "steady-tls",
@@ -34,26 +39,39 @@ public final class SteadyRows {
                       Metric.ENCRYPTED_CPU,
                       Metric.ENCRYPTED_P50,
                       Metric.ENCRYPTED_P99,
-                      Metric.ENCRYPTED_MEMORY))),
+                      Metric.ENCRYPTED_MEMORY,
+                      Metric.ENCRYPTED_WAKE_UPS))),
           new SteadyRow(
               "steady-groups",
               new Traffic(500, 6, 2, 30, Map.of()),
               2,
               new SteadyRow.Metrics(
-                  Metric.GROUPS_CPU, Metric.GROUPS_P50, Metric.GROUPS_P99, Metric.GROUPS_MEMORY)),
+                  Metric.GROUPS_CPU,
+                  Metric.GROUPS_P50,
+                  Metric.GROUPS_P99,
+                  Metric.GROUPS_MEMORY,
+                  Metric.GROUPS_WAKE_UPS)),
           new ClientTransactionsRow(),
           new SteadyRow(
               "steady-30",
               Traffic.sparse(200, 30, 1),
               1,
               new SteadyRow.Metrics(
-                  Metric.NARROW_CPU, Metric.NARROW_P50, Metric.NARROW_P99, Metric.NARROW_MEMORY)),
+                  Metric.NARROW_CPU,
+                  Metric.NARROW_P50,
+                  Metric.NARROW_P99,
+                  Metric.NARROW_MEMORY,
+                  Metric.NARROW_WAKE_UPS)),
           new SteadyRow(
               "steady-3000",
               Traffic.sparse(200, 3_000, 1),
               2,
               new SteadyRow.Metrics(
-                  Metric.WIDE_CPU, Metric.WIDE_P50, Metric.WIDE_P99, Metric.WIDE_MEMORY)),
+                  Metric.WIDE_CPU,
+                  Metric.WIDE_P50,
+                  Metric.WIDE_P99,
+                  Metric.WIDE_MEMORY,
+                  Metric.WIDE_WAKE_UPS)),
           new HighestRateRow());
 
   private static final List<SteadyRow> REPLICATED =
@@ -66,7 +84,8 @@ public final class SteadyRows {
                   Metric.NODES_NARROW_CPU,
                   Metric.NODES_NARROW_P50,
                   Metric.NODES_NARROW_P99,
-                  Metric.NODES_NARROW_MEMORY)),
+                  Metric.NODES_NARROW_MEMORY,
+                  Metric.NODES_NARROW_WAKE_UPS)),
           new SteadyRow(
               "steady-1500",
               Traffic.sparse(100, 1_500, 1),
@@ -75,7 +94,8 @@ public final class SteadyRows {
                   Metric.NODES_WIDE_CPU,
                   Metric.NODES_WIDE_P50,
                   Metric.NODES_WIDE_P99,
-                  Metric.NODES_WIDE_MEMORY)));
+                  Metric.NODES_WIDE_MEMORY,
+                  Metric.NODES_WIDE_WAKE_UPS)));
 
   /** These start brokers of their own. */
   public static final List<Row> OWN_BROKERS =

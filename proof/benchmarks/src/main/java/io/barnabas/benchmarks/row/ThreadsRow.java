@@ -3,8 +3,8 @@ package io.barnabas.benchmarks.row;
 import io.barnabas.benchmarks.report.Metric;
 import io.barnabas.benchmarks.report.Results;
 import io.barnabas.benchmarks.report.ThreadTable;
+import io.barnabas.benchmarks.server.Barnabas;
 import io.barnabas.benchmarks.server.BrokerProcess;
-import io.barnabas.benchmarks.server.Contestant;
 import io.barnabas.benchmarks.server.ProcessFigures;
 import io.barnabas.benchmarks.server.Profiler;
 import java.io.IOException;
@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Splits our broker's CPU per GB among its threads, with one shard and with two. */
+/** Splits our broker's CPU per GB among its threads, with as many shards as it has. */
 record ThreadsRow(ProduceRow.Shape medium, ProduceRow.Shape large) implements Row {
   /** Where each load leaves the CPU per GB of the whole process, in results of its own. */
   private static final Metric CPU = Metric.BATCHES_CPU;
@@ -25,7 +25,7 @@ record ThreadsRow(ProduceRow.Shape medium, ProduceRow.Shape large) implements Ro
 
   @Override
   public void measure(Session session) throws IOException {
-    if (!session.contestant().title().equals(Contestant.BARNABAS)) {
+    if (!(session.contestant() instanceof Barnabas)) {
       return;
     }
     List<Row> loads =
@@ -33,12 +33,9 @@ record ThreadsRow(ProduceRow.Shape medium, ProduceRow.Shape large) implements Ro
             new ProduceRow("wide-16kb", Metric.MEDIUM, Optional.of(CPU), medium),
             new FetchRow("fetch", Metric.FETCH, CPU),
             new ProduceRow("batches-1mb", Metric.LARGE, Optional.of(CPU), large));
-    for (int shards = 1; shards <= 2; shards++) {
-      Contestant sharded = session.contestant().with("num.network.threads=" + shards);
-      try (BrokerProcess broker = BrokerProcess.start(sharded, session.data())) {
-        for (Row load : loads) {
-          split(session.of(broker), load, load.name() + (shards == 1 ? ", 1 shard" : ", 2 shards"));
-        }
+    try (BrokerProcess broker = BrokerProcess.start(session.contestant(), session.data())) {
+      for (Row load : loads) {
+        split(session.of(broker), load, load.name() + ", " + session.contestant().title());
       }
     }
   }

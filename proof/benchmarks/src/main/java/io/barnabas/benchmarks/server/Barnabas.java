@@ -14,13 +14,35 @@ import java.util.stream.Stream;
  * @param root the repository's folder
  * @param settings {@code name=value} each, besides what every start needs
  * @param encrypts whether it listens for TLS too
+ * @param processors how many its JVM is told of; 0 for the real ones
  */
-public record Barnabas(String title, Path root, List<String> settings, boolean encrypts)
+public record Barnabas(
+    String title, Path root, List<String> settings, boolean encrypts, int processors)
     implements Contestant {
+  public Barnabas(String title, Path root, List<String> settings, boolean encrypts) {
+    this(title, root, settings, encrypts, 0);
+  }
+
+  /** A broker with the defaults of a larger machine. */
+  public static Barnabas toldOf(int processors, Path root) {
+    return new Barnabas(
+        BARNABAS + ", " + processors + " processors", root, List.of(), false, processors);
+  }
+
+  /** The same JVM with one shard, which is what many shards are compared with. */
+  public Contestant withOneShard() {
+    return new Barnabas(title + ", one shard", root, settings, encrypts, processors)
+        .with("num.worker.threads=1");
+  }
+
   @Override
   public Contestant with(String... more) {
     return new Barnabas(
-        title, root, Stream.concat(settings.stream(), Stream.of(more)).toList(), encrypts);
+        title,
+        root,
+        Stream.concat(settings.stream(), Stream.of(more)).toList(),
+        encrypts,
+        processors);
   }
 
   @Override
@@ -35,13 +57,12 @@ public record Barnabas(String title, Path root, List<String> settings, boolean e
 
   @Override
   public Contestant encrypting() {
-    return new Barnabas(title, root, settings, true);
+    return new Barnabas(title, root, settings, true, processors);
   }
 
   @Override
   public List<String> prepare(Path folder, int port) throws IOException {
-    List<String> command =
-        new ArrayList<>(List.of(root.resolve("bin/kafka-server-start.sh").toString()));
+    List<String> command = startScript();
     override(command, "listeners=PLAINTEXT://localhost:" + port);
     if (encrypts) {
       override(
@@ -75,7 +96,20 @@ public record Barnabas(String title, Path root, List<String> settings, boolean e
             "-c",
             file),
         folder.resolve("format.out"));
-    return List.of(root.resolve("bin/kafka-server-start.sh").toString(), file);
+    List<String> command = startScript();
+    command.add(file);
+    return command;
+  }
+
+  private List<String> startScript() {
+    List<String> command = new ArrayList<>();
+    if (processors > 0) {
+      String given = System.getenv().getOrDefault("KAFKA_OPTS", "");
+      command.addAll(
+          List.of("env", "KAFKA_OPTS=-XX:ActiveProcessorCount=" + processors + " " + given));
+    }
+    command.add(root.resolve("bin/kafka-server-start.sh").toString());
+    return command;
   }
 
   private static void override(List<String> command, String setting) {

@@ -38,7 +38,12 @@ public sealed interface Contestant permits ApacheKafka, Barnabas {
   /** How the table calls it. */
   String title();
 
-  /** False for the variants that differ in when they sync. */
+  /** How many processors its JVM is told of; 0 for the real ones. */
+  default int processors() {
+    return 0;
+  }
+
+  /** False for the variants that differ in when they sync, or in their processors. */
   default boolean hasDefaults() {
     return title().equals(APACHE_KAFKA) || title().equals(BARNABAS);
   }

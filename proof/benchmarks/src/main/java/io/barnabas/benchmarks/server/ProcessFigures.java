@@ -6,13 +6,14 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** Reads what Linux tells about a process under {@code /proc}. */
 public final class ProcessFigures {
   private static final double TICKS_PER_SECOND = 100;
   private static final int USER_TIME_AFTER_NAME = 11;
-  private static final String RESIDENT = "VmRSS:";
+  private static final String COMPILER = " CompilerThre";
 
   private final Path folder;
 
@@ -34,7 +35,7 @@ public final class ProcessFigures {
     try (Stream<Path> threads = Files.list(folder.resolve("task"))) {
       for (Path thread : threads.toList()) {
         String stat = statOf(thread);
-        if (stat.contains(" CompilerThre")) {
+        if (stat.contains(COMPILER)) {
           compilers.put(thread, cpuSeconds(stat));
         }
       }
@@ -61,9 +62,38 @@ public final class ProcessFigures {
     return seconds;
   }
 
+  /** How often its threads have gone to sleep so far, without the JIT compilers. */
+  public double wakeUps() throws IOException {
+    return sumOverWorkers("status", ProcessFigures::voluntarySwitches);
+  }
+
+  /** As {@link #workSeconds()}, to the nanosecond, but without threads that have ended. */
+  public double exactWorkSeconds() throws IOException {
+    return sumOverWorkers("schedstat", text -> Long.parseLong(text.split(" ", 2)[0])) / 1e9;
+  }
+
+  private long sumOverWorkers(String file, ToLongFunction<String> figure) throws IOException {
+    try (Stream<Path> threads = Files.list(folder.resolve("task"))) {
+      return threads
+          .filter(thread -> !statOf(thread).contains(COMPILER))
+          .map(thread -> textOf(thread, file))
+          .filter(text -> !text.isEmpty())
+          .mapToLong(figure)
+          .sum();
+    }
+  }
+
+  static long voluntarySwitches(String status) {
+    return numberOf(status, "voluntary_ctxt_switches:");
+  }
+
   private static String statOf(Path thread) {
+    return textOf(thread, "stat");
+  }
+
+  private static String textOf(Path thread, String file) {
     try {
-      return Files.readString(thread.resolve("stat"));
+      return Files.readString(thread.resolve(file));
     } catch (IOException e) {
       return ""; // it has ended
     }
@@ -99,12 +129,16 @@ public final class ProcessFigures {
   }
 
   static long residentBytes(String status) {
+    return numberOf(status, "VmRSS:") * 1024;
+  }
+
+  private static long numberOf(String status, String name) {
     String line =
         status
             .lines()
-            .filter(candidate -> candidate.startsWith(RESIDENT))
+            .filter(candidate -> candidate.startsWith(name))
             .findFirst()
-            .orElseThrow(() -> new IllegalStateException("No " + RESIDENT + " in the status"));
-    return Long.parseLong(line.replaceAll("\\D", "")) * 1024;
+            .orElseThrow(() -> new IllegalStateException("No " + name + " in the status"));
+    return Long.parseLong(line.replaceAll("\\D", ""));
   }
 }
