@@ -69,6 +69,23 @@ class KeptDataTest {
     }
   }
 
+  /** Each format on a single node, and the clusters of the last release. */
+  static List<Path> usualArchives() throws IOException {
+    String last = PreviousRelease.ofRollingUpgrades().getLast();
+    return archives().stream()
+        .filter(it -> modeOf(it) == Mode.SINGLE || last.startsWith(commitOf(it)))
+        .toList();
+  }
+
+  static Stream<Path> clustersOfEarlierReleases() throws IOException {
+    List<Path> usual = usualArchives();
+    return archives().stream().filter(it -> !usual.contains(it));
+  }
+
+  private static String commitOf(Path archive) {
+    return archive.getFileName().toString().split("-", 2)[0];
+  }
+
   static Stream<Path> bucketsOfSingleNodes() throws IOException {
     return archivesWithABucket().stream().filter(it -> modeOf(it) == Mode.SINGLE);
   }
@@ -102,13 +119,24 @@ class KeptDataTest {
         .flatMap(
             commit ->
                 all.stream()
-                    .filter(it -> commit.startsWith(it.getFileName().toString().split("-", 2)[0]))
+                    .filter(it -> commit.startsWith(commitOf(it)))
                     .map(archive -> Arguments.of(archive, commit)));
   }
 
-  @ParameterizedTest
-  @MethodSource("archives")
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("usualArchives")
   void opensWhole(Path archive) throws Exception {
+    openAndCheck(archive);
+  }
+
+  @Tag("long")
+  @ParameterizedTest(allowZeroInvocations = true)
+  @MethodSource("clustersOfEarlierReleases")
+  void aClusterOfAnEarlierReleaseOpensWhole(Path archive) throws Exception {
+    openAndCheck(archive);
+  }
+
+  private void openAndCheck(Path archive) throws Exception {
     try (KeptCluster cluster = unpack(archive)) {
       start(cluster, Make.barnabas());
       startSource(cluster);
