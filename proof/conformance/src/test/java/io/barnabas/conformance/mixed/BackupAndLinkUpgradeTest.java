@@ -7,16 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Tools;
 import io.barnabas.conformance.release.PreviousRelease;
+import io.barnabas.conformance.store.RestorePoints;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.common.TopicPartition;
@@ -33,8 +31,6 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupAndLinkUpgradeTest {
   /** The lowest broker makes the restore points: first as the old release, then as the new one. */
   private static final List<Integer> UPGRADE_ORDER = List.of(2, 1, 3);
-
-  private static final Pattern COMPLETE_POINT = Pattern.compile("-(\\d+)-complete");
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
@@ -116,20 +112,8 @@ class BackupAndLinkUpgradeTest {
   /** Returns the time of a point that is cut after this call. */
   private Instant awaitCompletePoint(MixedCluster cluster) throws IOException {
     Instant now = Instant.now();
-    cluster.await(() -> assertThat(newestCompletePoint()).isAfter(now));
-    return newestCompletePoint();
-  }
-
-  private Instant newestCompletePoint() throws IOException {
-    try (Stream<Path> files = Files.list(bucket.resolve("backup/points"))) {
-      return Instant.ofEpochMilli(
-          files
-              .map(it -> COMPLETE_POINT.matcher(it.getFileName().toString()))
-              .filter(Matcher::find)
-              .mapToLong(it -> Long.parseLong(it.group(1)))
-              .max()
-              .orElse(0));
-    }
+    cluster.await(() -> assertThat(RestorePoints.newestComplete(bucket)).isAfter(now));
+    return RestorePoints.newestComplete(bucket);
   }
 
   private void assertRestores(Point point) throws IOException {

@@ -2,10 +2,10 @@ package io.barnabas.conformance.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.backup.RestorePoint;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Make;
+import io.barnabas.conformance.store.RestorePoints;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -44,7 +44,7 @@ class ZooKeeperBackupTest {
       cluster.start(Make.barnabas());
       // A point that is cut during the restart is partial, and restore would refuse it.
       long restartedMs = System.currentTimeMillis();
-      cluster.await(() -> hasCompletePointAfter(restartedMs));
+      cluster.await(() -> RestorePoints.newestComplete(bucket).toEpochMilli() > restartedMs);
 
       try (Admin admin = cluster.admin()) {
         admin.deleteTopics(List.of("monday")).all().get();
@@ -90,14 +90,6 @@ class ZooKeeperBackupTest {
           () ->
               run(cluster.settings(0), "restore --dry-run")
                   .contains(topic + "-0: start offset 0, end offset " + end));
-    }
-  }
-
-  private boolean hasCompletePointAfter(long timeMs) throws IOException {
-    try (Stream<Path> files = Files.list(bucket.resolve("backup/points"))) {
-      return files
-          .flatMap(it -> RestorePoint.Name.of(bucket.relativize(it).toString(), 0).stream())
-          .anyMatch(it -> it.isComplete() && it.timeMs() > timeMs);
     }
   }
 
