@@ -18,6 +18,8 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatchBuilder;
 import io.barnabas.replication.follow.FetchSettings;
 import io.barnabas.replication.follow.ShardFetchers;
+import java.lang.reflect.InvocationHandler;
+import java.lang.reflect.Proxy;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -50,13 +52,19 @@ class SharedFetchesTest implements Transport {
   /** The leader's open sessions: the offset that each partition was last fetched from. */
   private final List<Map<Integer, Long>> sessions = new ArrayList<>();
 
+  /** What other shards have sent to shard 1 while it is in a slow task. */
+  private List<Runnable> held;
+
   @BeforeEach
   void follow() {
     cluster.address = InetSocketAddress.createUnresolved("leader", 1);
     var settings = new FetchSettings(500, 1, 10 << 20, 1 << 20, 5_000);
     List<ShardFetchers> fetchers =
         process.shards().stream()
-            .map(it -> new ShardFetchers(it, this, cluster, settings))
+            .map(
+                it ->
+                    new ShardFetchers(
+                        it.index() == 1 ? stallable(it) : it, this, cluster, settings))
             .toList();
     ShardFetchers.share(fetchers);
     for (int i = 0; i < PARTITIONS; i++) {
@@ -71,6 +79,32 @@ class SharedFetchesTest implements Transport {
               Replica.open(world, identity, StartPoint.UNKNOWN, 0, terms(2, 1), cluster)));
     }
     cluster.passMs(1_000);
+  }
+
+  private Shard stallable(Shard shard) {
+    InvocationHandler calls =
+        (proxy, method, arguments) -> {
+          if (held != null && method.getName().equals("execute")) {
+            held.add((Runnable) arguments[0]);
+            return null;
+          }
+          return method.getName().equals("equals")
+              ? System.identityHashCode(proxy) == System.identityHashCode(arguments[0])
+              : method.invoke(shard, arguments);
+        };
+    return (Shard)
+        Proxy.newProxyInstance(getClass().getClassLoader(), new Class<?>[] {Shard.class}, calls);
+  }
+
+  private void stall() {
+    held = held == null ? new ArrayList<>() : held;
+  }
+
+  private void resume() {
+    if (held != null) {
+      held.forEach(process.shards().get(1)::execute);
+      held = null;
+    }
   }
 
   private static ReplicaTerms terms(int leader, int epoch) {
@@ -175,6 +209,32 @@ class SharedFetchesTest implements Transport {
   }
 
   @Test
+  void aReturnThatFindsTheSharedSessionBusyDoublesTheWait() {
+    for (int waitMs : List.of(60_000, 120_000, 240_000)) {
+      append(1, HEAVY_BYTES);
+      cluster.passMs(waitMs - 1_000);
+      assertThat(sessions).hasSize(2);
+      cluster.passMs(3_000);
+      assertThat(sessions).hasSize(1);
+    }
+  }
+
+  @Test
+  void aShardInASlowTaskDoesNotHoldUpTheOthers() {
+    stall();
+    append(1, 10);
+    for (int i = 0; i < 3; i++) {
+      append(3, 10);
+    }
+    cluster.passMs(1_000);
+    assertThat(sessions.getFirst()).containsEntry(3, 3L).doesNotContainKeys(1, 5);
+
+    resume();
+    assertCaughtUp();
+    assertThat(sessions).hasSize(2);
+  }
+
+  @Test
   void theConnectionClosesWithTheLastFollower() {
     for (int i = 0; i < PARTITIONS; i++) {
       assertThat(sessions).hasSize(1);
@@ -198,10 +258,13 @@ class SharedFetchesTest implements Transport {
         case 1, 2 -> append(partition, HEAVY_BYTES);
         case 3, 4, 5, 6 -> replicas.get(partition).apply(terms(Assignment.NO_LEADER, ++epoch));
         case 7, 8, 9, 10, 11, 12, 13, 14 -> replicas.get(partition).apply(terms(2, ++epoch));
+        case 15, 16 -> stall();
+        case 17, 18, 19, 20, 21, 22 -> resume();
         default -> append(partition, 100);
       }
       cluster.passMs(random.nextInt(25));
     }
+    resume();
     for (Replica replica : replicas) {
       replica.apply(terms(2, ++epoch));
     }

@@ -32,6 +32,7 @@ import java.util.function.Supplier;
 final class ServedShards {
   private final Shard shard;
   private final ClientFetchSession session;
+  private final ShardQuestions questions;
   private final Map<ShardFollowers, Integer> followerCounts = new HashMap<>();
   private final Map<FetchKey, ShardFollowers> owners = new HashMap<>();
   private final Set<Path> directories = new HashSet<>();
@@ -49,6 +50,7 @@ final class ServedShards {
   ServedShards(Shard shard, ClientFetchSession session) {
     this.shard = shard;
     this.session = session;
+    questions = new ShardQuestions(shard);
   }
 
   boolean isEmpty() {
@@ -65,6 +67,9 @@ final class ServedShards {
   }
 
   void onChange(ShardFollowers followers, boolean isUrgent) {
+    if (questions.isLate(followers)) {
+      return;
+    }
     followerCounts.putIfAbsent(followers, 0);
     changed.add(followers);
     if (isUrgent) {
@@ -103,7 +108,7 @@ final class ServedShards {
     long sent = requests;
     List<CompletionStage<?>> answers = new ArrayList<>(changed.size());
     for (ShardFollowers followers : List.copyOf(changed)) {
-      answers.add(ask(followers, () -> followers.changes(sent)));
+      answers.add(ask(followers, () -> followers.changes(sent), () -> {}));
     }
     return all(answers);
   }
@@ -125,17 +130,16 @@ final class ServedShards {
           parts.computeIfAbsent(owner, _ -> new ArrayList<>()).add(fetched);
         }
         bytes += fetched.sizeBytes();
-        partitions++;
+        partitions += fetched.sizeBytes() > 0 ? 1 : 0;
       }
     }
     Loan loan = new Loan(answer.release(), parts.size() + 1);
-    long nowNs = shard.clock().monotonicNs();
-    var delivery = new Delivery(requests, nowNs, bytes, partitions, directories.size() > 1);
+    var delivery = new Delivery(requests, bytes, partitions, directories.size() > 1);
     List<CompletionStage<?>> answers = new ArrayList<>(parts.size());
     parts.forEach(
         (owner, part) -> {
           Runnable release = () -> Stages.tell(owner.shard(), shard, loan::giveBack);
-          answers.add(ask(owner, () -> owner.take(delivery, part, release)));
+          answers.add(ask(owner, () -> owner.take(delivery, part, release), loan::giveBack));
         });
     loan.giveBack();
     return all(answers);
@@ -151,10 +155,19 @@ final class ServedShards {
 
   /** A shard that fails stays among the changed, and so is asked again. */
   private CompletionStage<?> ask(
-      ShardFollowers followers, Supplier<CompletionStage<Changes>> question) {
+      ShardFollowers followers, Supplier<CompletionStage<Changes>> question, Runnable onWithdrawn) {
     changed.add(followers);
-    return Stages.ask(shard, followers.shard(), () -> Stages.attempt(question))
-        .thenAccept(changes -> apply(followers, changes));
+    return questions
+        .ask(followers, question)
+        .thenAccept(
+            answer -> {
+              if (answer.isPresent()) {
+                apply(followers, answer.get());
+              } else {
+                remove(followers);
+                onWithdrawn.run();
+              }
+            });
   }
 
   private void apply(ShardFollowers followers, Changes changes) {

@@ -8,38 +8,51 @@ import io.barnabas.replication.follow.ShardFollowers.Delivery;
  * grow when a session falls behind, so their size is the signal. One shard.
  */
 final class SessionChoice {
-  /** A response of this weight takes about a millisecond to send, receive and hand on. */
-  static final long HEAVY_BYTES = 512 << 10;
+  /** A shared session whose responses reach this weight is busy enough. */
+  private static final long HEAVY_BYTES = 512 << 10;
 
-  /** As much work as a partition in a response causes, in bytes of records. */
-  static final long PARTITION_BYTES = 1 << 10;
-
-  /** A shard that gets to its part so late would hold up the others. */
-  static final long LATE_NS = 50_000_000;
+  /** The weight of the work for each partition that has records. */
+  private static final long PARTITION_BYTES = 1 << 10;
 
   /** Long, because each return costs a connection when the next burst comes. */
-  static final long CALM_NS = 60_000_000_000L;
+  private static final long MIN_CALM_NS = 60_000_000_000L;
 
-  /** Over {@link #CALM_NS}: about a megabyte a second. */
-  static final long CALM_BYTES = 64 << 20;
+  private static final long MAX_CALM_NS = 32 * MIN_CALM_NS;
+
+  /** A megabyte a second. */
+  private static final long CALM_NS_PER_BYTE = 1_000;
 
   private boolean isOwn;
+  private boolean hasReturned;
+  private long calmNs = MIN_CALM_NS;
+
+  /** When the calm began, or in the shared session, when this shard returned to it. */
   private long sinceNs;
+
   private long weightBytes;
 
   /** Called with each response that has a part for this shard. */
   boolean wantsOwnSession(Delivery response, long nowNs) {
     long bytes = response.sizeBytes() + response.partitions() * PARTITION_BYTES;
     weightBytes += bytes;
-    if (bytes >= HEAVY_BYTES
-        || nowNs - response.receivedNs() >= LATE_NS
-        || (isOwn && weightBytes >= CALM_BYTES)) {
-      isOwn = true;
-      sinceNs = nowNs;
-      weightBytes = 0;
-    } else if (nowNs - sinceNs >= CALM_NS) {
+    if (bytes >= HEAVY_BYTES || (isOwn && weightBytes >= calmNs / CALM_NS_PER_BYTE)) {
+      leaveShared(nowNs);
+    } else if (isOwn && nowNs - sinceNs >= calmNs) {
       isOwn = false;
+      hasReturned = true;
+      sinceNs = nowNs;
     }
     return isOwn;
+  }
+
+  /** The shared session may be busy for other shards, so a return that fails doubles the wait. */
+  void leaveShared(long nowNs) {
+    if (!isOwn) {
+      boolean hasFailed = hasReturned && nowNs - sinceNs < MIN_CALM_NS;
+      calmNs = hasFailed ? Math.min(MAX_CALM_NS, 2 * calmNs) : MIN_CALM_NS;
+    }
+    isOwn = true;
+    sinceNs = nowNs;
+    weightBytes = 0;
   }
 }

@@ -47,14 +47,10 @@ final class ShardFollowers {
    * Describes a whole response, of which a shard gets a part.
    *
    * @param requests how many the fetcher has sent
+   * @param partitions how many have records
    * @param hasSeveralDirectories whether the session's partitions are on more than one disk
    */
-  record Delivery(
-      long requests,
-      long receivedNs,
-      long sizeBytes,
-      int partitions,
-      boolean hasSeveralDirectories) {}
+  record Delivery(long requests, long sizeBytes, int partitions, boolean hasSeveralDirectories) {}
 
   /**
    * What a shard wants of the next request.
@@ -173,7 +169,13 @@ final class ShardFollowers {
         _ -> wanted.equals(host) ? takeChanges(delivery.requests()) : moveTo(wanted));
   }
 
-  /** Only here is it certain that the old fetcher has no request under way for this shard. */
+  /** This shard has kept the shared fetcher waiting, which has gone on without it. */
+  CompletionStage<Changes> onLate() {
+    choice.leaveShared(shard.clock().monotonicNs());
+    return CompletableFuture.completedStage(moveTo(own));
+  }
+
+  /** Only in an answer is it certain that the fetcher has no request under way for this shard. */
   private Changes moveTo(ShardFetchers next) {
     leave();
     host = next;
