@@ -15,7 +15,7 @@ record Barnabas(boolean hasFeatures) implements Make {
   /**
    * A small machine would have one. With three, two shards that are not the home shard talk too.
    */
-  private static final int SHARDS = Integer.getInteger("conformance.shards", 15);
+  private static final int SHARDS = Integer.getInteger("conformance.shards", 3);
 
   @Override
   public List<String> prepare(BrokerSettings settings, String java, List<String> commonOptions)
