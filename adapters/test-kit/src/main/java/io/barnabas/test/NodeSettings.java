@@ -77,6 +77,8 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     for (int id = 1; id <= count; id++) {
       NodeSettings node =
           new NodeSettings(id, portFor(ports[id - 1]), root.resolve("node-" + id), defaults(count));
+      // A test gets the threads that it names, however many cores its machine has.
+      node.values.put("num.worker.threads", overrides.getOrDefault("num.network.threads", "1"));
       node.values.putAll(overrides);
       httpPorts.forEach(name -> node.values.put(name, "" + freePort()));
       node.values.putAll(
@@ -107,7 +109,6 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     // On some machines localhost is ::1 first.
     values.put("schema.registry.host", HOST);
     values.put("http.host", HOST);
-    values.put("num.worker.threads", "1");
     values.put("group.initial.rebalance.delay.ms", "0");
     values.put("offsets.topic.num.partitions", "1");
     values.put("transaction.state.log.num.partitions", "1");

@@ -52,11 +52,11 @@ class BrokerBudgetTest {
 
   @Test
   void aSmallPodOnALargeNodeHasFewShardsUnlessItAsksForMore() {
-    ResourceBudget pod = new ResourceBudget(512 << 20, 512 << 20, 65_536, 1);
+    ResourceBudget pod = new ResourceBudget(494 << 20, 512 << 20, 65_536, 1);
     HostDefaults node = HostDefaults.of(64, "data");
     Map.of(
-            Map.<String, String>of(), 8,
-            Map.of("num.network.threads", "3"), 8,
+            Map.<String, String>of(), 7,
+            Map.of("num.network.threads", "3"), 7,
             Map.of("num.network.threads", "12"), 12,
             Map.of("num.worker.threads", "24"), 24)
         .forEach(

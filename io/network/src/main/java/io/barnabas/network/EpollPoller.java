@@ -76,10 +76,8 @@ final class EpollPoller implements ShardScheduler.Poller, IoHandlerContext, Auto
 
     /** In the shard's turn. Sockets that are still ready are reported again. */
     void watchAgain() {
-      if (!isWatched) {
-        isWatched = true;
-        registration.submit(readableOnce);
-      }
+      isWatched = true;
+      registration.submit(readableOnce);
     }
 
     @Override

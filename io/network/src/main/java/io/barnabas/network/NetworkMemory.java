@@ -20,7 +20,7 @@ final class NetworkMemory {
   private static final int SMALL_CHUNK_ORDER = 6;
 
   /** Each arena in use holds a chunk. Its lock is taken only for what no cache of a thread has. */
-  private static final int WORKERS_PER_ARENA = 8;
+  private static final int WORKERS_PER_ARENA = 4;
 
   private NetworkMemory() {}
 

@@ -76,7 +76,9 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
   }
 
   private long serve() {
-    if (!sockets.isWatched()) {
+    // A report that comes during this turn is left to the next, which it has signalled.
+    boolean polls = !sockets.isWatched();
+    if (polls) {
       handler.run(withoutWaiting);
     }
     fetchFromScheduledTaskQueue(tasks);
@@ -84,7 +86,9 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
     if (!tasks.isEmpty()) {
       return ShardTurns.AT_ONCE;
     }
-    sockets.watchAgain();
+    if (polls) {
+      sockets.watchAgain();
+    }
     long dueNs = nextScheduledTaskDeadlineNanos();
     return dueNs < 0 ? ShardTurns.NEVER : dueNs;
   }

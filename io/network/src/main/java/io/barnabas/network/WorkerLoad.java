@@ -24,6 +24,7 @@ final class WorkerLoad {
   private final LongSupplier cpuNs;
   private volatile int byLoad = 1;
   private volatile int stalled;
+  private volatile boolean hasPaused = true;
   private volatile long measuredNs;
   private long measuredCpuNs;
 
@@ -54,20 +55,24 @@ final class WorkerLoad {
       byLoad = Math.clamp(wanted(busyCores), 1, workers);
       measuredCpuNs = usedNs;
       measuredNs = nowNs;
+      hasPaused = false;
     }
   }
 
-  /** One worker is often full for a moment, so the first step is a small one. */
   private long wanted(double busyCores) {
-    if (busyCores >= SATURATED * byLoad) {
-      return byLoad == 1 ? 2 : (long) byLoad * GROWTH;
+    boolean isSaturated = busyCores >= SATURATED * byLoad;
+    if (byLoad == 1) {
+      // One worker is often full for a moment, so the first step is a small one. On a virtual
+      // machine with steal time it never seems full, but it has no pause either.
+      return isSaturated || !hasPaused ? 2 : 1;
     }
-    return byLoad == 1 ? 1 : 1 + (long) (busyCores * HEADROOM);
+    return isSaturated ? (long) byLoad * GROWTH : 1 + (long) (busyCores * HEADROOM);
   }
 
   /** A worker starts after a time in which none ran, and so nothing was measured. Any thread. */
   void onFirstWorker(long nowNs) {
     stalled = 0;
+    hasPaused = true;
     if (nowNs - measuredNs > VALID_NS) {
       byLoad = 1;
     }

@@ -17,6 +17,9 @@ class WorkerLoadTest {
 
   /** Passes a window in which the work and the machine allow so many cores to be busy. */
   private void pass(double cores) {
+    if (cores < 1) {
+      load.onFirstWorker(nowNs);
+    }
     nowNs += STEP_NS;
     cpuNs += (long) (Math.min(cores, load.width()) * STEP_NS);
     load.measure(nowNs, 0);
@@ -38,6 +41,16 @@ class WorkerLoadTest {
   @Test
   void aFloodGetsAllWorkersWithinFiveWindows() {
     pass(5, 64);
+    assertThat(load.width()).isEqualTo(63);
+  }
+
+  @Test
+  void aFloodGetsAllWorkersThoughAFifthOfTheirTimeIsStolen() {
+    for (int i = 0; i < 25; i++) {
+      nowNs += STEP_NS;
+      cpuNs += (long) (0.8 * load.width() * STEP_NS);
+      load.measure(nowNs, 0);
+    }
     assertThat(load.width()).isEqualTo(63);
   }
 

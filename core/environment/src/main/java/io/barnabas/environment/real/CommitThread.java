@@ -7,12 +7,15 @@ import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -141,12 +144,10 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   /** Nothing that the work throws may end the thread. */
   private void commit(List<Waiting<E, R>> group) {
     List<E> entries = new ArrayList<>(group.size());
-    List<Shard> callers = new ArrayList<>(2);
+    IdentityHashMap<Shard, IntStream.Builder> byCaller = new IdentityHashMap<>(2);
     for (Waiting<E, R> waiting : group) {
+      byCaller.computeIfAbsent(waiting.caller(), caller -> IntStream.builder()).add(entries.size());
       entries.add(waiting.entry());
-      if (!callers.contains(waiting.caller())) {
-        callers.add(waiting.caller());
-      }
     }
     Runnable onEnded = priority.begin();
     IntConsumer complete;
@@ -158,24 +159,16 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
       Defects.check(e);
       complete = i -> group.get(i).stage().completeExceptionally(e);
     }
-    for (Shard caller : callers) {
-      handOver(caller, group, complete);
+    for (Map.Entry<Shard, IntStream.Builder> caller : byCaller.entrySet()) {
+      handOver(caller.getKey(), caller.getValue().build(), complete);
     }
-    callers.forEach(Shard::wake);
+    byCaller.keySet().forEach(Shard::wake);
     onEnded.run();
   }
 
-  @SuppressWarnings("ReferenceEquality")
-  private void handOver(Shard shard, List<Waiting<E, R>> group, IntConsumer complete) {
+  private static void handOver(Shard shard, IntStream indexes, IntConsumer complete) {
     try {
-      shard.post(
-          () -> {
-            for (int i = 0; i < group.size(); i++) {
-              if (group.get(i).caller() == shard) {
-                complete.accept(i);
-              }
-            }
-          });
+      shard.post(() -> indexes.forEach(complete));
     } catch (RejectedExecutionException e) {
       LOG.warn("Shard {} has shut down; its commit results are dropped", shard.index());
     }

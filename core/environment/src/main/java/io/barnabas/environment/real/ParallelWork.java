@@ -30,17 +30,19 @@ final class ParallelWork {
 
   /** Returns when all parts have ended, also if one fails: the others still read their memory. */
   void runAll(Volume volume, List<? extends DiskWork<?>> parts) throws IOException {
-    List<CompletableFuture<@Nullable Throwable>> others = new ArrayList<>(parts.size() - 1);
-    for (DiskWork<?> part : parts.subList(1, parts.size())) {
+    List<Part> others = new ArrayList<>(parts.size() - 1);
+    for (DiskWork<?> work : parts.subList(1, parts.size())) {
+      Part part = new Part(volume, work);
+      others.add(part);
       try {
-        others.add(CompletableFuture.supplyAsync(() -> failureOf(volume, part), threads));
+        threads.execute(part);
       } catch (OutOfMemoryError noThread) {
-        others.add(CompletableFuture.completedFuture(failureOf(volume, part)));
+        part.hasRun.complete(false);
       }
     }
     Throwable failure = failureOf(volume, parts.getFirst());
-    for (CompletableFuture<@Nullable Throwable> other : others) {
-      Throwable itsFailure = other.join();
+    for (Part part : others) {
+      Throwable itsFailure = part.hasRun.join() ? part.failure : failureOf(volume, part.work);
       failure = failure == null ? itsFailure : failure;
     }
     switch (failure) {
@@ -49,6 +51,32 @@ final class ParallelWork {
       case RuntimeException e -> throw e;
       case Error e -> throw e;
       default -> throw new IOException(failure);
+    }
+  }
+
+  /** A part that finds no thread, or no memory for one, is left to the caller. */
+  private static final class Part implements Runnable {
+    final CompletableFuture<Boolean> hasRun = new CompletableFuture<>();
+    final DiskWork<?> work;
+    private final Volume volume;
+    @Nullable Throwable failure;
+
+    Part(Volume volume, DiskWork<?> work) {
+      this.volume = volume;
+      this.work = work;
+    }
+
+    @Override
+    public void run() {
+      try {
+        TransferBuffer.get();
+        failure = failureOf(volume, work);
+        hasRun.complete(true);
+      } catch (OutOfMemoryError noBuffer) {
+        // The caller has its buffer already.
+      } finally {
+        hasRun.complete(false);
+      }
     }
   }
 

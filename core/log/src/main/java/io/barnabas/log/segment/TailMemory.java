@@ -9,6 +9,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The memory in which the logs of one shard keep their ends: its share of {@code
@@ -137,6 +138,12 @@ public final class TailMemory {
     return !waiting.isEmpty();
   }
 
+  /** Whether all of a tail is to go to its file as soon as it is committed. */
+  @Internal
+  public boolean needsBack(@Nullable SegmentTail tail) {
+    return isShort() || (burstBlocks() > 0 && asked.containsKey(tail));
+  }
+
   private boolean hasRoom(int blocks) {
     while (usedBlocks + blocks > keptBlocks && !droppable.isEmpty()) {
       droppable.removeFirst().dropWhatIsInFile();
@@ -154,9 +161,9 @@ public final class TailMemory {
     }
   }
 
-  /** How many blocks are in use beyond those that are kept. */
+  /** How many blocks are in use beyond those that are kept. No write would free the lent ones. */
   private int burstBlocks() {
-    return Math.max(0, Math.min(usedBlocks, maxBlocks) - keptBlocks);
+    return Math.max(0, Math.min(usedBlocks - lentBlocks, maxBlocks) - keptBlocks);
   }
 
   private void askAgain(SegmentTail tail) {

@@ -60,7 +60,7 @@ public final class TailWriter {
     if (running != null || grown == null || grown.pendingBytes() == 0) {
       return;
     }
-    if (memory.isShort()) {
+    if (memory.needsBack(grown.tail())) {
       Stages.watch(start(grown, grown.writtenBytes()));
     } else if (grown.pendingBytes() >= memory.pieceBytes()) {
       Stages.watch(start(grown, grown.writtenBytes() & -Volume.BLOCK_BYTES));

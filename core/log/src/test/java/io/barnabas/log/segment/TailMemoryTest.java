@@ -60,6 +60,7 @@ class TailMemoryTest {
     assertThat(bursting.reserve(12L * BLOCK).toCompletableFuture()).isDone();
     tail.append(List.of(bytes(12 * BLOCK, 0)));
     assertThat(asked).isOne();
+    assertThat(bursting.needsBack(tail)).isTrue();
     assertThat(bursting.hasRoomFor(12L * BLOCK)).isFalse();
 
     segment.noteWritten(20L * BLOCK);
