@@ -99,7 +99,8 @@ public record BrokerParts(
                     shard.clock(),
                     shard.randomness(),
                     slotsEach,
-                    shard.budget().perShard(Share.FETCH_SESSIONS)))
+                    shard.budget().perShard(Share.FETCH_SESSIONS),
+                    shard.budget().of(Share.FETCH_SESSIONS)))
         .toList();
   }
 }

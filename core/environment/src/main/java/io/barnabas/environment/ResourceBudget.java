@@ -17,6 +17,8 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
 
   private static final int RESERVED_DESCRIPTORS_PER_SHARD = 4;
 
+  private static final int LARGEST_ITEMS_IN_SHARE = 3;
+
   public ResourceBudget {
     if (heapBytes <= 0 || directBytes <= 0 || descriptors <= 0 || shards <= 0) {
       throw new IllegalArgumentException("Every part of a resource budget must be positive");
@@ -94,6 +96,15 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
   /** One shard's part of a share; at least 1. */
   public long perShard(Share share) {
     return Math.max(1, of(share) / shards);
+  }
+
+  /**
+   * The largest single item that a shard may hold in a share. It does not shrink beyond a few
+   * shards, or a larger machine would refuse a record that a smaller one takes.
+   */
+  @Internal
+  public long largestItem(Share share) {
+    return Math.max(1, of(share) / Math.min(shards, LARGEST_ITEMS_IN_SHARE));
   }
 
   /** The same resources for another number of shards. */

@@ -25,4 +25,10 @@ class ResourceBudgetTest {
     ResourceBudget budget = ResourceBudget.DEFAULT.withShards(4);
     assertThat(budget.perShard(Share.PARTITIONS)).isEqualTo(64 << 20);
   }
+
+  @Test
+  void manyShardsTakeAsLargeAnItemAsKafkasThreeNetworkThreads() {
+    assertThat(ResourceBudget.DEFAULT.withShards(63).largestItem(Share.DECOMPRESSION))
+        .isEqualTo(ResourceBudget.DEFAULT.withShards(3).perShard(Share.DECOMPRESSION));
+  }
 }

@@ -36,7 +36,10 @@ final class Admission {
   private final IdleConnections evictable = new IdleConnections();
   private final Set<ConnectionSlot> closing = new HashSet<>();
   private ConnectionQuotas quotas;
-  private int lastShard;
+
+  /** As in Kafka, the first connection goes to the network processor 0. */
+  private int lastShard = -1;
+
   private long lastId;
   private long warnedNs;
   private boolean isThrottled;

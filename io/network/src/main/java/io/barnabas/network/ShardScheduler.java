@@ -170,7 +170,7 @@ final class ShardScheduler implements AutoCloseable {
   }
 
   /** What the watchdog does. */
-  void checkWorkers() {
+  private void checkWorkers() {
     long nowNs = nowNs();
     load.measure(nowNs, stalledWorkers(nowNs));
     boolean isNeeded;
@@ -238,7 +238,10 @@ final class ShardScheduler implements AutoCloseable {
       try {
         thread.start();
       } catch (OutOfMemoryError e) {
-        LOG.warn("Can't start the thread {}; the others do its work: {}", thread.getName(), e);
+        LOG.warn(
+            "Can't start the thread {}; the others do its work: {}",
+            thread.getName(),
+            e.toString());
         synchronized (ShardScheduler.this) {
           changeRunning(-1);
         }
@@ -322,6 +325,7 @@ final class ShardScheduler implements AutoCloseable {
     /** Returns false if the worker is to end. */
     private boolean sleep() {
       long firstNs;
+      boolean polls;
       boolean wakesPoller = false;
       turnBeganNs = ShardTurns.NEVER;
       synchronized (ShardScheduler.this) {
@@ -334,18 +338,18 @@ final class ShardScheduler implements AutoCloseable {
           return false;
         }
         firstNs = deadlines.first();
-        if (poll == Poll.VACANT) {
+        polls = poll == Poll.VACANT;
+        if (polls) {
           poll = Poll.SLEEPING;
           sleepsUntilNs = firstNs;
         } else {
           isParked = true;
           parked.push(this);
           wakesPoller = poll == Poll.SLEEPING && firstNs < sleepsUntilNs;
-          firstNs = -1;
         }
         watchdog.setArmed(running > 0);
       }
-      if (firstNs >= 0) {
+      if (polls) {
         sleepInPoller(firstNs);
       } else {
         park(wakesPoller);

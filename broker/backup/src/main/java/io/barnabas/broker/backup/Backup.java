@@ -7,7 +7,6 @@ import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.coordinator.HostedCoordinators;
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.coordinator.transaction.CommitHold;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.Internal;
@@ -156,9 +155,7 @@ public final class Backup {
   public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
       Shard asker, WriteTxnMarkersRequest request) {
     return CutWire.Request.in(request)
-        .map(
-            it ->
-                ShardQuestion.ask(asker, home, () -> take(it)).thenApply(CutWire.Response::encode));
+        .map(it -> Stages.ask(asker, home, () -> take(it)).thenApply(CutWire.Response::encode));
   }
 
   private CompletionStage<CutWire.Response> take(CutWire.Request request) {
@@ -179,7 +176,7 @@ public final class Backup {
 
   /** The newest that the bucket has of a partition. Any shard may ask. */
   public CompletionStage<SavedBatches> saved(ShardStore asker, SavedLog.Key key) {
-    return ShardQuestion.ask(asker.shard(), home, () -> newest.find(key, generation()))
+    return Stages.ask(asker.shard(), home, () -> newest.find(key, generation()))
         .thenCompose(
             it -> SavedBatches.newest(asker.shard(), key.in(asker), it, config.maxLagMs()));
   }

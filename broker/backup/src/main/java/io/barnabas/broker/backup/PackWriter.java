@@ -2,7 +2,6 @@ package io.barnabas.broker.backup;
 
 import static io.barnabas.environment.task.Stages.outcome;
 
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -125,7 +124,7 @@ final class PackWriter implements Packs {
   @Override
   public CompletionStage<SavedLog.Piece> add(Shard asker, ByteBuffer batches, long endOffset) {
     int crc = Frame.crc(batches);
-    return ShardQuestion.ask(
+    return Stages.ask(
         asker,
         store.shard(),
         () -> {

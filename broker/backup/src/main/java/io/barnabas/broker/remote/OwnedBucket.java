@@ -8,7 +8,6 @@ import io.barnabas.broker.backup.CurrentImage;
 import io.barnabas.broker.backup.OwnerSequence;
 import io.barnabas.broker.backup.RestorePoint;
 import io.barnabas.broker.cluster.ControllerClient;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.ObjectStore;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
@@ -143,7 +142,7 @@ final class OwnedBucket implements Bucket {
 
   @Override
   public CompletionStage<Long> generation() {
-    return ShardQuestion.askLater(home, home, this::currentCheck);
+    return Stages.askLater(home, home, this::currentCheck);
   }
 
   private CompletionStage<Long> currentCheck() {

@@ -4,9 +4,9 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.backup.RestorePoint;
 import io.barnabas.broker.backup.RestorePoints;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.console.figures.BackupStatus;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.replication.remote.ShardStore;
 import java.util.List;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class PointListing {
 
   /** A failure of the store takes the place of the given troubles. */
   CompletionStage<BackupStatus> page(Shard asker, long untilMs, List<String> troubles) {
-    return ShardQuestion.ask(
+    return Stages.ask(
         asker,
         store.shard(),
         () ->

@@ -5,7 +5,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.OtherBrokers;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
@@ -58,8 +57,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
 
   @Override
   public CompletionStage<?> run(Shard asker, String link, MirrorCommand command) {
-    return ShardQuestion.ask(
-        asker, member.home(), () -> Stages.attempt(() -> serve(link, command)));
+    return Stages.ask(asker, member.home(), () -> Stages.attempt(() -> serve(link, command)));
   }
 
   private CompletionStage<Void> serve(String name, MirrorCommand command) {

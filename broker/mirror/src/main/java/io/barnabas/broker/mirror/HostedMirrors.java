@@ -2,9 +2,9 @@ package io.barnabas.broker.mirror;
 
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.SharedCopyLimit;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -138,7 +138,7 @@ public final class HostedMirrors {
     for (Shard shard : shards) {
       all =
           all.thenCombine(
-              ShardQuestion.ask(
+              Stages.ask(
                   asker, shard, () -> CompletableFuture.completedStage(on(shard).progress(link))),
               (sum, some) -> {
                 sum.addAll(some);

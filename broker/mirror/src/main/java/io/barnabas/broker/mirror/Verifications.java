@@ -4,7 +4,6 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.SchemasTopic;
@@ -88,8 +87,7 @@ public final class Verifications implements MirrorRequests.Answers {
    */
   private <A> CompletionStage<A> look(
       Shard asker, String name, @Nullable List<String> topics, Look<A> look) {
-    return ShardQuestion.ask(
-        asker, member.home(), () -> Stages.attempt(() -> look(name, topics, look)));
+    return Stages.ask(asker, member.home(), () -> Stages.attempt(() -> look(name, topics, look)));
   }
 
   private <A> CompletionStage<A> look(String name, @Nullable List<String> topics, Look<A> look) {

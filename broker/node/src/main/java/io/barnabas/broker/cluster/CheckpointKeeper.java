@@ -4,7 +4,6 @@ import io.barnabas.broker.partition.ActivePartitions.Changes;
 import io.barnabas.broker.partition.CheckpointedOffsets;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.storage.GivenPartitions;
 import io.barnabas.broker.storage.OffsetCheckpoints;
 import io.barnabas.environment.Shard;
@@ -95,7 +94,7 @@ final class CheckpointKeeper {
    * Tries until that works, for who asks can't go on without it.
    */
   CompletionStage<Void> written(Shard asker, Path directory) {
-    return ShardQuestion.askLater(
+    return Stages.askLater(
         asker,
         home,
         () -> {

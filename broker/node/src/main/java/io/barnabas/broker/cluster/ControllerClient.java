@@ -2,7 +2,6 @@ package io.barnabas.broker.cluster;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -50,13 +49,13 @@ public final class ControllerClient {
    * answers, and KAFKA_STORAGE_ERROR where the metadata can't be written.
    */
   public <R> CompletionStage<R> submit(Shard asker, Command<R> command) {
-    return ShardQuestion.askLater(asker, shard, () -> controller.submit(command))
+    return Stages.askLater(asker, shard, () -> controller.submit(command))
         .exceptionallyCompose(recovery(cause -> CompletableFuture.failedStage(told(cause))));
   }
 
   /** The leader epoch of a node that is a cluster by itself, else -1; on the asking shard. */
   public CompletionStage<Integer> epoch(Shard asker) {
-    return ShardQuestion.ask(
+    return Stages.ask(
         asker,
         shard,
         () ->

@@ -3,9 +3,9 @@ package io.barnabas.broker.controller;
 import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.ActiveController;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -27,7 +27,7 @@ public record QuorumClientHandler<Q extends Message, R extends Message>(
       return;
     }
     call.answer(
-        ShardQuestion.ask(
+        Stages.ask(
                 call.shard(),
                 controller.home(),
                 () -> controller.askLeader(call.info().apiKey(), call.request(), call.version()))

@@ -4,10 +4,10 @@ import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.environment.task.Stages.recovery;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.session.BrokerSessions;
 import io.barnabas.metadata.store.NotLeaderException;
@@ -61,7 +61,7 @@ public record QuorumHandler<Q extends Message>(
       return;
     }
     call.answer(
-        ShardQuestion.ask(
+        Stages.ask(
             call.shard(),
             home,
             () ->

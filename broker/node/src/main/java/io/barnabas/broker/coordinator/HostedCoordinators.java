@@ -1,7 +1,6 @@
 package io.barnabas.broker.coordinator;
 
 import io.barnabas.broker.partition.Partitions;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.ProducerIdentity;
 import io.barnabas.coordinator.runtime.CoordinatorRuntime;
@@ -147,7 +146,7 @@ public final class HostedCoordinators<S extends StateMachine> {
       Shard asker, int partition, Function<CoordinatorRuntime<S>, CompletionStage<T>> question) {
     Shard owner = ownerOf(partition);
     ShardCoordinators<S> coordinators = shards.get(owner.index());
-    return ShardQuestion.ask(asker, owner, () -> coordinators.ask(partition, question));
+    return Stages.ask(asker, owner, () -> coordinators.ask(partition, question));
   }
 
   /**
@@ -155,8 +154,7 @@ public final class HostedCoordinators<S extends StateMachine> {
    * last has answered, and fails if one fails.
    */
   public <T> CompletionStage<List<T>> askAll(Shard asker, Function<S, Decision<T>> question) {
-    return Stages.gather(
-            shards, it -> ShardQuestion.ask(asker, it.shard(), () -> it.askAll(question)))
+    return Stages.gather(shards, it -> Stages.ask(asker, it.shard(), () -> it.askAll(question)))
         .thenApply(answers -> answers.stream().flatMap(List::stream).toList());
   }
 
@@ -170,7 +168,7 @@ public final class HostedCoordinators<S extends StateMachine> {
     return Stages.all(
         shards,
         coordinators ->
-            ShardQuestion.askLater(
+            Stages.askLater(
                 asker, coordinators.shard(), () -> Stages.done().thenRun(coordinators::unload)));
   }
 }

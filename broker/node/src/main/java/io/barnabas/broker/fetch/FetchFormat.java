@@ -67,7 +67,7 @@ final class FetchFormat {
 
   /** The largest batch that is converted, as stored: decompression streams. */
   int maxBatchBytes() {
-    return Math.clamp(budget.perShard(Share.DECOMPRESSION), 1, MAX_EXPANDED_BYTES);
+    return Math.clamp(budget.largestItem(Share.DECOMPRESSION), 1, MAX_EXPANDED_BYTES);
   }
 
   static Outbound nothing() {

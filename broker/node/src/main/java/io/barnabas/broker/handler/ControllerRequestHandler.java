@@ -4,10 +4,10 @@ import static io.barnabas.environment.task.Stages.recovery;
 
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.protocol.Message;
@@ -59,7 +59,7 @@ public final class ControllerRequestHandler<Q extends Message, R extends Message
       Function<Short, R> refusal) {
     return new ControllerRequestHandler<>(
         operation,
-        (asker, request) -> ShardQuestion.ask(asker, home, () -> question.apply(request)),
+        (asker, request) -> Stages.ask(asker, home, () -> question.apply(request)),
         refusal);
   }
 

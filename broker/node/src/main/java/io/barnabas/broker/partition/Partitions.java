@@ -50,7 +50,7 @@ public final class Partitions {
   public <R> CompletionStage<R> ask(
       Shard asker, TopicPartition partition, PartitionQuestion<R> question) {
     ShardPartitions owner = ownerOf(partition);
-    return ShardQuestion.ask(asker, owner.shard(), () -> owner.ask(partition, question));
+    return Stages.ask(asker, owner.shard(), () -> owner.ask(partition, question));
   }
 
   /**
@@ -60,8 +60,7 @@ public final class Partitions {
   public <R> CompletionStage<R> askToAppend(
       Shard asker, TopicPartition partition, long bytes, PartitionQuestion<R> question) {
     ShardPartitions owner = ownerOf(partition);
-    return ShardQuestion.ask(
-        asker, owner.shard(), () -> owner.askToAppend(partition, bytes, question));
+    return Stages.ask(asker, owner.shard(), () -> owner.askToAppend(partition, bytes, question));
   }
 
   /** Begins to move a log; completes when a restart would go on with that. */
@@ -72,9 +71,8 @@ public final class Partitions {
     order(name, it -> it.move(order));
     // Like a question, the order waits while the log opens or changes its place.
     PartitionQuestion<Void> turn = PartitionQuestion.toAny(_ -> Stages.done());
-    return Stages.settled(ShardQuestion.askLater(asker, owner.shard(), () -> owner.ask(name, turn)))
-        .thenCompose(
-            _ -> ShardQuestion.askLater(asker, owner.shard(), () -> owner.moveRecorded(name)));
+    return Stages.settled(Stages.askLater(asker, owner.shard(), () -> owner.ask(name, turn)))
+        .thenCompose(_ -> Stages.askLater(asker, owner.shard(), () -> owner.moveRecorded(name)));
   }
 
   /** The shard that a partition belongs to, hosted or not. */
@@ -125,8 +123,7 @@ public final class Partitions {
     List<CompletableFuture<R>> answers = new ArrayList<>();
     for (ShardPartitions owner : shards) {
       answers.add(
-          ShardQuestion.askLater(asker, owner.shard(), () -> question.apply(owner))
-              .toCompletableFuture());
+          Stages.askLater(asker, owner.shard(), () -> question.apply(owner)).toCompletableFuture());
     }
     return CompletableFuture.allOf(answers.toArray(CompletableFuture[]::new))
         .thenApply(_ -> answers.stream().map(CompletableFuture::join).toList());

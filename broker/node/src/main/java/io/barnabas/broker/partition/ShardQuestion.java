@@ -5,7 +5,12 @@ import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** A question from one shard to what belongs to another; the answer comes back on the asker's. */
+/**
+ * A question from one shard to what belongs to another; the answer comes back on the asker's.
+ *
+ * @deprecated use {@link Stages#ask} and {@link Stages#askLater}
+ */
+@Deprecated
 public final class ShardQuestion {
   private ShardQuestion() {}
 

@@ -1,8 +1,8 @@
 package io.barnabas.broker.quota;
 
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
@@ -88,7 +88,7 @@ public final class ClientQuotas {
   /** Notes what was used, and gives how long its client is to wait; on the asking shard. */
   private CompletionStage<Integer> use(Shard asker, QuotaLimit limit, double amount) {
     ShardMeters owner = ownerOf(limit);
-    return ShardQuestion.ask(
+    return Stages.ask(
         asker, owner.shard(), () -> CompletableFuture.completedStage(owner.use(limit, amount)));
   }
 
@@ -112,7 +112,7 @@ public final class ClientQuotas {
       return CompletableFuture.completedStage(new Limited<>(changes, List.of(), 0));
     }
     ShardMeters owner = ownerOf(limit);
-    return ShardQuestion.ask(
+    return Stages.ask(
         call.shard(),
         owner.shard(),
         () -> CompletableFuture.completedStage(owner.change(limit, changes, partitions, isStrict)));

@@ -1,12 +1,12 @@
 package io.barnabas.broker.share;
 
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.session.ShareSessions.Member;
 import io.barnabas.coordinator.share.session.ShareSessions.Partition;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.task.Stages;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -69,7 +69,7 @@ public final class HostedSessions {
     int hash = 31 * member.groupId().hashCode() + member.memberId().hashCode();
     Shard owner = shards.get(Math.floorMod(hash, shards.size()));
     CompletionStage<T> answer =
-        ShardQuestion.ask(
+        Stages.ask(
             call.shard(),
             owner,
             () -> CompletableFuture.completedStage(on(owner)).thenApply(question));

@@ -5,7 +5,6 @@ import io.barnabas.broker.partition.MoveListener;
 import io.barnabas.broker.partition.MoveOrder;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.partition.ShardPartitions;
-import io.barnabas.broker.partition.ShardQuestion;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -95,7 +94,7 @@ public final class LogDirMoves {
   /** Begins to move logs; completes on the asking shard with Kafka's error code for each. */
   public CompletionStage<Map<TopicPartition, ErrorCode>> alter(
       Shard asker, Map<TopicPartition, Path> wanted) {
-    return ShardQuestion.ask(
+    return Stages.ask(
         asker,
         home,
         () -> {
@@ -160,7 +159,7 @@ public final class LogDirMoves {
 
     @Override
     public CompletionStage<Void> beforeMove(CheckpointedOffsets offsets) {
-      return ShardQuestion.askLater(owner.shard(), home, () -> announce(offsets));
+      return Stages.askLater(owner.shard(), home, () -> announce(offsets));
     }
 
     /** The offsets of a log that was deleted meanwhile would be taken for its successor's. */

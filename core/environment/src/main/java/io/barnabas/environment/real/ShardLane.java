@@ -19,7 +19,7 @@ final class ShardLane implements Lane {
   private final DiskThread thread;
 
   /** Done but not handed over; the disk thread's. */
-  private List<DiskTask<?>> results = new ArrayList<>(0);
+  private List<DiskTask<?>> results = new ArrayList<>();
 
   ShardLane(Shard shard, DiskThread thread) {
     this.shard = shard;

@@ -18,8 +18,6 @@ import org.slf4j.LoggerFactory;
  */
 @Internal
 public final class Watchdog implements AutoCloseable {
-  private static final int NONE = -1;
-
   /** Without a timerfd, the thread looks this often whether it is armed. */
   private static final long FALLBACK_PERIOD_NS = 10_000_000;
 
@@ -30,7 +28,7 @@ public final class Watchdog implements AutoCloseable {
   /** A {@code struct itimerspec}, and behind it what a read returns. */
   private @Nullable MemorySegment memory;
 
-  private int timer = NONE;
+  private int timer;
   private volatile boolean isArmed;
   private volatile boolean isClosed;
 

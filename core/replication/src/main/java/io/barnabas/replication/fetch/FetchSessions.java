@@ -35,7 +35,12 @@ public final class FetchSessions {
 
   private long implicitPartitions;
   private final long maxPartitions;
+  private final long maxFollowerPartitions;
+
+  /** In the sessions of consumers. */
   private long partitions;
+
+  private long followerPartitions;
   private long evictions;
 
   /**
@@ -50,7 +55,18 @@ public final class FetchSessions {
 
   /** The same within so much heap. A session that outgrows it ends, and its client starts anew. */
   public FetchSessions(Clock clock, Randomness randomness, int maxSessions, long maxBytes) {
+    this(clock, randomness, maxSessions, maxBytes, maxBytes);
+  }
+
+  /**
+   * @param maxFollowerBytes for the sessions of followers, beside {@code maxBytes} for those of
+   *     consumers. One such session may have the partitions of all shards.
+   */
+  @Internal
+  public FetchSessions(
+      Clock clock, Randomness randomness, int maxSessions, long maxBytes, long maxFollowerBytes) {
     this.maxPartitions = maxBytes / BYTES_PER_PARTITION;
+    this.maxFollowerPartitions = maxFollowerBytes / BYTES_PER_PARTITION;
     this.clock = clock;
     this.randomness = randomness;
     this.maxSessions = maxSessions;
@@ -62,7 +78,7 @@ public final class FetchSessions {
 
   @Internal
   public long partitionCount() {
-    return partitions;
+    return partitions + followerPartitions;
   }
 
   @Internal
@@ -168,7 +184,7 @@ public final class FetchSessions {
   private void keep(FetchSession session) {
     session.isCached = true;
     sessions.put(session.id, session);
-    partitions += session.partitions().size();
+    count(session, session.partitions().size());
     while (partitions + implicitPartitions > maxPartitions) {
       disconnect(implicit.keySet().iterator().next());
     }
@@ -176,8 +192,18 @@ public final class FetchSessions {
 
   private @Nullable FetchSession remove(int id) {
     FetchSession session = sessions.remove(id);
-    partitions -= uncache(session);
+    if (session != null) {
+      count(session, -uncache(session));
+    }
     return session;
+  }
+
+  private void count(FetchSession session, int change) {
+    if (session.isPrivileged) {
+      followerPartitions += change;
+    } else {
+      partitions += change;
+    }
   }
 
   private @Nullable FetchSession removeImplicit(Object connection) {
@@ -211,26 +237,28 @@ public final class FetchSessions {
   }
 
   private boolean makeRoom(FetchSessionRequest request, int partitionCount, boolean isPrivileged) {
-    if (partitionCount > maxPartitions || !hasShortNames(request)) {
+    long room = (isPrivileged ? maxFollowerPartitions : maxPartitions) - partitionCount;
+    if (room < 0 || !hasShortNames(request)) {
       return false;
     }
-    while (sessions.size() >= maxSessions || partitions + partitionCount > maxPartitions) {
-      if (!evictOne(isPrivileged)) {
+    while (sessions.size() >= maxSessions
+        || (isPrivileged ? followerPartitions : partitions) > room) {
+      if (!evictOne(isPrivileged && sessions.size() >= maxSessions)) {
         return false;
       }
     }
     return true;
   }
 
-  private boolean evictOne(boolean isForFollower) {
+  private boolean evictOne(boolean mayEvictConsumer) {
     for (FetchSession oldest : sessions.values()) {
       if (clock.monotonicNs() - oldest.lastUsedNs() >= MIN_EVICTION_NS
-          || (isForFollower && !oldest.isPrivileged)) {
+          || (mayEvictConsumer && !oldest.isPrivileged)) {
         close(remove(oldest.id));
         evictions++;
         return true;
       }
-      if (!isForFollower) {
+      if (!mayEvictConsumer) {
         break;
       }
     }

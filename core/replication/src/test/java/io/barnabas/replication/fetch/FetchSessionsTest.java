@@ -233,6 +233,21 @@ class FetchSessionsTest {
   }
 
   @Test
+  void a_follower_has_room_for_the_partitions_of_all_shards_beside_the_consumers() {
+    FetchSessions small = new FetchSessions(clock, new Counting(), 100, 2 * 256, 4 * 256);
+    FetchSessionRequest two =
+        new FetchSessionRequest(0, 0, false, List.of(at(0, 0), at(1, 0)), List.of());
+    FetchSessionRequest three =
+        new FetchSessionRequest(0, 0, false, List.of(at(0, 0), at(1, 0), at(2, 0)), List.of());
+
+    assertThat(small.begin(three, null, false).sessionId()).isZero();
+    assertThat(small.begin(three, null, true).sessionId()).isPositive();
+    assertThat(small.begin(two, null, false).sessionId()).isPositive();
+    assertThat(small.begin(two, null, true).sessionId()).isZero();
+    assertThat(small.partitionCount()).isEqualTo(5);
+  }
+
+  @Test
   void the_high_watermark_is_told_again_in_a_new_leader_epoch() {
     FetchContext full = begin(0, 0, at(0, 5));
     tells(full, 0, NOTHING_NEW);

@@ -182,14 +182,14 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new HttpRow(),
             new MirrorRow(coldGigabytes * GIGABYTE),
             new IdleMirrorRow(10_000),
-            new AuthorizedRow(
+            OwnBrokerRow.authorized(
                 produce(
                     "produce-authorizer",
                     Metric.AUTHORIZED_PRODUCE,
                     Shape.batches(4, 5, BATCH_RECORDS))),
-            new AuthorizedRow(
+            OwnBrokerRow.authorized(
                 produce("singles-authorizer", Metric.AUTHORIZED_SINGLES, Shape.batches(32, 1, 1))),
-            new RecompressionRow(
+            OwnBrokerRow.recompressed(
                 produce("recompression", Metric.RECOMPRESSION, Shape.batches(4, 5, BATCH_RECORDS))),
             new RestartRow("restart-kill", 1000, restartGigabytes * GIGABYTE, true),
             new RestartRow("restart-2000", 2000, 0, false),

@@ -138,7 +138,7 @@ final class DeadLetterRelay {
       List<DeadLetterBatch.Letter> letters, ShareSettings.DeadLetters target) {
     Shard shard = world.shard();
     int maxRecordBytes =
-        Math.clamp(shard.budget().perShard(ResourceBudget.Share.DECOMPRESSION), 1, 1 << 28);
+        Math.clamp(shard.budget().largestItem(ResourceBudget.Share.DECOMPRESSION), 1, 1 << 28);
     var origin =
         new DeadLetterBatch.Origin(key, source.topic(), shard.clock().wallMs(), maxRecordBytes);
     DeadLetterBatch batch = new DeadLetterBatch(origin, letters);
