@@ -75,6 +75,7 @@ public final class PartitionBatch {
     private final Shard owner;
     private final List<Runnable> questions = new ArrayList<>();
     private List<Runnable> answers = new ArrayList<>();
+    private boolean isAsking;
 
     Trip(Shard owner) {
       this.owner = owner;
@@ -90,11 +91,16 @@ public final class PartitionBatch {
 
     @Override
     public void run() {
+      isAsking = true;
       questions.forEach(Runnable::run);
+      isAsking = false;
+      if (!answers.isEmpty()) {
+        reply();
+      }
     }
 
     private void collect(Runnable answer) {
-      if (answers.isEmpty()) {
+      if (answers.isEmpty() && !isAsking) {
         owner.execute(this::reply);
       }
       answers.add(answer);

@@ -22,6 +22,7 @@ final class DiskThread implements Runnable {
   private final List<ShardLane> lanesWithResults = new ArrayList<>();
   private final CallClock clock;
   private long heldSinceNs;
+  private volatile boolean isStarted;
   private volatile boolean finishing;
 
   DiskThread(String name, Volume volume, CallClock clock) {
@@ -36,18 +37,30 @@ final class DiskThread implements Runnable {
     inbox.takenBy(thread);
   }
 
-  void start() {
-    thread.start();
+  /** The first task starts the thread if nobody has. Any thread. */
+  synchronized void start() {
+    if (!isStarted) {
+      thread.start();
+      isStarted = true;
+    }
   }
 
   /** Any thread; false when this one has ended. */
   boolean submit(DiskTask<?> task) {
+    if (!isStarted) {
+      start();
+    }
     return inbox.put(task);
   }
 
   /** Ends the thread once all work is done. */
-  void finish() {
+  synchronized void finish() {
     finishing = true;
+    if (!isStarted) {
+      // No task can have been put yet, and none starts the thread from now on.
+      inbox.closeIfEmpty();
+      isStarted = true;
+    }
     inbox.wake();
   }
 

@@ -27,6 +27,9 @@ public final class DiskThreads implements AutoCloseable {
   /** A second reader goes on while the first waits. */
   private static final int MIN_COLD_THREADS = 2;
 
+  /** Half of the default {@code num.io.threads}. */
+  private static final int EAGER_WRITE_THREADS = 4;
+
   /** More would only crowd the device. */
   private static final int MAX_COLD_THREADS = 16;
 
@@ -101,8 +104,10 @@ public final class DiskThreads implements AutoCloseable {
     for (int index = 0; index < counts.coldReaders(); index++) {
       coldThreads.add(new DiskThread("cold-" + index + suffix, volume, newClock()));
     }
-    threads.forEach(DiskThread::start);
-    coldThreads.forEach(DiskThread::start);
+    // These take their memory now. Those that only a large machine has wait for their first task.
+    threads.stream().limit(EAGER_WRITE_THREADS).forEach(DiskThread::start);
+    threads.stream().skip(writeThreads).forEach(DiskThread::start);
+    coldThreads.stream().limit(MIN_COLD_THREADS).forEach(DiskThread::start);
   }
 
   private CallClock newClock() {

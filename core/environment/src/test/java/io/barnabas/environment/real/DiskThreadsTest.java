@@ -9,6 +9,7 @@ import io.barnabas.environment.Lane;
 import io.barnabas.environment.task.Defects;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -108,6 +109,22 @@ class DiskThreadsTest {
   }
 
   /** Work that waits behind others, however long, makes no call look slow. */
+  @Test
+  void theFurtherThreadsOfALargeMachineStartWithTheirFirstTask() throws Exception {
+    Path data = Path.of("data");
+    Disk disk;
+    try (DiskThreads own = DiskThreads.of(new NioVolume(), 8, 63, List.of(data), data)) {
+      disk = own.diskOf(first);
+      assertThat(Thread.getAllStackTraces().keySet())
+          .noneMatch(it -> it.getName().equals("disk-62"));
+      assertThat(disk.writeLane(62).submit(_ -> Thread.currentThread().getName()))
+          .succeedsWithin(Duration.ofSeconds(30))
+          .isEqualTo("disk-62");
+    }
+    assertThatThrownBy(() -> disk.writeLane(61).submit(_ -> true).toCompletableFuture().get())
+        .hasMessageContaining("shut down");
+  }
+
   @Test
   void onlyTheCallUnderWayIsTimed() throws Exception {
     assertThat(first.disk().longestCallMs()).isZero();
