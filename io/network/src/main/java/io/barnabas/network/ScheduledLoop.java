@@ -17,10 +17,10 @@ import io.netty.util.concurrent.DefaultPromise;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ImmediateEventExecutor;
 import io.netty.util.concurrent.Promise;
-import io.netty.util.internal.PlatformDependent;
 import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -42,7 +42,10 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
   private final IoHandler handler;
   private final EpollPoller.Sockets sockets;
   private final IoHandlerContext withoutWaiting = new WithoutWaiting();
-  private final Queue<Runnable> tasks = PlatformDependent.newMpscQueue();
+
+  /** Many shards get one task a turn, and an array queue would be cold in the cache each time. */
+  private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
+
   private final ArrayDeque<Runnable> atTurnEnd = new ArrayDeque<>();
   private final Promise<Void> ended =
       new DefaultPromise<>(ImmediateEventExecutor.INSTANCE) {
@@ -63,25 +66,28 @@ final class ScheduledLoop extends AbstractScheduledEventExecutor implements IoEv
     sockets = poller.watch(handler, turns);
   }
 
-  private long takeTurn() {
+  private long takeTurn(long beganNs) {
     if (state == State.CLOSED) {
       return ShardTurns.NEVER;
     }
     worker = Thread.currentThread();
     try {
-      return state == State.OPEN ? serve() : closeDown();
+      return state == State.OPEN ? serve(beganNs) : closeDown();
     } finally {
       worker = null;
     }
   }
 
-  private long serve() {
+  private long serve(long beganNs) {
     // A report that comes during this turn is left to the next, which it has signalled.
     boolean polls = !sockets.isWatched();
     if (polls) {
       handler.run(withoutWaiting);
     }
-    fetchFromScheduledTaskQueue(tasks);
+    long firstTimerNs = nextScheduledTaskDeadlineNanos();
+    if (firstTimerNs >= 0 && firstTimerNs <= beganNs) {
+      fetchFromScheduledTaskQueue(tasks);
+    }
     runTasks();
     if (!tasks.isEmpty()) {
       return ShardTurns.AT_ONCE;

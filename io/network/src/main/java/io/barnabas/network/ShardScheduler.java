@@ -262,7 +262,7 @@ final class ShardScheduler implements AutoCloseable {
           long nowNs = nowNs();
           turnBeganNs = nowNs;
           pollIfOverdue(nowNs);
-          next.take();
+          next.take(nowNs);
         } else if (!runDeferred() && !sleep()) {
           return;
         }

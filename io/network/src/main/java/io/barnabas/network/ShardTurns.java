@@ -18,7 +18,7 @@ final class ShardTurns {
   /** What a shard does in a turn. */
   interface Body {
     /** Returns when the next turn is due without a signal, in {@link ShardScheduler#nowNs}. */
-    long takeTurn();
+    long takeTurn(long beganNs);
   }
 
   private enum State {
@@ -51,11 +51,11 @@ final class ShardTurns {
   }
 
   /** Called by the worker that has taken this from the queue. */
-  void take() {
+  void take(long nowNs) {
     state.set(State.RUNNING);
     long dueNs;
     try {
-      dueNs = body.takeTurn();
+      dueNs = body.takeTurn(nowNs);
     } catch (Throwable e) {
       Defects.report(e);
       dueNs = AT_ONCE;

@@ -72,8 +72,8 @@ class ShardSchedulerLincheckTest {
       WorkerLoad load = new WorkerLoad(2, () -> width > 1 ? farAwayNs : 0);
       load.measure(farAwayNs, 0);
       scheduler = new ShardScheduler(2, poller, Thread::new, load);
-      first = scheduler.add(this::relay);
-      second = scheduler.add(this::receive);
+      first = scheduler.add(_ -> relay());
+      second = scheduler.add(_ -> receive());
     }
 
     private long relay() {

@@ -5,13 +5,12 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks many partitions with one message to each shard. Answers that are ready in the same turn come
@@ -19,9 +18,14 @@ import java.util.function.Supplier;
  */
 @Internal
 public final class PartitionBatch {
+  private static final Trip[] NO_TRIPS = {};
+
   private final Partitions partitions;
   private final Shard asker;
-  private final Map<Shard, Trip> trips = new LinkedHashMap<>();
+  private final List<Trip> trips = new ArrayList<>();
+
+  /** By the index of the shard. Empty until another shard is asked. */
+  private @Nullable Trip[] byShard = NO_TRIPS;
 
   public PartitionBatch(Partitions partitions, Shard asker) {
     this.partitions = partitions;
@@ -34,7 +38,7 @@ public final class PartitionBatch {
     ShardPartitions owner = partitions.ownerOf(partition);
     return owner.shard() == asker
         ? owner.ask(partition, question)
-        : trips.computeIfAbsent(owner.shard(), Trip::new).add(() -> owner.ask(partition, question));
+        : tripTo(owner.shard()).add(() -> owner.ask(partition, question));
   }
 
   /** As {@link Partitions#askToAppend}; other shards get the question with {@link #send}. */
@@ -45,9 +49,20 @@ public final class PartitionBatch {
     // Appends here wait until the others are sent, so that all shards validate at the same time.
     return owner.shard() == asker && trips.isEmpty()
         ? owner.askToAppend(partition, bytes, question)
-        : trips
-            .computeIfAbsent(owner.shard(), Trip::new)
-            .add(() -> owner.askToAppend(partition, bytes, question));
+        : tripTo(owner.shard()).add(() -> owner.askToAppend(partition, bytes, question));
+  }
+
+  private Trip tripTo(Shard owner) {
+    if (byShard.length == 0) {
+      byShard = new Trip[partitions.shards().size()];
+    }
+    Trip trip = byShard[owner.index()];
+    if (trip == null) {
+      trip = new Trip(owner);
+      byShard[owner.index()] = trip;
+      trips.add(trip);
+    }
+    return trip;
   }
 
   /**
@@ -58,13 +73,20 @@ public final class PartitionBatch {
     if (owner == asker) {
       task.run();
     } else {
-      Objects.requireNonNull(trips.get(owner)).collect(task);
+      Objects.requireNonNull(byShard[owner.index()]).collect(task);
     }
   }
 
+  @SuppressWarnings("ReferenceEquality")
   public void send() {
-    Trip own = trips.remove(asker);
-    trips.forEach((owner, trip) -> owner.execute(trip));
+    Trip own = null;
+    for (Trip trip : trips) {
+      if (trip.owner == asker) {
+        own = trip;
+      } else {
+        trip.owner.execute(trip);
+      }
+    }
     if (own != null) {
       own.run();
     }
@@ -73,7 +95,7 @@ public final class PartitionBatch {
   /** Belongs to the other shard from when it is sent. */
   private final class Trip implements Runnable {
     private final Shard owner;
-    private final List<Runnable> questions = new ArrayList<>();
+    private final List<Runnable> questions = new ArrayList<>(2);
     private List<Runnable> answers = new ArrayList<>();
     private boolean isAsking;
 
