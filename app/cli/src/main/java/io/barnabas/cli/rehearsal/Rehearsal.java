@@ -22,13 +22,6 @@ public final class Rehearsal {
   /** The JVM writes the cache as it ends. */
   private static final int PATIENCE_SECONDS = 120;
 
-  /** A cache that a small machine has made must serve a large one too, which has several shards. */
-  private static final String SETTINGS =
-      """
-      group.initial.rebalance.delay.ms=0
-      num.network.threads=3
-      """;
-
   private Rehearsal() {}
 
   /**
@@ -42,7 +35,7 @@ public final class Rehearsal {
     List<String> command = new ArrayList<>(List.of(arguments).subList(1, arguments.length));
     // Brokers start from a file, so its readers belong in the cache.
     Path settings = Path.of(arguments[0], "server.properties");
-    command.add(Files.writeString(settings, SETTINGS).toString());
+    command.add(Files.writeString(settings, "group.initial.rebalance.delay.ms=0\n").toString());
     command.addAll(
         List.of(
             "--override", "listeners=PLAINTEXT://" + server,
