@@ -22,6 +22,9 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   /** Of heap and direct memory together. Shards divide the shares, so a small node wants few. */
   private static final long BYTES_PER_DEFAULT_SHARD = 128 * MEGABYTE;
 
+  /** Much direct memory does not make up for a small heap, which holds the fetch sessions. */
+  private static final long HEAP_BYTES_PER_DEFAULT_SHARD = 32 * MEGABYTE;
+
   private static final long DIRECT_BYTES_PER_DISK_THREAD = 4 * MEGABYTE;
   private static final int DESCRIPTORS_PER_SHARD = 64;
   private static final int HEAP_BYTES_PER_CONNECTION = 2 << 10;
@@ -82,7 +85,10 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
     if (config.sets("num.worker.threads")) {
       return config.numWorkerThreads();
     }
-    long byMemory = (process.heapBytes() + process.directBytes()) / BYTES_PER_DEFAULT_SHARD;
+    long byMemory =
+        Math.min(
+            (process.heapBytes() + process.directBytes()) / BYTES_PER_DEFAULT_SHARD,
+            process.heapBytes() / HEAP_BYTES_PER_DEFAULT_SHARD);
     long least = config.sets("num.network.threads") ? config.numNetworkThreads() : 1;
     return Math.max(least, Math.min(config.numWorkerThreads(), Math.max(2, byMemory)));
   }

@@ -66,6 +66,13 @@ class BrokerBudgetTest {
   }
 
   @Test
+  void aSmallHeapIsNotDividedAmongManyShards() {
+    ResourceBudget process = new ResourceBudget(247 << 20, 3L << 30, 65_536, 1);
+    BrokerConfig config = BrokerConfig.parse(Map.of(), HostDefaults.of(64, "data"));
+    assertThat(BrokerBudget.of(config, process).resources().shards()).isEqualTo(7);
+  }
+
+  @Test
   void theWorkerThreadsAreALimit() {
     BrokerBudget budget = onCores(64, Map.of("num.worker.threads", "2"));
     assertThat(budget.resources().shards()).isEqualTo(2);
