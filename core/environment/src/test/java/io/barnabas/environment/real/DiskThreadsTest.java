@@ -108,7 +108,6 @@ class DiskThreadsTest {
     }
   }
 
-  /** Work that waits behind others, however long, makes no call look slow. */
   @Test
   void theFurtherThreadsOfALargeMachineStartWithTheirFirstTask() throws Exception {
     Path data = Path.of("data");
@@ -125,6 +124,7 @@ class DiskThreadsTest {
         .hasMessageContaining("shut down");
   }
 
+  /** Work that waits behind others, however long, makes no call look slow. */
   @Test
   void onlyTheCallUnderWayIsTimed() throws Exception {
     assertThat(first.disk().longestCallMs()).isZero();
