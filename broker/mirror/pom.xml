@@ -13,6 +13,8 @@
 
   <properties>
     <slow.tests.phase>integration-test</slow.tests.phase>
+    <!-- The modules that remain all wait for this one, so its tests take both cores. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -70,6 +70,13 @@
         </configuration>
         <executions>
           <execution>
+            <!-- build/try asks for the whole class path of the tests. -->
+            <id>default-cli</id>
+            <configuration combine.self="override">
+              <includeScope>test</includeScope>
+            </configuration>
+          </execution>
+          <execution>
             <id>sdk</id>
             <phase>generate-resources</phase>
             <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>

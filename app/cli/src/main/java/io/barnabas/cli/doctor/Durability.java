@@ -1,5 +1,6 @@
 package io.barnabas.cli.doctor;
 
+import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
 
-/** Names the brokers and topics whose settings can lose acknowledged records. None is a fault. */
+/** Names the brokers and topics whose settings can lose or refuse records. None is a fault. */
 final class Durability {
   private static final int EXAMPLES = 5;
   private static final int TOPICS_PER_REQUEST = 200;
@@ -28,6 +29,9 @@ final class Durability {
         "Topics with unclean.leader.election.enable=true",
         "An election can lose acknowledged records."),
     PAGE_CACHE("Topics with durability=pagecache", "A power cut can lose acknowledged records."),
+    READ_ONLY(
+        "Topics with read.only=true",
+        "They refuse producers, as after a cutover to another cluster. To unlock one, delete that config with kafka-configs.sh."),
     BROKER_PAGE_CACHE(
         "Brokers with log.durability=pagecache", "A power cut can lose acknowledged records.");
 
@@ -94,6 +98,7 @@ final class Durability {
             name,
             isReplicated && is(values, "unclean.leader.election.enable", "true"));
         note(Risk.PAGE_CACHE, name, is(values, "durability", "pagecache"));
+        note(Risk.READ_ONLY, name, is(values, TopicLock.SETTING, "true"));
       }
     }
   }

@@ -64,6 +64,18 @@ class DoctorTest {
     }
   }
 
+  @Test
+  void aLockedTopicIsNamed() {
+    try (TestBroker broker = TestBroker.start(folder)) {
+      broker.run(TopicsCommand::new, "--create --topic moved --config read.only=true");
+      broker.run(TopicsCommand::new, "--create --topic open --config read.only=false");
+      ToolRun run = doctor(broker.server());
+
+      assertThat(run.exitCode()).as(run.out()).isZero();
+      assertThat(run.out()).contains("warning  Topics with read.only=true: 1 (moved).");
+    }
+  }
+
   /** The JVM reads these properties only at its start, so no port opens. */
   @Test
   void anOpenJmxPortIsAWarning() {

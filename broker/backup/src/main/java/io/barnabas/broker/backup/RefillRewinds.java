@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -83,17 +82,11 @@ public final class RefillRewinds {
   private CompletionStage<Void> everywhere() {
     List<RefilledEnd> ends = batch;
     batch = new ArrayList<>();
-    Map<Integer, Integer> coordinators = new TreeMap<>();
-    for (String name :
-        List.of(InternalTopics.OFFSETS, InternalTopics.SHARE_STATE, InternalTopics.TRANSACTIONS)) {
-      TopicImage topic = current.controller().image().topics().find(name);
-      if (topic != null) {
-        topic.partitions().forEach(it -> coordinators.merge(it.leader(), 1, Integer::sum));
-      }
-      if (coordinators.containsKey(PartitionImage.NO_LEADER)) {
-        throw ClusterRestore.refusal("a partition of " + name + " has no leader");
-      }
-    }
+    Map<Integer, Integer> coordinators =
+        InternalTopics.coordinatorsByBroker(
+            current.controller().image(),
+            List.of(InternalTopics.OFFSETS, InternalTopics.SHARE_STATE, InternalTopics.TRANSACTIONS),
+            topic -> ClusterRestore.refusal("a partition of " + topic + " has no leader"));
     return Stages.all(
         coordinators.entrySet(),
         at -> {

@@ -11,7 +11,6 @@ import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.PartitionImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.message.IncrementalAlterConfigsResponse;
@@ -42,16 +41,11 @@ record GroupRewinds(
     if (tails.isEmpty()) {
       return Stages.done();
     }
-    Map<Integer, Integer> coordinators = new TreeMap<>();
-    for (String name : List.of(InternalTopics.OFFSETS, InternalTopics.SHARE_STATE)) {
-      TopicImage topic = member.image().get().topics().find(name);
-      if (topic != null) {
-        topic.partitions().forEach(it -> coordinators.merge(it.leader(), 1, Integer::sum));
-      }
-      if (coordinators.containsKey(PartitionImage.NO_LEADER)) {
-        throw CutPlan.tryAgain("A partition of " + name + " has no leader");
-      }
-    }
+    Map<Integer, Integer> coordinators =
+        InternalTopics.coordinatorsByBroker(
+            member.image().get(),
+            List.of(InternalTopics.OFFSETS, InternalTopics.SHARE_STATE),
+            topic -> CutPlan.tryAgain("A partition of " + topic + " has no leader"));
     Function<Boolean, CompletionStage<Void>> round =
         onlyChecks ->
             Stages.all(

@@ -1,5 +1,13 @@
 package io.barnabas.broker.cluster;
 
+import java.util.function.Function;
+import java.util.TreeMap;
+import java.util.Map;
+import java.util.List;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.image.CoordinatorTopics;
 
 /** The coordinators' topics, which clients may neither make nor cut. */
@@ -17,5 +25,26 @@ public final class InternalTopics {
 
   public static boolean contains(String name) {
     return CoordinatorTopics.contains(name);
+  }
+
+  /**
+   * By broker, how many partitions of these topics it leads, and so how many coordinators it has.
+   *
+   * @param leaderless makes what is thrown for a topic with a partition that has no leader
+   */
+  @Internal
+  public static Map<Integer, Integer> coordinatorsByBroker(
+      ClusterImage image, List<String> names, Function<String, RuntimeException> leaderless) {
+    Map<Integer, Integer> coordinators = new TreeMap<>();
+    for (String name : names) {
+      TopicImage topic = image.topics().find(name);
+      if (topic != null) {
+        topic.partitions().forEach(it -> coordinators.merge(it.leader(), 1, Integer::sum));
+      }
+      if (coordinators.containsKey(PartitionImage.NO_LEADER)) {
+        throw leaderless.apply(name);
+      }
+    }
+    return coordinators;
   }
 }

@@ -46,7 +46,7 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
       return image;
     }
     log.warn(
-        "These are not Kafka's settings, so its listeners, security and topic defaults do not apply. To keep them, start with its server.properties");
+        "The settings have no process.roles, so they are not Kafka's own server.properties. Kafka's listeners, security and topic defaults apply only if you start with that file");
     if (setsRetention(image)) {
       return image;
     }

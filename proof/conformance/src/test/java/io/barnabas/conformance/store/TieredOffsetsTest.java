@@ -1,5 +1,7 @@
 package io.barnabas.conformance.store;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.broker.BrokerSettings;
@@ -27,24 +29,53 @@ class TieredOffsetsTest {
   void listOffsetsAnswersAsKafkaDoes(@TempDir Path ours, @TempDir Path theirs, @TempDir Path bucket)
       throws Exception {
     assertThat(answers(BrokerSettings.in(ours).with("remote.storage.url", "file://" + bucket)))
-        .containsExactlyElementsOf(
-            answers(
-                BrokerSettings.in(theirs)
-                    .madeBy(KafkaServer.V4_3.make())
-                    .with("remote.log.storage.system.enable", "true")
-                    .with(
-                        "remote.log.storage.manager.class.name",
-                        "org.apache.kafka.server.log.remote.storage.LocalTieredStorage")
-                    .with(
-                        "remote.log.storage.manager.class.path",
-                        Path.of("target/kafka-storage-test.jar").toAbsolutePath().toString())
-                    .with("rsm.config.dir", theirs.resolve("remote").toString())
-                    .with("remote.log.metadata.manager.listener.name", "PLAINTEXT")
-                    .with("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
-                    .with("rlmm.config.remote.log.metadata.topic.min.isr", "1")
-                    .with("rlmm.config.remote.log.metadata.topic.num.partitions", "1")
-                    .with("log.initial.task.delay.ms", "0")
-                    .with("log.retention.check.interval.ms", "100")));
+        .containsExactlyElementsOf(answers(kafka(KafkaServer.V4_3, theirs)));
+  }
+
+  /** KAFKA-20609, which Kafka 4.4 has fixed. */
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void aRecordDatedAheadKeepsNoSegmentOnTheDisk(
+      boolean isKafka, @TempDir Path folder, @TempDir Path bucket) throws Exception {
+    BrokerSettings settings =
+        isKafka
+            ? kafka(KafkaServer.V4_4, folder)
+            : BrokerSettings.in(folder).with("remote.storage.url", "file://" + bucket);
+    try (TieredBroker broker = new TieredBroker(settings);
+        var producer = broker.producer(Map.of())) {
+      String topic = broker.create(1, 1);
+      broker.set(topic, "local.retention.bytes", "-1");
+      broker.set(topic, "local.retention.ms", "1000");
+      for (int offset = 0; offset < 10; offset++) {
+        long timestampMs = System.currentTimeMillis() + (offset == 0 ? 50 * 60_000 : 0);
+        producer.send(new ProducerRecord<>(topic, 0, timestampMs, "k".repeat(300_000), "v")).get();
+      }
+
+      broker.awaitLocalStart(topic, 0, 9);
+
+      try (var consumer = broker.consumer(Map.of(), topic)) {
+        assertThat(TieredBroker.values(consumer, 10)).hasSize(10);
+      }
+    }
+  }
+
+  private static BrokerSettings kafka(KafkaServer release, Path folder) {
+    return BrokerSettings.in(folder)
+        .madeBy(release.make())
+        .with("remote.log.storage.system.enable", "true")
+        .with(
+            "remote.log.storage.manager.class.name",
+            "org.apache.kafka.server.log.remote.storage.LocalTieredStorage")
+        .with(
+            "remote.log.storage.manager.class.path",
+            Path.of("target/kafka-storage-test.jar").toAbsolutePath().toString())
+        .with("rsm.config.dir", folder.resolve("remote").toString())
+        .with("remote.log.metadata.manager.listener.name", "PLAINTEXT")
+        .with("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
+        .with("rlmm.config.remote.log.metadata.topic.min.isr", "1")
+        .with("rlmm.config.remote.log.metadata.topic.num.partitions", "1")
+        .with("log.initial.task.delay.ms", "0")
+        .with("log.retention.check.interval.ms", "100");
   }
 
   private static List<String> answers(BrokerSettings settings) throws Exception {
