@@ -37,6 +37,11 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
 
   private static final long LOOK_UP_AGAIN_MS = 250;
 
+  /**
+   * Linux's ECONNREFUSED, as Netty's native transport reports it. The words depend on the locale.
+   */
+  private static final String REFUSED = "error(-111)";
+
   /** Opens when the connection is established or closed. */
   private final CountDownLatch settled = new CountDownLatch(1);
 
@@ -138,7 +143,8 @@ final class NettyOutboundConnection extends ChannelInboundHandlerAdapter
     if (plain.equals(text)) {
       return cause instanceof IOException io ? io : new IOException(cause);
     }
-    return cause instanceof ConnectException
+    // Netty throws it for local faults too, but callers take it as proof that nobody listens.
+    return cause instanceof ConnectException && text.contains(REFUSED)
         ? new ConnectException(plain.replaceFirst(": \\S*/", " at "))
         : new IOException(plain);
   }

@@ -103,6 +103,19 @@ class ProcessProxyTest extends ProcessFixture {
     }
   }
 
+  /** The bucket's policy admits only the proxy's address. */
+  @Test
+  @Tag("long")
+  void aFirstRequestThatIsDeniedIsRepeatedThroughTheProxyForPlainHttp() throws Exception {
+    try (WebServer denying = new WebServer(call -> Loopback.answer(call, 403, ""));
+        Relay store = Relay.tls(denying.port(), PrivateCa.load().serverContext())) {
+      environment.put("HTTP_PROXY", proxyUrl());
+      assertThat(read(s3At("https://127.0.0.1:" + store.port()))).contains("GRANTED");
+      environment.put("HTTP_PROXY", deadProxy);
+      assertThat(read(s3At("https://127.0.0.1:" + store.port()))).contains("DENIED");
+    }
+  }
+
   @Test
   @Tag("long")
   void aFailureNamesTheProxyButNotItsPassword() throws IOException {

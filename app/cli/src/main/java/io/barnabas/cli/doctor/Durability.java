@@ -1,12 +1,12 @@
 package io.barnabas.cli.doctor;
 
-import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.figures.PartitionFaults.Affected;
+import io.barnabas.metadata.mirror.TopicLock;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;

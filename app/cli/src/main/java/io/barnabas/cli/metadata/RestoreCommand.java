@@ -262,12 +262,16 @@ public final class RestoreCommand implements Runnable {
       throw new ClientException(
           "the bucket has no restore point: check remote.storage.url and remote.backup.enable. --dry-run shows a backup of 0.3.0");
     }
-    print("%-26s%-10s%-12s%s".formatted("TIME", "STATE", "GENERATION", "ID"));
+    print("%-26s%-10s%-12s%-12s %s".formatted("TIME", "STATE", "GENERATION", "ID", "STORED"));
     for (RestorePoint.Name it : points.names()) {
       print(
-          "%-26s%-10s%-12d%s"
+          "%-26s%-10s%-12d%-12s %s"
               .formatted(
-                  it.time(), it.isComplete() ? "complete" : "partial", it.generation(), it.id()));
+                  it.time(),
+                  it.isComplete() ? "complete" : "partial",
+                  it.generation(),
+                  it.id(),
+                  Instant.ofEpochMilli(it.storedMs()).truncatedTo(ChronoUnit.SECONDS)));
     }
     if (!points.names().getLast().isComplete()) {
       await(shard, () -> points.names().getLast().read(points.store()))

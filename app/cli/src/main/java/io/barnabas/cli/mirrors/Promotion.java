@@ -1,6 +1,7 @@
 package io.barnabas.cli.mirrors;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.mirror.LinkStatus;
 import io.barnabas.client.mirror.MirrorAdmin;
 import io.barnabas.client.mirror.MirrorPace;
@@ -43,11 +44,8 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     List<String> differences = lasting(all, choice);
     callOffFor(differences, before);
     refuse(differences, UNCHANGED);
-    // Brokers of 0.4.0 have no such setting, and lock nothing.
-    if (keepsSourceWritable && all.link().settings().containsKey(LinkSettings.SOURCE_LOCK_ENABLE)) {
-      admin.run(
-          link,
-          new MirrorCommand.Alter(Map.of(LinkSettings.SOURCE_LOCK_ENABLE, "false"), List.of()));
+    if (keepsSourceWritable) {
+      switchLockOff(all);
     }
     releaseOthers(all, choice);
     Set<String> wasPromoted = Set.copyOf(before.names(TopicStatus::isPromoted));
@@ -75,6 +73,25 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
               + " had promoted these topics in this cluster before.");
     }
     out.println("Cutover complete. Point the clients of these topics at this cluster.");
+  }
+
+  /**
+   * The broker that was asked may run 0.4.0 and know no lock, while the link's coordinator does.
+   */
+  private void switchLockOff(LinkStatus status) {
+    try {
+      admin.run(
+          link,
+          new MirrorCommand.Alter(Map.of(LinkSettings.SOURCE_LOCK_ENABLE, "false"), List.of()));
+    } catch (ServerErrorException e) {
+      if (status.link().settings().containsKey(LinkSettings.SOURCE_LOCK_ENABLE)) {
+        throw e;
+      }
+      throw new ClientException(
+          "--keep-source-writable needs Barnabas 0.5.0 on all nodes of this cluster. Finish the upgrade first. If none is upgraded yet, leave the option out: earlier releases lock nothing. "
+              + UNCHANGED,
+          e);
+    }
   }
 
   /** All pending cutovers of a link finish together, so one that is stuck would hold this one. */

@@ -318,7 +318,7 @@ public final class Backup {
       ClusterCut cut, long generation, long number, @Nullable RestorePoint before) {
     RestorePoint.Name last = newest.name();
     long leastMs = last == null ? 0 : last.timeMs() + 1;
-    return cut.run(number, () -> Math.max(leastMs, clock.nowMs()))
+    return cut.run(number, () -> clock.nowMs(leastMs))
         .thenCompose(
             image ->
                 metadata

@@ -9,12 +9,15 @@ import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BucketClaim;
 import io.barnabas.metadata.image.ClusterImage;
 import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Keeps a cluster that has lost all its disks from starting empty beside its backup. It would serve
  * empty topics, and acknowledge records that no backup has. Home shard.
  */
 record NewClusterCheck(CurrentImage current) {
+  private static final Logger LOG = LoggerFactory.getLogger(NewClusterCheck.class);
   private static final long RETRY_MS = 1_000;
 
   /** How long the store may fail, as when it starts together with this node. */
@@ -25,10 +28,10 @@ record NewClusterCheck(CurrentImage current) {
 
   /** A cluster that has topics or a bucket makes no request, and so starts during an outage. */
   CompletionStage<Void> run() {
-    return run(nowMs() + PATIENCE_MS);
+    return run(nowMs() + PATIENCE_MS, false);
   }
 
-  private CompletionStage<Void> run(long deadlineMs) {
+  private CompletionStage<Void> run(long deadlineMs, boolean hasWarned) {
     return !isNew()
         ? Stages.done()
         : ClusterRestore.hasBackup(current.store())
@@ -36,7 +39,7 @@ record NewClusterCheck(CurrentImage current) {
                 outcome(
                     (hasBackup, failure) ->
                         failure != null
-                            ? retry(deadlineMs, failure)
+                            ? retry(deadlineMs, hasWarned, failure)
                             : Boolean.TRUE.equals(hasBackup) ? refuseIfNew() : Stages.done()))
             .thenCompose(it -> it);
   }
@@ -46,14 +49,20 @@ record NewClusterCheck(CurrentImage current) {
     return image.topics().size() == 0 && BucketClaim.of(image).ownerId().isEmpty();
   }
 
-  private CompletionStage<Void> retry(long deadlineMs, Throwable failure) {
+  private CompletionStage<Void> retry(long deadlineMs, boolean hasWarned, Throwable failure) {
     if (nowMs() >= deadlineMs) {
       throw new InvalidConfigException(
-          "This node has no data, and the bucket can't be searched for a backup that barnabas restore should bring back: %s. Repair the store or remote.storage.url, or start without remote.backup.enable"
+          "This node has no data, and the bucket can't be searched for a backup that barnabas restore should bring back: %s. Repair the store or remote.storage.url, or, only if this is a new cluster, start without remote.backup.enable"
               .formatted(failure.getMessage()),
           failure);
     }
-    return Stages.after(current.home(), RETRY_MS).thenCompose(_ -> run(deadlineMs));
+    if (!hasWarned) {
+      LOG.warn(
+          "This node has no data, and waits up to {} s to see whether the bucket has a backup: {}",
+          PATIENCE_MS / 1000,
+          failure.getMessage());
+    }
+    return Stages.after(current.home(), RETRY_MS).thenCompose(_ -> run(deadlineMs, true));
   }
 
   private CompletionStage<Void> refuseIfNew() {
@@ -63,7 +72,7 @@ record NewClusterCheck(CurrentImage current) {
             () -> {
               if (isNew()) {
                 throw new InvalidConfigException(
-                    "This node's cluster has no data, but the bucket has a backup. Mount the missing disk, or bring the data back with bin/barnabas restore --config FILE --cluster-id ID. To start a new cluster, give remote.storage.url an empty prefix");
+                    "This node's cluster has no data, but the bucket has a backup. Mount the missing disk, or bring the data back with bin/barnabas restore --config FILE --cluster-id NEW-ID, with --brokers for several nodes. To start a new cluster, give remote.storage.url an empty prefix");
               }
             });
   }

@@ -44,6 +44,7 @@ final class PointClock {
   private long followedMs;
 
   private boolean hasWarned;
+  private boolean isBehindPoints;
 
   PointClock(ShardStore store) {
     this.store = store;
@@ -53,6 +54,18 @@ final class PointClock {
   /** To be called after {@link #synchronize}. */
   long nowMs() {
     return monotonicMs() + offsetMs;
+  }
+
+  /** The time of a point, which must not go back. To be called after {@link #synchronize}. */
+  long nowMs(long leastMs) {
+    long aheadMs = leastMs - nowMs();
+    if (aheadMs > SKEW_MS && !isBehindPoints) {
+      LOG.warn(
+          "The newest restore point is dated {} s ahead, as a clock was wrong. New points are dated after it, so restore by an id from barnabas restore --list",
+          aheadMs / 1000);
+    }
+    isBehindPoints = aheadMs > SKEW_MS;
+    return Math.max(leastMs, nowMs());
   }
 
   /**

@@ -85,7 +85,8 @@ public final class RefillRewinds {
     Map<Integer, Integer> coordinators =
         InternalTopics.coordinatorsByBroker(
             current.controller().image(),
-            List.of(InternalTopics.OFFSETS, InternalTopics.SHARE_STATE, InternalTopics.TRANSACTIONS),
+            List.of(
+                InternalTopics.OFFSETS, InternalTopics.SHARE_STATE, InternalTopics.TRANSACTIONS),
             topic -> ClusterRestore.refusal("a partition of " + topic + " has no leader"));
     return Stages.all(
         coordinators.entrySet(),

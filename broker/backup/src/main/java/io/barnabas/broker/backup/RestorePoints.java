@@ -134,9 +134,10 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
               .filter(it -> it.storedMs() + STORE_PRECISION_MS <= timeMs);
       return new RestorePoints(store, Stream.concat(sure.stream(), storedInTime).toList());
     }
-    if (later.stream().anyMatch(it -> it.timeMs() <= timeMs)) {
+    if (later.stream().anyMatch(it -> it.timeMs() <= timeMs)
+        || (sure.isEmpty() && later.stream().anyMatch(it -> isStoredEarlier(it, timeMs)))) {
       throw refusal(
-          "a broker's clock has jumped, so the restore points around %s are out of order. Give --at an id from --list"
+          "a broker's clock has jumped, so the restore points around %s are misdated. Give --at an id from --list"
               .formatted(time));
     }
     if (sure.isEmpty()) {
@@ -154,6 +155,11 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
       }
     }
     return count;
+  }
+
+  /** Whether the store had it by then, although it is dated later. */
+  private static boolean isStoredEarlier(RestorePoint.Name name, long timeMs) {
+    return name.storedMs() + STORE_PRECISION_MS <= timeMs;
   }
 
   private static boolean isDatedAsStored(RestorePoint.Name name, long maxLagMs) {

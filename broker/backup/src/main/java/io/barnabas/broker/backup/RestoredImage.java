@@ -36,6 +36,7 @@ final class RestoredImage {
   private final List<ReplicaSpread.Place> brokers;
   private final Consumer<String> out;
   private final Map<String, String> lostDefaults;
+  private final Map<String, String> defaults;
   private int placed;
 
   RestoredImage(
@@ -60,15 +61,13 @@ final class RestoredImage {
         new ProducerIdsRecord()
             .brokerId(-1)
             .nextProducerId(old.nextProducerId() + restores * PRODUCER_ID_GAP));
+    defaults =
+        config
+            .withDynamic(Map.of(), old.configs(ConfigResource.ALL_BROKERS))
+            .backup()
+            .retentionDefaults();
     lostDefaults = new TreeMap<>(copy.settings());
-    lostDefaults
-        .entrySet()
-        .removeAll(
-            config
-                .withDynamic(Map.of(), old.configs(ConfigResource.ALL_BROKERS))
-                .backup()
-                .retentionDefaults()
-                .entrySet());
+    lostDefaults.entrySet().removeAll(defaults.entrySet());
     if (!lostDefaults.isEmpty()) {
       out.accept(
           "This node has other defaults, so topics get the old ones as configs: " + lostDefaults);
@@ -96,7 +95,7 @@ final class RestoredImage {
     delta.replay(new TopicRecord().name(topic.name()).topicId(topic.id()));
     Map<String, String> configs = new TreeMap<>(lostDefaults);
     configs.putAll(topic.configs());
-    RetentionHold.addTo(configs, nowMs, restoredBytes);
+    RetentionHold.addTo(configs, defaults, nowMs, restoredBytes);
 
     ConfigResource.ofTopic(topic.name()).changes(Map.of(), configs).forEach(delta::replay);
     int factor =

@@ -20,6 +20,7 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.replication.remote.TieredLog;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +46,9 @@ final class DiskPressure {
 
   /** From a tenth on, {@code barnabas doctor} warns too. */
   private static final int SCARCE_DIVISOR = 10;
+
+  /** The smallest logs keep their records, up to this part of the disk: they would free little. */
+  private static final int SPARED_DIVISOR = 100;
 
   /** Until a download's last write has been measured. */
   private static final long DOWNLOAD_NS = 3_000_000_000L;
@@ -122,10 +126,14 @@ final class DiskPressure {
       Path path = state.path();
       DiskSpace space = state.room();
       if (space != null && isFilling(path, space) && busy.add(path)) {
+        long sparedBytes =
+            reserve.isReachedBy(space)
+                ? 0
+                : space.totalBytes() / SPARED_DIVISOR / partitions.shards().size();
         // A disk that hangs must not end the watch over the others.
         Stages.runAfter(
             partitions
-                .askAll(home, hosted -> resume(hosted, path))
+                .askAll(home, hosted -> resume(hosted, path, sparedBytes))
                 .thenCompose(_ -> Stages.after(home, 2 * POLL_MS)),
             () -> busy.remove(path));
       }
@@ -152,11 +160,20 @@ final class DiskPressure {
         || (usedBytes > 0 && bytes < scarceBytes);
   }
 
-  private CompletionStage<Void> resume(ShardPartitions hosted, Path directory) {
-    List<CompletionStage<?>> deletions = new ArrayList<>();
+  private CompletionStage<Void> resume(ShardPartitions hosted, Path directory, long sparedBytes) {
+    List<TieredLog> logs = new ArrayList<>();
     for (ReplicaStatus replica : hosted.replicas()) {
       if (replica.whole() instanceof TieredLog log
           && log.local().identity().directory().equals(directory)) {
+        logs.add(log);
+      }
+    }
+    logs.sort(Comparator.comparingLong(it -> it.local().sizeBytes()));
+    List<CompletionStage<?>> deletions = new ArrayList<>();
+    long passedBytes = 0;
+    for (TieredLog log : logs) {
+      passedBytes += log.local().sizeBytes();
+      if (passedBytes > sparedBytes) {
         deletions.add(
             log.retention()
                 .resumeForRoom()

@@ -27,7 +27,6 @@ import io.barnabas.metadata.config.RemoteLogConfig;
 import io.barnabas.metadata.config.TieringConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
-import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.RetentionHold;
@@ -77,7 +76,6 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   private final RemoteShard[] byShard;
 
   private volatile RemoteShard.Settings settings;
-  private Map<String, String> retentionDefaults = Map.of();
 
   /** The connections for the steps of restore points. Null until the coordinators exist. */
   private @Nullable OtherBrokers others;
@@ -162,7 +160,6 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
   }
 
   private void configure(BrokerConfig current) {
-    retentionDefaults = current.backup().retentionDefaults();
     RemoteLogConfig config = current.remoteLog();
     copies.set(config.copyBytesPerSecond());
     fetches.set(config.fetchBytesPerSecond());
@@ -204,12 +201,11 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
       return RemoteTerms.Suspension.NONE;
     }
     pressure.watchUntil(untilMs);
-    Map<String, String> configs = image.configs(ConfigResource.ofTopic(topic));
     return new RemoteTerms.Suspension(
         untilMs,
         hold.maxBytes(),
-        !hold.isLowered("retention.ms", configs, retentionDefaults),
-        !hold.isLowered("retention.bytes", configs, retentionDefaults));
+        !hold.isLowered("retention.ms", image, topic),
+        !hold.isLowered("retention.bytes", image, topic));
   }
 
   @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.protocol.ErrorCode;
 import java.io.IOException;
+import java.util.Map;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -53,6 +54,9 @@ class SuspendedRetentionTest {
           false | log.retention.ms=60000 | retention.ms=60000
           false | log.retention.ms=60000 | retention.ms=120000
           false | log.retention.ms=60000 | log.retention.ms=120000
+          false | log.retention.ms=60000 | retention.ms=120000 log.retention.ms=180000
+          false | log.retention.ms=60000 | retention.ms=120000 log.retention.ms=-1
+          false | retention.ms=120000 log.retention.ms=60000 | retention.ms
           false | log.retention.ms=60000 | log.retention.ms=30000 log.retention.bytes=1
           false | retention.ms=60000 cleanup.policy=compact | cleanup.policy=delete
           false | retention.ms=60000 | cleanup.policy=compact,delete retention.ms=120000
@@ -78,6 +82,7 @@ class SuspendedRetentionTest {
           true  | retention.ms=60000 | retention.ms=59999
           false | retention.ms=-1 | retention.ms=60000
           false | log.retention.ms=60000 | retention.ms=1000
+          false | log.retention.ms=60000 | log.retention.ms=500 retention.ms=1000
           false | retention.ms=60000 | retention.bytes=0
           true  | retention.ms=60000 | retention.bytes=100
           """)
@@ -120,6 +125,8 @@ class SuspendedRetentionTest {
         .set("log.journal.files", "2")
         .set("log.segment.bytes", "" + MB);
     node.start().topics.create("t", 1);
+    node.topics.create("audit", 1, Map.of("retention.ms", "3600000"));
+    node.fill("audit", 1);
     write("t", 12, 0);
     configure(limit);
     node.awaitBackup();
@@ -153,6 +160,16 @@ class SuspendedRetentionTest {
 
     assertThat(node.fetch("t", 0).errorCode()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE.code());
     assertThat(node.troubles()).singleElement().asString().contains("retention", "restore", "full");
+  }
+
+  @Test
+  void aTopicThatWouldFreeNextToNothingKeepsItsRecords() throws IOException {
+    restoreOntoDisk("retention.ms=3600000", 12 * MB);
+
+    write("t", 16, 100);
+
+    assertThat(node.fetch("t", 0).errorCode()).isEqualTo(ErrorCode.OFFSET_OUT_OF_RANGE.code());
+    assertThat(node.read("audit", 0)).hasSize(1);
   }
 
   @ParameterizedTest

@@ -1,5 +1,7 @@
 package io.barnabas.broker.mirror;
 
+import static io.barnabas.environment.task.Stages.recovery;
+
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
@@ -11,6 +13,7 @@ import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.protocol.mirror.MirrorTopicDescription;
 import io.barnabas.protocol.mirror.OffsetSpan;
 import io.barnabas.replication.fetch.LogBound;
 import java.util.ArrayList;
@@ -24,6 +27,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -131,17 +135,12 @@ final class Comparison {
   private CompletionStage<Void> noteLocks(List<MirrorTopic> topics) {
     List<MirrorTopic> cutOver =
         topics.stream()
-            .filter(
-                it ->
-                    link.locksSource()
-                        && it.isPromoted()
-                        && !it.isFailover()
-                        && !isLockedHere(it.name()))
+            .filter(it -> it.isPromoted() && !it.isFailover() && !isLockedHere(it.name()))
             .toList();
     return new SourceLock(source).remarks(cutOver).thenAccept(found::addAll);
   }
 
-  /** A cutover in the other direction has given the topic back to the source. */
+  /** As after a cutover in the other direction, which gives the topic back to the source. */
   private boolean isLockedHere(String topic) {
     return TopicLock.isOn(local.image(), topic);
   }
@@ -328,7 +327,29 @@ final class Comparison {
     return new RecordComparison(link.name(), local, source)
         .all(spans)
         .thenAccept(it -> it.forEach(this::noteMismatch))
-        .thenCompose(_ -> Stages.each(local.home(), later, TAILS_AT_ONCE, this::noteTail));
+        .thenCompose(_ -> givenBack())
+        .thenCompose(
+            back -> Stages.each(local.home(), later, TAILS_AT_ONCE, it -> noteTail(it, back)));
+  }
+
+  /**
+   * The topics that are locked here and were mirrored from here by the source. A lock alone may be
+   * a slip, or that of a cutover to a third cluster.
+   */
+  private CompletionStage<Set<String>> givenBack() {
+    if (later.stream().noneMatch(it -> isLockedHere(it.topic()))) {
+      return CompletableFuture.completedStage(Set.of());
+    }
+    return source
+        .mirrors()
+        .thenApply(
+            mirrors ->
+                mirrors.stream()
+                    .filter(it -> it.sourceClusterId().equals(local.image().clusterId()))
+                    .map(MirrorTopicDescription::name)
+                    .filter(this::isLockedHere)
+                    .collect(Collectors.toSet()))
+        .exceptionally(recovery(_ -> Set.of()));
   }
 
   private void noteMismatch(OffsetSpan span) {
@@ -342,10 +363,10 @@ final class Comparison {
   }
 
   /** A producer that is refused by the lock still gets the marker of its aborted transaction. */
-  private CompletionStage<Void> noteTail(TopicPartition name) {
+  private CompletionStage<Void> noteTail(TopicPartition name, Set<String> givenBack) {
     Logs both = Objects.requireNonNull(logs.get(name));
     long from = Math.max(both.copiedEnd, both.sourceStart);
-    if (isLockedHere(name.topic())) {
+    if (givenBack.contains(name.topic())) {
       note(
           Severity.REMARK,
           name,

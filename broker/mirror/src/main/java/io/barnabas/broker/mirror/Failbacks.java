@@ -15,13 +15,10 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
-import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.mirror.MirrorCommand;
-import io.barnabas.protocol.mirror.MirrorDescription;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.mirror.MirrorTopicDescription;
@@ -126,23 +123,17 @@ public final class Failbacks implements MirrorRequests.Cuts {
     }
 
     private CompletionStage<List<MirrorTopicDescription>> promotions() {
-      return source
-          .ask(
-              SourceCluster.ANY,
-              MirrorWire.describe(MirrorWire.ALL_LINKS, MirrorDescription.Part.TOPICS),
-              ApiKey.DESCRIBE_CONFIGS.highestVersion(),
-              DescribeConfigsResponse.class)
-          .thenApply(
-              response -> {
-                try {
-                  return MirrorWire.description(response).topics();
-                } catch (RefusedException e) {
-                  throw new RefusedException(
-                      ErrorCode.POLICY_VIOLATION,
-                      "A failback needs a Barnabas source, and DescribeConfigs on that cluster. The source responds: "
-                          + e.getMessage());
-                }
-              });
+      return Source.mirrorsOf(source)
+          .exceptionallyCompose(
+              Stages.recovery(
+                  failure ->
+                      CompletableFuture.failedStage(
+                          failure instanceof RefusedException
+                              ? new RefusedException(
+                                  ErrorCode.POLICY_VIOLATION,
+                                  "A failback needs a Barnabas source, and DescribeConfigs on that cluster. The source responds: "
+                                      + failure.getMessage())
+                              : failure)));
     }
 
     private CompletionStage<List<CutPlan>> recovery(List<String> names) {

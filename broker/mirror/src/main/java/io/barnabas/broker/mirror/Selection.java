@@ -70,8 +70,12 @@ final class Selection {
 
   /** One for each topic without a mirror. It is passing if the link is to create one. */
   CompletionStage<List<Difference>> missing(Source source, Destination local) {
+    // The applications have moved by then, and an empty topic may be their dead letter queue.
+    boolean isFinished =
+        MirrorTopic.areAllPromoted(local.mirrors(link.name(), MirrorState.values()));
     List<String> placeholders =
         source.topics().keySet().stream()
+            .filter(_ -> !isFinished)
             .filter(
                 it -> Placeholder.isFor(link.name(), local.image(), it) && fits(it, source, local))
             .toList();

@@ -17,6 +17,7 @@ import io.barnabas.protocol.message.ApiVersionsRequest;
 import io.barnabas.protocol.message.ApiVersionsResponse;
 import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.DescribeConfigsRequest.DescribeConfigsResource;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.ListOffsetsResponse;
@@ -24,6 +25,9 @@ import io.barnabas.protocol.message.MetadataResponse;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseBroker;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponsePartition;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
+import io.barnabas.protocol.mirror.MirrorDescription;
+import io.barnabas.protocol.mirror.MirrorTopicDescription;
+import io.barnabas.protocol.mirror.MirrorWire;
 import io.barnabas.protocol.mirror.OffsetSpan;
 import io.barnabas.protocol.primitive.Uuid;
 import io.barnabas.record.RecordBatch;
@@ -88,6 +92,24 @@ final class Source {
                         .flatMap(it -> it.endpoints().stream())
                         .anyMatch(
                             it -> it.host().equals(theirs.host()) && it.port() == theirs.port()));
+  }
+
+  /**
+   * The topics that are or were mirrors there. Fails with a {@link RefusedException} unless it is
+   * Barnabas, and lets the link's user describe the cluster's configs.
+   */
+  CompletionStage<List<MirrorTopicDescription>> mirrors() {
+    return mirrorsOf(cluster);
+  }
+
+  static CompletionStage<List<MirrorTopicDescription>> mirrorsOf(SourceCluster cluster) {
+    return cluster
+        .ask(
+            SourceCluster.ANY,
+            MirrorWire.describe(MirrorWire.ALL_LINKS, MirrorDescription.Part.TOPICS),
+            ApiKey.DESCRIBE_CONFIGS.highestVersion(),
+            DescribeConfigsResponse.class)
+        .thenApply(response -> MirrorWire.description(response).topics());
   }
 
   List<Integer> brokers() {

@@ -37,7 +37,7 @@ record SourceLock(Source source) {
   private enum State {
     LOCKED("it refuses writes to %s. To undo that, delete the topics' setting read.only there"),
     OPEN(
-        "it still takes writes to %s. Set read.only=true on the topics there; the link does that during a cutover if its user has AlterConfigs on them"),
+        "it still takes writes to %s. Set read.only=true on the topics there; a cutover does that unless the link has mirror.source.lock.enable=false, or its user lacks AlterConfigs on them"),
     UNSUPPORTED(
         "it still takes writes to %s, as it has brokers of Apache Kafka or of a Barnabas up to 0.4.0. Deny Write on the topics there"),
     UNKNOWN(

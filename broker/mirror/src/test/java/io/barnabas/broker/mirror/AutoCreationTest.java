@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Topics that applications make at the destination, while a link selects every name. */
 @Tag("slow")
@@ -144,6 +145,20 @@ class AutoCreationTest {
     assertThat(both.mirror("late").partitions())
         .map(it -> it.end().offset())
         .containsExactly(2L, 0L, 0L);
+  }
+
+  @ParameterizedTest
+  @EnumSource(names = {"CUTOVER", "FAILOVER"})
+  void aLinkThatHasPromotedAllItsTopicsTakesNoneOver(Action promotion) {
+    start(Map.of(), Map.of());
+    assertThat(lookUp(DLT)).containsExactly(ErrorCode.NONE);
+    both.change(promotion);
+    both.awaitPromoted("orders");
+
+    both.create(DLT, 0);
+    both.settle();
+
+    assertUsable(DLT);
   }
 
   @ParameterizedTest

@@ -183,6 +183,24 @@ class EarlyConsumersTest {
   }
 
   @Test
+  void aLookAtTheTopicUnderTheSameClientIdDoesNotVouchForAJobThatHasSkipped() {
+    Job job = new Job("rdkafka").read(90);
+    new Job("rdkafka").read(0).read(100);
+    job.commit("g", 100);
+
+    assertRefused();
+  }
+
+  @Test
+  void aNamesakeAtTheEndOfTheLogHoldsNoJobBack() {
+    Job job = new Job("rdkafka").read(10);
+    new Job("rdkafka").read(100);
+    job.commit("g", 50).read(50).commit("g", 100);
+
+    assertCutOver("g", 100);
+  }
+
+  @Test
   void aRefusedJobIsCutOverOnceItWasResetAndHasReadTheRecords() {
     new Job("flink-0").read(100).commit("g", 100);
     assertRefused();

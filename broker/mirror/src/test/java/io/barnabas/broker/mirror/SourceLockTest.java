@@ -7,6 +7,9 @@ import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AddPartitionsToTxnRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterConfigsResource;
+import io.barnabas.protocol.message.IncrementalAlterConfigsRequest.AlterableConfig;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorCommand.Action;
 import io.barnabas.protocol.mirror.MirrorDescription;
@@ -86,8 +89,31 @@ class SourceLockTest {
     start(Map.of(), "mirror.source.lock.enable=false");
     cutOver();
 
-    assertThat(both.verified()).isEmpty();
+    assertThat(both.verified())
+        .singleElement()
+        .asString()
+        .startsWith("REMARK")
+        .contains("still takes writes to orders", "mirror.source.lock.enable=false");
     assertThat(writeAtSource("orders")).isEqualTo(ErrorCode.NONE);
+  }
+
+  @Test
+  void aLockOnThisSideHidesNoStrandedRecords() {
+    start(Map.of(), "mirror.source.lock.enable=false");
+    cutOver();
+    both.produce("orders", 1);
+
+    var lock = new AlterableConfig().name("read.only").value("true");
+    var topic =
+        new AlterConfigsResource()
+            .resourceType(ConfigResource.Type.TOPIC.id())
+            .resourceName("orders")
+            .configs(List.of(lock));
+    both.destination.ask(1, new IncrementalAlterConfigsRequest().resources(List.of(topic)));
+    both.settle();
+
+    assertThat(both.configs("orders")).containsEntry("read.only", "true");
+    assertThat(both.report().alerts()).singleElement().asString().contains("stranded");
   }
 
   @ParameterizedTest

@@ -1,14 +1,14 @@
 package io.barnabas.broker.cluster;
 
-import java.util.function.Function;
-import java.util.TreeMap;
-import java.util.Map;
-import java.util.List;
-import io.barnabas.metadata.image.TopicImage;
-import io.barnabas.metadata.image.PartitionImage;
-import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.environment.Internal;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.CoordinatorTopics;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Function;
 
 /** The coordinators' topics, which clients may neither make nor cut. */
 public final class InternalTopics {

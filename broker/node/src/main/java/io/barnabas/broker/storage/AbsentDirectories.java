@@ -100,7 +100,11 @@ public final class AbsentDirectories {
     return given.get().all().filter(it -> !logDirs.has(it)).toList();
   }
 
+  /** A directory that is about to be replaced is no error. */
   private void report() {
+    if (!dispensable().isEmpty()) {
+      return;
+    }
     for (OfflineDirectory directory : logDirs.offline()) {
       if (logged.add(directory.cause())) {
         log.error("Partitions may be offline. {}", directory.cause());
@@ -133,9 +137,7 @@ public final class AbsentDirectories {
 
   private long resume(Host host) {
     host.resume(it -> logDirs.whyOffline(it).isEmpty() || (isFetchedAgain(it) && room.reserve(it)));
-    if (dispensable().isEmpty()) {
-      report();
-    }
+    report();
     return logDirs.offline().isEmpty() ? Task.IDLE : LOOK_EVERY_MS;
   }
 

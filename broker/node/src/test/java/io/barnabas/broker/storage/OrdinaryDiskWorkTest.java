@@ -146,6 +146,26 @@ class OrdinaryDiskWorkTest {
     assertThat(offline()).isEmpty();
   }
 
+  @Test
+  void partitionFoldersThatWereCopiedAfterACrashWaitForTheirJournal() throws IOException {
+    broker.volume().setMount(B, new Mount(B, true));
+    fill(BOTH);
+    broker.crash();
+    mounts.unmount(B);
+    mounts.copy(Path.of(B + ".away", "orders-1"), B.resolve("orders-1"));
+
+    broker.start();
+    broker.runForMs(20_000);
+    assertThat(produce()).containsExactly(1L, -1L);
+
+    broker.stop();
+    volume.deleteRecursively(B);
+    mounts.copy(Path.of(B + ".away"), B);
+    broker.start();
+    broker.runForMs(2_000);
+    assertThat(produce()).containsExactly(2L, 1L);
+  }
+
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void aPartitionFolderUnderABareMountPointIsNoSuchCopy(boolean isInFstab) throws IOException {

@@ -46,6 +46,7 @@ public final class DirectorySurvey {
   private final Set<Path> autoFormatted = new LinkedHashSet<>();
   private final List<Path> nested = new ArrayList<>();
   private final DirectoryRoster roster = new DirectoryRoster();
+  private boolean wasShutDownCleanly;
 
   /** What a folder is. */
   public enum Verdict {
@@ -122,6 +123,7 @@ public final class DirectorySurvey {
       DirectoryRoster its = DirectoryRoster.read(volume, path);
       if (!its.isEmpty() && owner.filter(this::isForeign).isEmpty()) {
         roster.addAll(its);
+        wasShutDownCleanly |= volume.exists(path.resolve(DirectoryContent.CLEAN_SHUTDOWN_FILE));
         return new Folder(owner, Content.ROSTER, volume.mountOf(path));
       }
       List<Volume.Entry> entries = volume.exists(path) ? volume.list(path) : List.of();
@@ -229,7 +231,18 @@ public final class DirectorySurvey {
         || (folder.content() == Content.FILES
             && (folder.owner().isPresent()
                 || !hasRoster()
-                || (logDirs.contains(path) && !mayBeBareMountPoint(path))));
+                || (isCopy(path) && (wasShutDownCleanly || missing().isEmpty()))));
+  }
+
+  /**
+   * Whether partition folders were copied there without the rest of their directory. After a crash
+   * they lack the records that only its journal has.
+   */
+  private boolean isCopy(Path path) {
+    return folder(path).content() == Content.FILES
+        && folder(path).owner().isEmpty()
+        && logDirs.contains(path)
+        && !mayBeBareMountPoint(path);
   }
 
   /** Where mounts are not known, a missing directory's disk may yet be mounted over the folder. */
@@ -388,6 +401,10 @@ public final class DirectorySurvey {
 
   /** Tells the operator what to do about a folder that is missing or unmounted. */
   public String advice(Path path) {
+    if (isCopy(path)) {
+      return "%s has partition folders without their journal, which may have the newest records. Copy the whole old directory, with its hidden files. %s"
+          .formatted(path, advice(nameOf(path)));
+    }
     return isInFstabOnly(path)
         ? "Log directory %s is missing: %s is in /etc/fstab, but not mounted. Mount it. To go on without that disk, take it out of /etc/fstab"
             .formatted(path, folder(path).mount().orElseThrow().point())

@@ -136,7 +136,13 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
                     .create(topic.name(), it.sourceTopicId()))
         .ifPresent(stored::putAll);
     Placeholder.addTo(stored, topic, image);
-    RetentionHold.addTo(stored, clock.wallMs(), RestoredTopic.restoredBytes(topic));
+    if (restored.isPresent()) {
+      RetentionHold.addTo(
+          stored,
+          EffectiveConfig.of(broker, image).backup().retentionDefaults(),
+          clock.wallMs(),
+          RestoredTopic.restoredBytes(topic));
+    }
     records.addAll(ConfigResource.ofTopic(topic.name()).changes(Map.of(), stored));
     for (Message partition : NewPartitions.records(image, id, 0, replicas)) {
       records.add(

@@ -21,10 +21,22 @@ public record RetentionHold(long restoredMs, long restoredBytes, String limits) 
                   RetentionHold.class, StateFormat.LONG, StateFormat.LONG, StateFormat.WORD)
               .orElse(new RetentionHold(0, 0, "")));
 
-  /** Adds a hold to a new topic's configs. */
-  public static void addTo(Map<String, String> configs, long nowMs, long restoredBytes) {
+  /**
+   * The inherited limits at the restore. 0.4.0 compares {@link #limits} as text, so they are apart.
+   */
+  private static final StateKey<String> DEFAULTS =
+      new StateKey<>(ClusterState.PREFIX + "restored.defaults", StateFormat.WORD.orElse(""));
+
+  /**
+   * Adds a hold to a new topic's configs.
+   *
+   * @param defaults what a topic without its own configs has
+   */
+  public static void addTo(
+      Map<String, String> configs, Map<String, String> defaults, long nowMs, long restoredBytes) {
     if (restoredBytes > 0) {
       KEY.write(configs, new RetentionHold(nowMs, restoredBytes, limitsOf(configs)));
+      DEFAULTS.write(configs, limitsOf(defaults));
     }
   }
 
@@ -45,21 +57,23 @@ public record RetentionHold(long restoredMs, long restoredBytes, String limits) 
   }
 
   /**
-   * Whether the topic's own configs have lowered {@code retention.ms} or {@code retention.bytes}
-   * since the restore. The operator then wants records deleted, so that limit applies at once.
-   *
-   * @param defaults what a topic without its own configs has
+   * Whether the topic sets {@code retention.ms} or {@code retention.bytes} lower than it was at the
+   * restore. The operator then wants records deleted, so that limit applies at once. A restore by
+   * 0.4.0 has not noted the limits that the topic inherited, so none is lower than those.
    */
-  public boolean isLowered(
-      String limit, Map<String, String> configs, Map<String, String> defaults) {
-    String inherited = defaults.getOrDefault(limit, "-1");
-    String[] restored = (limits + "_").split("_", -1);
-    String before = restored[limit.equals("retention.ms") ? 0 : 1];
+  public boolean isLowered(String limit, ClusterImage image, String topic) {
+    ConfigResource resource = ConfigResource.ofTopic(topic);
+    String now = image.configs(resource).get(limit);
+    String own = limitIn(limits, limit);
+    String before = own.isEmpty() ? limitIn(DEFAULTS.read(image.state(resource)), limit) : own;
     // -1 is no limit, and so the largest.
-    return Long.compareUnsigned(
-            valueOf(configs.getOrDefault(limit, inherited)),
-            valueOf(before.isEmpty() ? inherited : before))
-        < 0;
+    return now != null
+        && !before.isEmpty()
+        && Long.compareUnsigned(valueOf(now), valueOf(before)) < 0;
+  }
+
+  private static String limitIn(String limits, String limit) {
+    return (limits + "_").split("_", -1)[limit.equals("retention.ms") ? 0 : 1];
   }
 
   private static long valueOf(String limit) {

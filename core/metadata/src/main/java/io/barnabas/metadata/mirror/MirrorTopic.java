@@ -69,6 +69,11 @@ public record MirrorTopic(
     return all(image).stream().filter(it -> it.link.equals(link)).toList();
   }
 
+  /** Whether a link with these topics has promoted all of them. */
+  public static boolean areAllPromoted(List<MirrorTopic> topics) {
+    return !topics.isEmpty() && topics.stream().allMatch(MirrorTopic::isPromoted);
+  }
+
   /** Whether a topic is a mirror that is not promoted. */
   public static boolean isReadOnly(ClusterImage image, String name) {
     return of(image, name).filter(it -> !it.isPromoted()).isPresent();

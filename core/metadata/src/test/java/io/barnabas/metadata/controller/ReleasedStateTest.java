@@ -44,7 +44,7 @@ class ReleasedStateTest {
   void aRetentionHold() {
     Map<String, String> configs =
         new HashMap<>(Map.of("retention.ms", "3", "retention.bytes", "4"));
-    RetentionHold.addTo(configs, 1, 2);
+    RetentionHold.addTo(configs, Map.of(), 1, 2);
     assertThat(configs).containsEntry("barnabas.state.restored", "1 2 3_4");
     assertThat(RetentionHold.of(imageOfTopicWith(configs), "t"))
         .isEqualTo(new RetentionHold(1, 2, "3_4"));

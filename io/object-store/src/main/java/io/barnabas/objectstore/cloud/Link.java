@@ -145,36 +145,79 @@ final class Link implements SdkHttpClient {
 
   @Override
   public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-    ExecutableHttpRequest exchange = http.prepareRequest(request);
-    Progress.current().beginExchange(exchange::abort);
-    return new ExecutableHttpRequest() {
-      @Override
-      public HttpExecuteResponse call() throws IOException {
-        SdkHttpRequest head = request.httpRequest();
-        Routes.Choice route =
-            routes.choose(new HttpHost(head.protocol(), head.host(), head.port()));
-        boolean hasWorked = false;
-        try {
-          HttpExecuteResponse answer = exchange.call();
-          if (route.proxy().isPresent()) {
-            checkProxy(route.proxy().get(), answer);
-          }
-          int status = answer.httpResponse().statusCode();
-          // A bucket's policy may admit only the proxy's address.
-          hasWorked = status != 403 && status < 500;
-          return answer.httpResponse().isSuccessful() ? watched(answer) : answer;
-        } catch (IOException e) {
-          throw explain(e, route);
-        } finally {
-          routes.note(route, hasWorked);
-        }
-      }
+    return new Exchange(request);
+  }
 
-      @Override
-      public void abort() {
-        exchange.abort();
+  private final class Exchange implements ExecutableHttpRequest {
+    private final HttpExecuteRequest request;
+    private volatile ExecutableHttpRequest attempt;
+
+    Exchange(HttpExecuteRequest request) {
+      this.request = request;
+      attempt = prepare(request);
+    }
+
+    /** Nobody repeats a request that is denied, so the fallback is tried here. */
+    @Override
+    public HttpExecuteResponse call() throws IOException {
+      Routes.Choice route = route();
+      if (route.way() != Routes.Way.TRYING_DIRECT) {
+        return send(route);
       }
-    };
+      HttpExecuteResponse direct;
+      try {
+        direct = send(route);
+      } catch (ObjectStoreException refusedCertificate) {
+        return byFallback().orElseThrow(() -> refusedCertificate);
+      }
+      Optional<HttpExecuteResponse> proxied =
+          direct.httpResponse().statusCode() == 403 ? byFallback() : Optional.empty();
+      proxied.ifPresent(_ -> bodyOf(direct).abort());
+      return proxied.orElse(direct);
+    }
+
+    private Optional<HttpExecuteResponse> byFallback() {
+      attempt = prepare(request);
+      try {
+        return Optional.of(send(route()));
+      } catch (IOException | ObjectStoreException _) {
+        return Optional.empty();
+      }
+    }
+
+    private Routes.Choice route() {
+      SdkHttpRequest head = request.httpRequest();
+      return routes.choose(new HttpHost(head.protocol(), head.host(), head.port()));
+    }
+
+    private HttpExecuteResponse send(Routes.Choice route) throws IOException {
+      boolean hasWorked = false;
+      try {
+        HttpExecuteResponse answer = attempt.call();
+        if (route.proxy().isPresent()) {
+          checkProxy(route.proxy().get(), answer);
+        }
+        int status = answer.httpResponse().statusCode();
+        // A bucket's policy may admit only the proxy's address.
+        hasWorked = status != 403 && status < 500;
+        return answer.httpResponse().isSuccessful() ? watched(answer) : answer;
+      } catch (IOException e) {
+        throw explain(e, route);
+      } finally {
+        routes.note(route, hasWorked);
+      }
+    }
+
+    @Override
+    public void abort() {
+      attempt.abort();
+    }
+  }
+
+  private ExecutableHttpRequest prepare(HttpExecuteRequest request) {
+    ExecutableHttpRequest attempt = http.prepareRequest(request);
+    Progress.current().beginExchange(attempt::abort);
+    return attempt;
   }
 
   /** Stores and token services report errors in XML or JSON, and proxies in HTML. */

@@ -175,9 +175,8 @@ public final class OAuthEndpoint {
     String content;
     try {
       content = exchange(request, null);
-    } catch (RefusalException e) {
-      throw e;
     } catch (IOException e) {
+      // A refusal is not final here, as the provider may admit only the proxy's address.
       throw new IOException(failure + "; without it: " + e.getMessage(), e);
     }
     if (!hasWarned) {
@@ -203,7 +202,7 @@ public final class OAuthEndpoint {
       boolean isFinal =
           proxy == null
               ? !isTransient(status) || e.getCause() instanceof CertificateException
-              : !isTransient(status) && !ForwardProxy.mayRefuseWith(status);
+              : !isTransient(status) && !ForwardProxy.mayFailWith(status);
       throw isFinal ? new RefusalException(e) : e;
     } finally {
       http.disconnect();

@@ -54,8 +54,13 @@ public record ForwardProxy(String host, int port, String user, String password, 
   }
 
   /** Whether proxies respond with this status to a request that they have not passed on. */
-  public static boolean mayRefuseWith(int status) {
-    return status == 403 || status == 407 || status == 502 || status == 503;
+  public static boolean refusesWith(int status) {
+    return status == 403 || status == 407 || status == 503;
+  }
+
+  /** Whether this status may be a proxy's own, although the server may have got the request. */
+  public static boolean mayFailWith(int status) {
+    return refusesWith(status) || status == 500 || status == 502 || status == 504;
   }
 
   public boolean hasLogin() {

@@ -104,6 +104,12 @@ class TokenEndpointTest {
   }
 
   @Test
+  void aProviderThatAdmitsOnlyTheProxyIsAskedAgainAfterAnOutageOfTheProxy() throws IOException {
+    statuses.addAll(List.of(503, 403));
+    assertThat(postThroughProxy(settings.get(URL_SETTING))).isEqualTo(body);
+  }
+
+  @Test
   void aRefusalByTheProviderIsNotRepeatedWithoutTheProxy() {
     statuses.add(400);
     assertThatThrownBy(() -> postThroughProxy(settings.get(URL_SETTING))).hasMessage("HTTP 400");

@@ -87,6 +87,18 @@ public final class HttpCaller implements AutoCloseable {
       throws IOException {
     boolean isRead =
         request.copy().uri(URI.create("http://localhost")).build().method().equals("GET");
+    return send(request, target, body, isRead);
+  }
+
+  /** As {@link #send}, for a request that had better arrive twice than not at all. */
+  public <T> HttpResponse<T> sendAtLeastOnce(
+      HttpRequest.Builder request, String target, BodyHandler<T> body) throws IOException {
+    return send(request, target, body, true);
+  }
+
+  private <T> HttpResponse<T> send(
+      HttpRequest.Builder request, String target, BodyHandler<T> body, boolean mayRepeat)
+      throws IOException {
     int first = current;
     for (int tried = 0; ; tried++) {
       int index = (first + tried) % servers.size();
@@ -95,20 +107,20 @@ public final class HttpCaller implements AutoCloseable {
         Url server = servers.get(index);
         HttpResponse<T> response =
             byEitherRoute(
-                server, isRead, proxy -> send(server, proxy, request.copy(), target, body));
-        if (isLast || !isRead || response.statusCode() < SERVER_ERROR) {
+                server, mayRepeat, proxy -> send(server, proxy, request.copy(), target, body));
+        if (isLast || !mayRepeat || response.statusCode() < SERVER_ERROR) {
           current = index;
           return response;
         }
       } catch (CallException e) {
-        if (isLast || !(isRead || e.stage() == CallException.Stage.NOT_SENT)) {
+        if (isLast || !(mayRepeat || e.stage() == CallException.Stage.NOT_SENT)) {
           throw e;
         }
       }
     }
   }
 
-  private <T> HttpResponse<T> byEitherRoute(Url server, boolean isRead, Exchange<T> exchange)
+  private <T> HttpResponse<T> byEitherRoute(Url server, boolean mayRepeat, Exchange<T> exchange)
       throws IOException {
     ForwardProxy proxy = proxies.find(server.scheme(), server.host(), server.port()).orElse(null);
     if (proxy == null) {
@@ -126,28 +138,31 @@ public final class HttpCaller implements AutoCloseable {
     try {
       response = exchange.through(proxy);
     } catch (CallException e) {
-      if (!isRead && e.stage() != CallException.Stage.NOT_SENT) {
+      if (!mayRepeat && e.stage() != CallException.Stage.NOT_SENT) {
         throw e.through(proxy);
       }
-      return bypass(server, proxy, exchange).orElseThrow(() -> e.through(proxy));
+      return bypass(server, proxy, mayRepeat, exchange).orElseThrow(() -> e.through(proxy));
     }
+    int status = response.statusCode();
+    boolean triesDirectly =
+        mayRepeat ? ForwardProxy.mayFailWith(status) : ForwardProxy.refusesWith(status);
     // Only the server responds inside a tunnel.
-    return response.sslSession().isEmpty() && ForwardProxy.mayRefuseWith(response.statusCode())
-        ? bypass(server, proxy, exchange).orElse(response)
+    return response.sslSession().isEmpty() && triesDirectly
+        ? bypass(server, proxy, mayRepeat, exchange).orElse(response)
         : response;
   }
 
   /** Empty if the server does not respond directly either. */
-  private <T> Optional<HttpResponse<T>> bypass(Url server, ForwardProxy proxy, Exchange<T> exchange)
-      throws IOException {
+  private <T> Optional<HttpResponse<T>> bypass(
+      Url server, ForwardProxy proxy, boolean mayRepeat, Exchange<T> exchange) throws IOException {
     try {
       HttpResponse<T> response = exchange.through(null);
-      if (!ForwardProxy.mayRefuseWith(response.statusCode()) && bypassed.add(server)) {
+      if (!ForwardProxy.mayFailWith(response.statusCode()) && bypassed.add(server)) {
         LOG.warn("{} responds, but not through {}. Add it to NO_PROXY", server.host(), proxy);
       }
       return Optional.of(response);
     } catch (CallException e) {
-      if (e.stage() == CallException.Stage.NOT_SENT) {
+      if (mayRepeat || e.stage() == CallException.Stage.NOT_SENT) {
         return Optional.empty();
       }
       // The request may have arrived, so a write must not go on to the next server.

@@ -48,7 +48,7 @@ final class Webhook {
     HttpResponse<Void> response;
     try (HttpCaller caller = new HttpCaller(List.of(target), timeout)) {
       response =
-          caller.send(
+          caller.sendAtLeastOnce(
               request,
               query,
               _ -> {

@@ -18,6 +18,7 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.net.UnknownHostException;
 import java.net.http.HttpRequest;
+import java.net.http.HttpResponse;
 import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -35,6 +36,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class HttpCallerTest {
@@ -142,12 +144,31 @@ class HttpCallerTest {
     assertThat(received).hasSize(2);
   }
 
-  @Test
-  void aWriteThatMayHaveArrivedThroughTheProxyIsNotRepeated() throws IOException {
-    try (HttpCaller caller = caller("http://" + plain(200), Map.of("http_proxy", plain(504)))) {
-      assertThat(send(caller, "POST")).isEqualTo(504);
+  @ParameterizedTest
+  @ValueSource(ints = {500, 502, 504})
+  void aWriteThatMayHaveArrivedThroughTheProxyIsNotRepeated(int status) throws IOException {
+    try (HttpCaller caller = caller("http://" + plain(200), Map.of("http_proxy", plain(status)))) {
+      assertThat(send(caller, "POST")).isEqualTo(status);
     }
     assertThat(received).hasSize(1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {500, 502, 504})
+  void aReadOrANotificationThatFailsAtTheProxyIsSentDirectly(int status) throws IOException {
+    Map<String, String> proxy = Map.of("http_proxy", plain(status));
+    String server = "http://" + plain(200);
+    try (HttpCaller reader = caller(server, proxy);
+        HttpCaller notifier = caller(server, proxy)) {
+      var post = HttpRequest.newBuilder().POST(HttpRequest.BodyPublishers.noBody());
+
+      assertThat(send(reader, "GET")).isEqualTo(200);
+      assertThat(
+              notifier
+                  .sendAtLeastOnce(post, "/x", HttpResponse.BodyHandlers.discarding())
+                  .statusCode())
+          .isEqualTo(200);
+    }
   }
 
   @Test

@@ -103,6 +103,16 @@ public final class AutoCreation implements ControllerClient.CreationReview {
                           link.name());
                       return Set.of();
                     }));
+    Stages.watch(
+        found.thenAccept(
+            waiting -> {
+              if (!waiting.isEmpty()) {
+                LOG.info(
+                    "Not creating {} automatically: the mirror link {} is about to copy them from its source",
+                    waiting,
+                    link.name());
+              }
+            }));
     names.forEach(name -> answers.put(name, found.thenApply(it -> it.contains(name))));
     Stages.runAfter(
         found,

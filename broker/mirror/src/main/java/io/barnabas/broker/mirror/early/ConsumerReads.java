@@ -9,94 +9,172 @@ import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.MirrorQuestion;
 import io.barnabas.protocol.mirror.OffsetSpan;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Collectors;
 
 /**
  * Remembers where this broker's consumers have begun to read mirror partitions. Applications may
- * share a client id, so only the newest connection of an id counts: what is lost or mixed up gives
- * a later start, never an earlier one. Any shard.
+ * share a client id, as librdkafka's do by default. So of the connections that may be the
+ * committing one, the latest start counts. Any shard.
  */
 public final class ConsumerReads {
-  private static final int MAX_PER_SHARD = 10_000;
+  private static final int MAX_READS_PER_SHARD = 10_000;
+
+  /** A running consumer fetches more often, and an operator who resets a group takes longer. */
+  private static final long RUNNING_NS = 10_000_000_000L;
 
   private final LinkedTopics topics;
   private final List<? extends Shard> shards;
 
-  /** By the index of the connection's shard. The least recently used comes first. */
-  private final List<SequencedMap<Reader, Read>> byShard;
+  /** By the index of the connection's shard. */
+  private final List<Readers> byShard;
 
-  /** The hash bounds what a long client id takes. */
-  private record Reader(int clientIdHash, String topic, int partition) {}
+  /** One connection. */
+  private static final class Reader {
+    /** The hash bounds what a long client id takes. */
+    private final int clientIdHash;
 
-  private record Read(long connection, long beganNs, OffsetSpan span) {}
+    private final Map<TopicPartition, Start> starts = new HashMap<>();
+    private long fetchedNs;
+
+    Reader(int clientIdHash) {
+      this.clientIdHash = clientIdHash;
+    }
+  }
+
+  /** The lowest offset that a connection has fetched, and the time of its first fetch. */
+  private record Start(long offset, long timeNs) {}
+
+  private record Candidate(TopicPartition partition, Start start, boolean isRunning) {}
+
+  /** The connections of one shard. */
+  private static final class Readers {
+    /** By id. The one that has fetched last comes last. */
+    private final SequencedMap<Long, Reader> all = new LinkedHashMap<>(16, 0.75f, true);
+
+    private int reads;
+
+    /** An incremental fetch names no partition that is idle. */
+    void onFetch(Call<?> call) {
+      Reader reader = all.get(call.connection().id());
+      if (reader != null) {
+        reader.fetchedNs = call.receivedNs();
+      }
+    }
+
+    void note(Call<?> call, TopicPartition partition, long offset) {
+      Reader reader =
+          all.computeIfAbsent(
+              call.connection().id(), _ -> new Reader(call.info().clientId().hashCode()));
+      reader.fetchedNs = call.receivedNs();
+      Start known = reader.starts.get(partition);
+      if (known == null) {
+        reader.starts.put(partition, new Start(offset, call.receivedNs()));
+        reads++;
+      } else if (offset < known.offset) {
+        reader.starts.put(partition, new Start(offset, known.timeNs));
+      }
+      while (reads > MAX_READS_PER_SHARD && all.size() > 1) {
+        reads -= all.pollFirstEntry().getValue().starts.size();
+      }
+    }
+
+    void clear() {
+      all.clear();
+      reads = 0;
+    }
+
+    List<Candidate> of(int clientIdHash, Set<TopicPartition> partitions, long nowNs) {
+      List<Candidate> found = new ArrayList<>();
+      for (Reader reader : all.values()) {
+        if (reader.clientIdHash == clientIdHash) {
+          boolean isRunning = nowNs - reader.fetchedNs < RUNNING_NS;
+          reader.starts.forEach(
+              (partition, start) -> {
+                if (partitions.contains(partition)) {
+                  found.add(new Candidate(partition, start, isRunning));
+                }
+              });
+        }
+      }
+      return found;
+    }
+  }
 
   public ConsumerReads(LinkedTopics topics, List<? extends Shard> shards) {
     this.topics = topics;
     this.shards = shards;
-    this.byShard =
-        shards.stream().<SequencedMap<Reader, Read>>map(_ -> new LinkedHashMap<>()).toList();
+    this.byShard = shards.stream().map(_ -> new Readers()).toList();
   }
 
   public void onFetch(Call<FetchRequest> call, ApiHandler<FetchRequest> next) {
     FetchRequest request = call.request();
+    Readers readers = byShard.get(call.shard().index());
     if (!topics.hasMirrors()) {
-      byShard.get(call.shard().index()).clear();
+      readers.clear();
     } else if (request.replicaId() < 0 && request.replicaState().replicaId() < 0) {
+      readers.onFetch(call);
       for (FetchRequest.FetchTopic topic : request.topics()) {
         String name = topics.mirrorOf(topic.topicId(), topic.topic());
         if (name != null) {
-          topic.partitions().forEach(it -> note(call, name, it.partition(), it.fetchOffset()));
+          for (FetchRequest.FetchPartition it : topic.partitions()) {
+            readers.note(call, new TopicPartition(name, it.partition()), it.fetchOffset());
+          }
         }
       }
     }
     next.handle(call);
   }
 
-  private void note(Call<?> call, String topic, int partition, long offset) {
-    SequencedMap<Reader, Read> reads = byShard.get(call.shard().index());
-    var reader = new Reader(call.info().clientId().hashCode(), topic, partition);
-    long connection = call.connection().id();
-    Read known = reads.get(reader);
-    boolean isNew = known == null || known.connection != connection;
-    long from = known == null || isNew ? offset : Math.min(offset, known.span.fromOffset());
-    long beganNs = known == null || isNew ? call.receivedNs() : known.beganNs;
-    reads.putLast(
-        reader, new Read(connection, beganNs, new OffsetSpan(topic, partition, from, offset)));
-    if (reads.size() > MAX_PER_SHARD) {
-      reads.pollFirstEntry();
-    }
-  }
-
   /** Completes on the asking shard. */
   public CompletionStage<MirrorAnswer.Reads> find(Shard asker, MirrorQuestion.FindReads question) {
     int hash = question.clientId().hashCode();
-    List<Reader> readers =
-        question.partitions().stream()
-            .map(it -> new Reader(hash, it.topic(), it.partition()))
-            .toList();
-    Map<TopicPartition, Read> newest = new LinkedHashMap<>();
-    return Stages.all(
+    Map<TopicPartition, OffsetSpan> commits = new LinkedHashMap<>();
+    question
+        .partitions()
+        .forEach(it -> commits.put(new TopicPartition(it.topic(), it.partition()), it));
+    return Stages.gather(
             shards,
             shard ->
-                Stages.ask(asker, shard, () -> CompletableFuture.completedStage(on(shard, readers)))
-                    .thenAccept(found -> found.forEach(it -> keepIfNewer(it, newest))))
-        .thenApply(_ -> new MirrorAnswer.Reads(newest.values().stream().map(Read::span).toList()));
+                Stages.ask(
+                    asker,
+                    shard,
+                    () ->
+                        CompletableFuture.completedStage(
+                            byShard
+                                .get(shard.index())
+                                .of(hash, commits.keySet(), shard.clock().monotonicNs()))))
+        .thenApply(
+            answers -> {
+              Map<TopicPartition, List<Candidate>> found =
+                  answers.stream()
+                      .flatMap(List::stream)
+                      .collect(Collectors.groupingBy(Candidate::partition));
+              List<OffsetSpan> spans = new ArrayList<>();
+              commits.forEach(
+                  (partition, commit) ->
+                      startOf(found.getOrDefault(partition, List.of()), commit.toOffset())
+                          .ifPresent(it -> spans.add(commit.from(it))));
+              return new MirrorAnswer.Reads(spans);
+            });
   }
 
-  private List<Read> on(Shard shard, List<Reader> readers) {
-    return readers.stream().map(byShard.get(shard.index())::get).filter(Objects::nonNull).toList();
-  }
-
-  private static void keepIfNewer(Read read, Map<TopicPartition, Read> newest) {
-    newest.merge(
-        new TopicPartition(read.span.topic(), read.span.partition()),
-        read,
-        (one, other) -> one.beganNs - other.beganNs > 0 ? one : other);
+  /** The newest connection counts even if it is silent, as a paused consumer's is. */
+  private static OptionalLong startOf(List<Candidate> candidates, long committed) {
+    long newestNs = candidates.stream().mapToLong(it -> it.start.timeNs).max().orElse(0);
+    return candidates.stream()
+        .filter(it -> it.isRunning || it.start.timeNs == newestNs)
+        .mapToLong(it -> it.start.offset)
+        .filter(start -> start <= committed)
+        .max();
   }
 }

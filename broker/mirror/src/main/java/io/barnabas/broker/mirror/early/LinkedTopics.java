@@ -65,7 +65,7 @@ public final class LinkedTopics {
     for (MirrorLink link : MirrorLink.all(current)) {
       List<MirrorTopic> all = MirrorTopic.all(current, link.name());
       List<MirrorTopic> mirrors = all.stream().filter(it -> !it.isPromoted()).toList();
-      if (all.isEmpty() || !mirrors.isEmpty()) {
+      if (!MirrorTopic.areAllPromoted(all)) {
         now.unfinished.put(link, link.topics());
       }
       for (MirrorTopic mirror : mirrors) {

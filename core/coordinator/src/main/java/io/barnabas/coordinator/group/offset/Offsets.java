@@ -101,10 +101,20 @@ public final class Offsets {
     return Decision.answer(copies.apply(link).read());
   }
 
-  /** Those of these mirror partitions in which nothing shows how a group has reached its offset. */
+  /**
+   * Those of these mirror partitions in which nothing shows how a group has reached its offset. The
+   * spans end at that offset.
+   */
   @Internal
   public Decision<List<OffsetSpan>> jumpsIn(String groupId, List<OffsetSpan> partitions) {
-    return Decision.answer(partitions.stream().filter(it -> jump(groupId, it) != null).toList());
+    List<OffsetSpan> jumps = new ArrayList<>();
+    for (OffsetSpan it : partitions) {
+      CommittedOffset jump = jump(groupId, it);
+      if (jump != null) {
+        jumps.add(new OffsetSpan(it.topic(), it.partition(), -1, jump.offset()));
+      }
+    }
+    return Decision.answer(jumps);
   }
 
   /** Notes where the consumer that has committed these jumps began to read. */
