@@ -151,6 +151,7 @@ class OrdinaryDiskWorkTest {
     broker.volume().setMount(B, new Mount(B, true));
     fill(BOTH);
     broker.crash();
+    broker.volume().restart();
     mounts.unmount(B);
     mounts.copy(Path.of(B + ".away", "orders-1"), B.resolve("orders-1"));
 

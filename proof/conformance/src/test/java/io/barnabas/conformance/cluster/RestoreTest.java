@@ -79,7 +79,7 @@ class RestoreTest {
         assertThat(saved).containsOnly(saved.getFirst());
         assertStateIsBack(servers, Long.parseLong(saved.getFirst().getLast()));
         saved = writeOn(servers, saved);
-        awaitBackup();
+        awaitBackup(consoles);
         for (int id = 1; id <= 3; id++) {
           nodes.process(id).kill();
         }
@@ -137,7 +137,7 @@ class RestoreTest {
         load.awaitCommits(10);
       }
       List<String> due = load.committed();
-      awaitBackup();
+      awaitBackup(consoles);
       for (int id = 1; id <= 3; id++) {
         nodes.process(id).kill();
       }
@@ -147,7 +147,7 @@ class RestoreTest {
     }
   }
 
-  private void awaitBackup() {
+  private static void awaitBackup(List<Integer> consoles) {
     long sinceNs = System.nanoTime();
     for (int port : consoles) {
       Eventually.holds(() -> (System.nanoTime() - sinceNs) / 1e6 > lagMs(port), () -> lagMs(port));
@@ -209,6 +209,8 @@ class RestoreTest {
     try (BrokerProcess node = BrokerProcess.start(single)) {
       String servers = "127.0.0.1:" + node.broker().address().getPort();
       assertThat(read(servers)).isEqualTo(saved);
+      // The points that were cut during the download are partial.
+      awaitBackup(consoles.subList(0, 1));
       try (Admin admin = admin(servers)) {
         admin.deleteTopics(List.of(TOPIC)).all().get();
       }

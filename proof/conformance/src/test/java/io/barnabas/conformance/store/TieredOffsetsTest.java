@@ -18,8 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Apache Kafka tiers with the plugin of its own tests. */
 @Tag("long")
@@ -29,19 +27,33 @@ class TieredOffsetsTest {
   void listOffsetsAnswersAsKafkaDoes(@TempDir Path ours, @TempDir Path theirs, @TempDir Path bucket)
       throws Exception {
     assertThat(answers(BrokerSettings.in(ours).with("remote.storage.url", "file://" + bucket)))
-        .containsExactlyElementsOf(answers(kafka(KafkaServer.V4_3, theirs)));
+        .containsExactlyElementsOf(
+            answers(
+                BrokerSettings.in(theirs)
+                    .madeBy(KafkaServer.V4_3.make())
+                    .with("remote.log.storage.system.enable", "true")
+                    .with(
+                        "remote.log.storage.manager.class.name",
+                        "org.apache.kafka.server.log.remote.storage.LocalTieredStorage")
+                    .with(
+                        "remote.log.storage.manager.class.path",
+                        Path.of("target/kafka-storage-test.jar").toAbsolutePath().toString())
+                    .with("rsm.config.dir", theirs.resolve("remote").toString())
+                    .with("remote.log.metadata.manager.listener.name", "PLAINTEXT")
+                    .with("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
+                    .with("rlmm.config.remote.log.metadata.topic.min.isr", "1")
+                    .with("rlmm.config.remote.log.metadata.topic.num.partitions", "1")
+                    .with("log.initial.task.delay.ms", "0")
+                    .with("log.retention.check.interval.ms", "100")));
   }
 
-  /** KAFKA-20609, which Kafka 4.4 has fixed. */
-  @ParameterizedTest
-  @ValueSource(booleans = {false, true})
-  void aRecordDatedAheadKeepsNoSegmentOnTheDisk(
-      boolean isKafka, @TempDir Path folder, @TempDir Path bucket) throws Exception {
-    BrokerSettings settings =
-        isKafka
-            ? kafka(KafkaServer.V4_4, folder)
-            : BrokerSettings.in(folder).with("remote.storage.url", "file://" + bucket);
-    try (TieredBroker broker = new TieredBroker(settings);
+  /** KAFKA-20609. Kafka 4.4.0 does not have the fix yet, so there is nothing to compare with. */
+  @Test
+  void aRecordDatedAheadKeepsNoSegmentOnTheDisk(@TempDir Path folder, @TempDir Path bucket)
+      throws Exception {
+    try (TieredBroker broker =
+            new TieredBroker(
+                BrokerSettings.in(folder).with("remote.storage.url", "file://" + bucket));
         var producer = broker.producer(Map.of())) {
       String topic = broker.create(1, 1);
       broker.set(topic, "local.retention.bytes", "-1");
@@ -57,25 +69,6 @@ class TieredOffsetsTest {
         assertThat(TieredBroker.values(consumer, 10)).hasSize(10);
       }
     }
-  }
-
-  private static BrokerSettings kafka(KafkaServer release, Path folder) {
-    return BrokerSettings.in(folder)
-        .madeBy(release.make())
-        .with("remote.log.storage.system.enable", "true")
-        .with(
-            "remote.log.storage.manager.class.name",
-            "org.apache.kafka.server.log.remote.storage.LocalTieredStorage")
-        .with(
-            "remote.log.storage.manager.class.path",
-            Path.of("target/kafka-storage-test.jar").toAbsolutePath().toString())
-        .with("rsm.config.dir", folder.resolve("remote").toString())
-        .with("remote.log.metadata.manager.listener.name", "PLAINTEXT")
-        .with("rlmm.config.remote.log.metadata.topic.replication.factor", "1")
-        .with("rlmm.config.remote.log.metadata.topic.min.isr", "1")
-        .with("rlmm.config.remote.log.metadata.topic.num.partitions", "1")
-        .with("log.initial.task.delay.ms", "0")
-        .with("log.retention.check.interval.ms", "100");
   }
 
   private static List<String> answers(BrokerSettings settings) throws Exception {
