@@ -248,7 +248,8 @@ public final class TailMemory {
   /** More of a tail is in its file than was before. */
   public void noteInFile(SegmentTail tail) {
     askAgain(tail);
-    if (!waiting.isEmpty() || burstBlocks() > 0) {
+    // A batch larger than this memory must not stay: every shard could keep one.
+    if (!waiting.isEmpty() || burstBlocks() > 0 || usedBlocks > maxBlocks) {
       tail.dropWhatIsInFile();
       admit();
     } else if (tails.contains(tail)) {

@@ -70,6 +70,19 @@ class TailMemoryTest {
   }
 
   @Test
+  void aBatchLargerThanTheMemoryGoesOnceItIsInTheFile() {
+    Segment segment = segment(0);
+    SegmentTail tail = tail(segment);
+    tail.append(List.of(bytes(20 * BLOCK, 0)));
+
+    segment.noteWritten(20L * BLOCK);
+    segment.noteInFile(20L * BLOCK);
+    memory.noteInFile(tail);
+
+    assertThat(memory.usedBytes()).isZero();
+  }
+
+  @Test
   void whatIsInTheFileMakesRoom() {
     Segment segment = segment(0);
     SegmentTail tail = tail(segment);
