@@ -83,7 +83,7 @@ public final class ConsumerReads {
       } else if (offset < known.offset) {
         reader.starts.put(partition, new Start(offset, known.timeNs));
       }
-      while (reads > MAX_READS_PER_SHARD && all.size() > 1) {
+      while (reads > MAX_READS_PER_SHARD) {
         reads -= all.pollFirstEntry().getValue().starts.size();
       }
     }
