@@ -160,11 +160,44 @@ class OrdinaryDiskWorkTest {
     assertThat(produce()).containsExactly(1L, -1L);
 
     broker.stop();
+    broker.start();
+    broker.runForMs(20_000);
+    assertThat(produce()).containsExactly(2L, -1L);
+
+    broker.stop();
     volume.deleteRecursively(B);
     mounts.copy(Path.of(B + ".away"), B);
     broker.start();
     broker.runForMs(2_000);
-    assertThat(produce()).containsExactly(2L, 1L);
+    assertThat(produce()).containsExactly(3L, 1L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void partitionFoldersOfACleanShutdownMayBeCopiedAfterARunWithoutThem(boolean hadCrashedBefore)
+      throws IOException {
+    broker.volume().setMount(B, new Mount(B, true));
+    fill(BOTH);
+    if (hadCrashedBefore) {
+      broker.crash();
+      broker.volume().restart();
+      mounts.unmount(B);
+      broker.start();
+      broker.runForMs(2_000);
+      mounts.mount(B);
+      broker.runForMs(5_000);
+    }
+    broker.stop();
+    mounts.unmount(B);
+    broker.start();
+    broker.runForMs(20_000);
+    broker.stop();
+    mounts.copy(Path.of(B + ".away", "orders-1"), B.resolve("orders-1"));
+
+    broker.start();
+    broker.runForMs(2_000);
+
+    assertThat(produce()).containsOnly(1L);
   }
 
   @ParameterizedTest

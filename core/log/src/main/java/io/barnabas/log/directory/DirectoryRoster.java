@@ -23,16 +23,19 @@ import org.slf4j.LoggerFactory;
  *
  * @param paths where each directory was last seen
  * @param mounts the mount point above each
+ * @param unclean the missing directories that were not shut down cleanly
  */
-record DirectoryRoster(Map<Uuid, String> paths, Map<Uuid, String> mounts, Set<Uuid> givenUp) {
+record DirectoryRoster(
+    Map<Uuid, String> paths, Map<Uuid, String> mounts, Set<Uuid> givenUp, Set<Uuid> unclean) {
   static final String FILE_NAME = "log-directories";
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryRoster.class);
   private static final String CHECKSUM = "#crc32c=";
   private static final Pattern LINE =
-      Pattern.compile("(?m)^([\\w-]{21}[AQgw]) (?:given-up|(at|on) (.+))$");
+      Pattern.compile("(?m)^([\\w-]{21}[AQgw]) (given-up|unclean|(at|on) (.+))$");
 
   DirectoryRoster() {
-    this(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashSet<>());
+    this(
+        new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
   }
 
   /**
@@ -63,11 +66,11 @@ record DirectoryRoster(Map<Uuid, String> paths, Map<Uuid, String> mounts, Set<Uu
     DirectoryRoster roster = new DirectoryRoster();
     Matcher line = LINE.matcher(lines);
     while (line.find()) {
-      if (line.group(2) == null) {
-        roster.givenUp.add(Uuid.parse(line.group(1)));
+      Uuid id = Uuid.parse(line.group(1));
+      if (line.group(3) == null) {
+        (line.group(2).equals("unclean") ? roster.unclean : roster.givenUp).add(id);
       } else {
-        (line.group(2).equals("at") ? roster.paths : roster.mounts)
-            .put(Uuid.parse(line.group(1)), line.group(3));
+        (line.group(3).equals("at") ? roster.paths : roster.mounts).put(id, line.group(4));
       }
     }
     return roster;
@@ -83,6 +86,7 @@ record DirectoryRoster(Map<Uuid, String> paths, Map<Uuid, String> mounts, Set<Uu
     paths.keySet().removeAll(givenUp);
     mounts.putAll(other.mounts);
     mounts.keySet().retainAll(paths.keySet());
+    unclean.addAll(other.unclean);
   }
 
   /** Keeps what the operator has given up since the file was read. Blocking. */
@@ -90,12 +94,13 @@ record DirectoryRoster(Map<Uuid, String> paths, Map<Uuid, String> mounts, Set<Uu
     Path file = directory.resolve(FILE_NAME);
     Optional<DirectoryRoster> stored = readUnlessCorrupt(volume, file);
     Set<Uuid> givenUpThere = stored.map(DirectoryRoster::givenUp).orElse(Set.of());
-    addAll(new DirectoryRoster(Map.of(), Map.of(), givenUpThere));
+    addAll(new DirectoryRoster(Map.of(), Map.of(), givenUpThere, Set.of()));
     if (!stored.equals(Optional.of(this))) {
       StringBuilder text = new StringBuilder();
       paths.forEach((id, path) -> text.append(id + " at " + path + "\n"));
       mounts.forEach((id, point) -> text.append(id + " on " + point + "\n"));
       givenUp.forEach(id -> text.append(id + " given-up\n"));
+      unclean.forEach(id -> text.append(id + " unclean\n"));
       volume.replace(file, UTF_8.encode(withChecksum(text.toString())));
     }
     if (stored.isEmpty()) {

@@ -111,6 +111,9 @@ public final class DirectorySurvey {
     Stream.concat(logDirs.stream(), metadataDir.stream())
         .distinct()
         .forEach(path -> survey.folders.put(path, survey.look(volume, path)));
+    if (!survey.wasShutDownCleanly) {
+      survey.roster.unclean().addAll(survey.missing().keySet());
+    }
     return survey;
   }
 
@@ -229,9 +232,13 @@ public final class DirectorySurvey {
     return folder.content() == Content.ROSTER
         || folder.id().filter(roster.paths()::containsKey).isPresent()
         || (folder.content() == Content.FILES
-            && (folder.owner().isPresent()
-                || !hasRoster()
-                || (isCopy(path) && (wasShutDownCleanly || missing().isEmpty()))));
+            && (folder.owner().isPresent() || !hasRoster() || (isCopy(path) && !mayLackJournal())));
+  }
+
+  /** A running broker adopts no copy either, because the copying may not have finished. */
+  private boolean mayLackJournal() {
+    return missing().keySet().stream()
+        .anyMatch(it -> !wasShutDownCleanly || roster.unclean().contains(it));
   }
 
   /**
@@ -331,6 +338,8 @@ public final class DirectorySurvey {
 
   /** Takes over what an earlier survey has recorded, which a full disk may have refused. */
   public void remember(DirectorySurvey earlier) {
+    // Only the survey at the start can see the mark of a clean shutdown.
+    roster.unclean().removeAll(earlier.missing().keySet());
     roster.addAll(earlier.roster);
   }
 
@@ -438,6 +447,7 @@ public final class DirectorySurvey {
     boolean isNeeded = hasRoster() || folders.size() > 1 || added.size() > 1;
     roster.paths().putAll(added);
     roster.paths().keySet().removeAll(removed);
+    roster.unclean().retainAll(missing().keySet());
     for (Folder it : folders.values()) {
       it.id()
           .ifPresent(
