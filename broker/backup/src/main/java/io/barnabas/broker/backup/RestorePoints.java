@@ -131,7 +131,7 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
           later.stream()
               .filter(it -> it.timeMs() <= timeMs || it.timeMs() - it.storedMs() > maxLagMs)
               .filter(it -> it.storedMs() >= sure.getLast().storedMs())
-              .filter(it -> it.storedMs() + STORE_PRECISION_MS <= timeMs);
+              .filter(it -> isStoredEarlier(it, timeMs));
       return new RestorePoints(store, Stream.concat(sure.stream(), storedInTime).toList());
     }
     if (later.stream().anyMatch(it -> it.timeMs() <= timeMs)
@@ -157,7 +157,7 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
     return count;
   }
 
-  /** Whether the store had it by then, although it is dated later. */
+  /** Whether the store had the point by then, whatever its date. */
   private static boolean isStoredEarlier(RestorePoint.Name name, long timeMs) {
     return name.storedMs() + STORE_PRECISION_MS <= timeMs;
   }

@@ -80,6 +80,12 @@ final class DiskPressure {
    */
   private record Room(long bytes, long peakBytes, long usedBytes) {}
 
+  private record Size(TopicPartition partition, long bytes) {
+    Size(TieredLog log) {
+      this(log.local().topicPartition(), log.local().sizeBytes());
+    }
+  }
+
   private record Alert(String text, long untilNs) {}
 
   DiskPressure(BrokerConfig config, ClusterMember member) {
@@ -126,14 +132,11 @@ final class DiskPressure {
       Path path = state.path();
       DiskSpace space = state.room();
       if (space != null && isFilling(path, space) && busy.add(path)) {
-        long sparedBytes =
-            reserve.isReachedBy(space)
-                ? 0
-                : space.totalBytes() / SPARED_DIVISOR / partitions.shards().size();
+        long sparedBytes = reserve.isReachedBy(space) ? 0 : space.totalBytes() / SPARED_DIVISOR;
         // A disk that hangs must not end the watch over the others.
         Stages.runAfter(
-            partitions
-                .askAll(home, hosted -> resume(hosted, path, sparedBytes))
+            smallest(path, sparedBytes)
+                .thenCompose(spared -> partitions.askAll(home, it -> resume(it, path, spared)))
                 .thenCompose(_ -> Stages.after(home, 2 * POLL_MS)),
             () -> busy.remove(path));
       }
@@ -160,20 +163,48 @@ final class DiskPressure {
         || (usedBytes > 0 && bytes < scarceBytes);
   }
 
-  private CompletionStage<Void> resume(ShardPartitions hosted, Path directory, long sparedBytes) {
+  /** The smallest suspended logs of all shards, up to a total size. */
+  private CompletionStage<Set<TopicPartition>> smallest(Path directory, long totalBytes) {
+    return partitions
+        .askAll(
+            home,
+            hosted -> completedStage(suspended(hosted, directory).stream().map(Size::new).toList()))
+        .thenApply(
+            byShard -> {
+              List<Size> sizes =
+                  byShard.stream()
+                      .flatMap(List::stream)
+                      .sorted(Comparator.comparingLong(Size::bytes))
+                      .toList();
+              Set<TopicPartition> chosen = new HashSet<>();
+              long sumBytes = 0;
+              for (Size size : sizes) {
+                sumBytes += size.bytes();
+                if (sumBytes <= totalBytes) {
+                  chosen.add(size.partition());
+                }
+              }
+              return chosen;
+            });
+  }
+
+  private static List<TieredLog> suspended(ShardPartitions hosted, Path directory) {
     List<TieredLog> logs = new ArrayList<>();
     for (ReplicaStatus replica : hosted.replicas()) {
       if (replica.whole() instanceof TieredLog log
-          && log.local().identity().directory().equals(directory)) {
+          && log.local().identity().directory().equals(directory)
+          && log.retention().holdsDiskSpace()) {
         logs.add(log);
       }
     }
-    logs.sort(Comparator.comparingLong(it -> it.local().sizeBytes()));
+    return logs;
+  }
+
+  private CompletionStage<Void> resume(
+      ShardPartitions hosted, Path directory, Set<TopicPartition> spared) {
     List<CompletionStage<?>> deletions = new ArrayList<>();
-    long passedBytes = 0;
-    for (TieredLog log : logs) {
-      passedBytes += log.local().sizeBytes();
-      if (passedBytes > sparedBytes) {
+    for (TieredLog log : suspended(hosted, directory)) {
+      if (!spared.contains(log.local().topicPartition())) {
         deletions.add(
             log.retention()
                 .resumeForRoom()

@@ -63,30 +63,40 @@ final class BackedUpNode {
   static final int GRACE_MS = 30_000;
   static final int WINDOW_MS = 20_000;
 
-  final SimulatedBroker broker =
-      new SimulatedBroker(1)
-          .set("remote.storage.url", "s3://bucket")
-          .set("remote.backup.enable", "true")
-          .set("remote.backup.key", "A".repeat(43))
-          .set("remote.backup.max.lag.ms", "" + LAG_MS)
-          .set("remote.deleted.topic.retention.ms", "" + GRACE_MS)
-          .set("remote.backup.retention.ms", "" + WINDOW_MS)
-          .set("log.retention.check.interval.ms", "1000")
-          .set("log.retention.ms", "-1")
-          .set("log.cleaner.backoff.ms", "500")
-          .set("offsets.topic.num.partitions", "1")
-          .set("transaction.state.log.num.partitions", "1")
-          .set("share.coordinator.state.topic.num.partitions", "1");
-  final SimulatedObjectStore bucket = broker.bucket();
+  final SimulatedBroker broker;
+  final SimulatedObjectStore bucket;
   final List<String> report = new ArrayList<>();
-  final SimulatedProcess operatorMachine =
-      broker.world().start(broker.world().newVolume(Path.of("/tool")), 1);
-  private final Shard operator = operatorMachine.shards().getFirst();
+  final SimulatedProcess operatorMachine;
+  private final Shard operator;
   ClusterImage image;
   WireClient client;
   Topics topics;
   RestorePoints.Choice choice = RestorePoints.Choice.NEWEST;
   private int restores;
+
+  BackedUpNode() {
+    this(1);
+  }
+
+  BackedUpNode(int shards) {
+    broker =
+        new SimulatedBroker(shards)
+            .set("remote.storage.url", "s3://bucket")
+            .set("remote.backup.enable", "true")
+            .set("remote.backup.key", "A".repeat(43))
+            .set("remote.backup.max.lag.ms", "" + LAG_MS)
+            .set("remote.deleted.topic.retention.ms", "" + GRACE_MS)
+            .set("remote.backup.retention.ms", "" + WINDOW_MS)
+            .set("log.retention.check.interval.ms", "1000")
+            .set("log.retention.ms", "-1")
+            .set("log.cleaner.backoff.ms", "500")
+            .set("offsets.topic.num.partitions", "1")
+            .set("transaction.state.log.num.partitions", "1")
+            .set("share.coordinator.state.topic.num.partitions", "1");
+    bucket = broker.bucket();
+    operatorMachine = broker.world().start(broker.world().newVolume(Path.of("/tool")), 1);
+    operator = operatorMachine.shards().getFirst();
+  }
 
   BackedUpNode start() {
     broker.start();

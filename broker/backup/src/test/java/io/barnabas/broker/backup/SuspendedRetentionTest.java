@@ -17,7 +17,7 @@ class SuspendedRetentionTest {
   private static final long DAY_MS = 86_400_000;
   private static final int MB = 1 << 20;
 
-  private final BackedUpNode node = new BackedUpNode();
+  private final BackedUpNode node = new BackedUpNode(15);
 
   /** Each config is name=value; a name that begins with log. is a default of all brokers. */
   private void configure(String configs) {
@@ -126,7 +126,7 @@ class SuspendedRetentionTest {
         .set("log.segment.bytes", "" + MB);
     node.start().topics.create("t", 1);
     node.topics.create("audit", 1, Map.of("retention.ms", "3600000"));
-    node.fill("audit", 1);
+    node.put("audit", "k", "x".repeat(MB / 10));
     write("t", 12, 0);
     configure(limit);
     node.awaitBackup();

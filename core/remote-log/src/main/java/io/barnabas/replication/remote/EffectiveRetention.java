@@ -1,7 +1,5 @@
 package io.barnabas.replication.remote;
 
-import static java.util.concurrent.CompletableFuture.completedStage;
-
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.LogConfig;
 import io.barnabas.log.retention.LogRetention;
@@ -61,14 +59,16 @@ public final class EffectiveRetention {
                 end -> end == 0 ? Stages.done() : log.tier().deleteSegmentsBelow(end, reason));
   }
 
+  /** Whether a suspension takes disk space. It takes none in a tiered log whose uploads work. */
+  public boolean holdsDiskSpace() {
+    return !limits().equals(configured()) && !(log.terms().offloads() && log.trouble().isEmpty());
+  }
+
   /**
    * Ends the suspension if that frees disk space, and frees it at once. Completes with whether it
-   * has. A tiered log whose uploads work takes no more of the disk for being suspended.
+   * has.
    */
   public CompletionStage<Boolean> resumeForRoom() {
-    if (limits().equals(configured()) || (log.terms().offloads() && log.trouble().isEmpty())) {
-      return completedStage(false);
-    }
     long before = log.local().logStartOffset();
     hasResumed = true;
     return Stages.settled(log.tier().withoutDeleteDelay(this::delete))
