@@ -9,6 +9,7 @@ import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.MirrorAnswer;
@@ -349,7 +350,13 @@ final class Comparison {
                     .map(MirrorTopicDescription::name)
                     .filter(this::isLockedHere)
                     .collect(Collectors.toSet()))
-        .exceptionally(recovery(_ -> Set.of()));
+        // Kafka refuses the request. A lost response proves nothing, and must raise no alert.
+        .exceptionallyCompose(
+            recovery(
+                failure ->
+                    failure instanceof RefusedException
+                        ? CompletableFuture.completedStage(Set.<String>of())
+                        : CompletableFuture.failedStage(failure)));
   }
 
   private void noteMismatch(OffsetSpan span) {

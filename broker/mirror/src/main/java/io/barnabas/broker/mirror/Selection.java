@@ -71,11 +71,11 @@ final class Selection {
   /** One for each topic without a mirror. It is passing if the link is to create one. */
   CompletionStage<List<Difference>> missing(Source source, Destination local) {
     // The applications have moved by then, and an empty topic may be their dead letter queue.
-    boolean isFinished =
-        MirrorTopic.areAllPromoted(local.mirrors(link.name(), MirrorState.values()));
+    if (MirrorTopic.areAllPromoted(local.mirrors(link.name(), MirrorState.values()))) {
+      return missing(source, local, Set.of());
+    }
     List<String> placeholders =
         source.topics().keySet().stream()
-            .filter(_ -> !isFinished)
             .filter(
                 it -> Placeholder.isFor(link.name(), local.image(), it) && fits(it, source, local))
             .toList();
