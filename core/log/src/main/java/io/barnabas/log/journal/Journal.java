@@ -109,7 +109,10 @@ public final class Journal {
     return foundSequence;
   }
 
-  /** Has a shard told, as a task of it, of the sequence number of each file that is begun. */
+  /**
+   * Has a shard told, as a task of it, of the sequence number of each file that is begun. The first
+   * subscriber is told at once, the others before half of the file is full.
+   */
   public CompletionStage<Long> subscribe(Shard shard, LongConsumer onFileBegun) {
     return lane.submit(shard, new JournalRequest.Subscribe(shard, onFileBegun));
   }

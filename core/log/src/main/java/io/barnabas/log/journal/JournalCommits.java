@@ -21,11 +21,17 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
   /** Of one commit that are written at the same time: enough to fill a fast device. */
   private static final int MAX_RANGES = 8;
 
+  /** All shards have heard of a file when this part of it is full. */
+  private static final int ANNOUNCING_DIVISOR = 2;
+
   private final JournalTerms terms;
   private final JournalFiles files;
   private final int maxRanges;
   private final List<JournalRequest.Subscribe> subscriptions = new ArrayList<>();
   private @Nullable CommitWriter writer;
+
+  /** How many of the subscriptions have heard of the current file; all before the first file. */
+  private int told = Integer.MAX_VALUE;
 
   JournalCommits(JournalTerms terms, JournalFiles files, int shards) {
     maxRanges = Math.min(MAX_RANGES, Math.ceilDiv(shards, 2));
@@ -106,6 +112,8 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
       sequence = writes.isEmpty() ? files.lastSequence() : write(volume, writes);
     } catch (IOException | RuntimeException e) {
       files.abandonCurrent();
+      // On a full disk the journal may need the files that the flushes release.
+      tellUpTo(subscriptions.size(), files.lastSequence());
       throw e;
     }
     results.addAll(Collections.nCopies(count - results.size(), sequence));
@@ -122,10 +130,28 @@ final class JournalCommits implements CommitWork<JournalRequest, Long> {
     writes.forEach(write -> files.need(write.key()));
     used.write(volume, file, writes);
     files.noteCommitted(volume, commitBytes);
-    if (file.sequence() > before) {
-      subscriptions.forEach(subscription -> tell(subscription, file.sequence()));
-    }
+    announce(file, file.sequence() > before);
     return file.sequence();
+  }
+
+  /**
+   * A shard flushes its logs when it hears of a new file. The flushes of all shards at once would
+   * hold up commits, so the shards hear of it one by one, while the file's first part fills.
+   */
+  private void announce(JournalFile file, boolean isNew) {
+    if (isNew) {
+      // The last file may have ended early.
+      tellUpTo(subscriptions.size(), file.sequence() - 1);
+      told = 0;
+    }
+    long due = 1 + file.endBytes() * ANNOUNCING_DIVISOR * subscriptions.size() / terms.fileBytes();
+    tellUpTo(Math.min(due, subscriptions.size()), file.sequence());
+  }
+
+  private void tellUpTo(long count, long sequence) {
+    while (told < count) {
+      tell(subscriptions.get(told++), sequence);
+    }
   }
 
   private static void tell(JournalRequest.Subscribe subscription, long sequence) {

@@ -197,6 +197,39 @@ class JournalTest {
     assertThat(heard).startsWith(1L, 2L, 3L);
   }
 
+  /** What each of eight subscribers has heard. */
+  private List<List<Long>> subscribers() {
+    List<List<Long>> heard = new ArrayList<>();
+    for (int i = 0; i < 8; i++) {
+      heard.add(new ArrayList<>());
+      await(journal.subscribe(shard(), heard.getLast()::add));
+    }
+    return heard;
+  }
+
+  @Test
+  void shardsHearOfAFileOneByOneAndAllBeforeItIsHalfFull() {
+    List<List<Long>> heard = subscribers();
+    List<Long> counts = new ArrayList<>();
+
+    for (int i = 0; i < 7; i++) {
+      await(append(KEY, i, "one block"));
+      counts.add(heard.stream().filter(List.of(1L)::equals).count());
+    }
+
+    assertThat(counts).containsExactly(3L, 4L, 5L, 6L, 7L, 8L, 8L);
+  }
+
+  @Test
+  void allShardsHearOfAFileThatEndsEarly() {
+    List<List<Long>> heard = subscribers();
+
+    await(append(KEY, 0, "one block"));
+    await(append(KEY, 1, "z".repeat(60_000)));
+
+    assertThat(heard).containsOnly(List.of(1L, 2L));
+  }
+
   @Test
   void theEndLeavesNothingThatNobodyNeeds() throws IOException {
     long sequence = await(append(KEY, 0, "a"));
