@@ -2,7 +2,9 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.observability.metrics.Samples;
 import java.util.concurrent.TimeUnit;
+import org.HdrHistogram.AbstractHistogram;
 import org.HdrHistogram.Histogram;
+import org.HdrHistogram.IntCountsHistogram;
 
 /**
  * Counts samples, and keeps those of the last one to two minutes, so that old ones do not hide what
@@ -12,14 +14,14 @@ final class RecentSamples {
   private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
   private static final int SIGNIFICANT_DIGITS = 2;
 
-  /** Above any request's size, and 35 minutes in microseconds. It bounds a histogram to 26 KB. */
+  /** Above any request's size, and 35 minutes in microseconds. It bounds a histogram to 13 KB. */
   private static final long MAX_VALUE = Integer.MAX_VALUE;
 
   private final double perUnit;
   private long count;
   private long windowEndsNs;
-  private Histogram current = new Histogram(SIGNIFICANT_DIGITS);
-  private Histogram previous = new Histogram(SIGNIFICANT_DIGITS);
+  private AbstractHistogram current = new IntCountsHistogram(SIGNIFICANT_DIGITS);
+  private AbstractHistogram previous = new IntCountsHistogram(SIGNIFICANT_DIGITS);
 
   private RecentSamples(double perUnit, long nowNs) {
     this.perUnit = perUnit;
@@ -50,7 +52,7 @@ final class RecentSamples {
     if (overdueNs < 0) {
       return;
     }
-    Histogram oldest = previous;
+    AbstractHistogram oldest = previous;
     previous = current;
     current = oldest;
     current.reset();
@@ -62,7 +64,8 @@ final class RecentSamples {
 
   Samples snapshot(long nowNs) {
     turn(nowNs);
-    Histogram recent = current.copy();
+    Histogram recent = new Histogram(current);
+    recent.add(current);
     recent.add(previous);
     return new Samples(count, recent, perUnit);
   }

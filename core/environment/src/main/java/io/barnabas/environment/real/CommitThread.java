@@ -14,8 +14,7 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
-import java.util.function.IntConsumer;
-import java.util.stream.IntStream;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,6 +22,9 @@ import org.slf4j.LoggerFactory;
 /** One thread that commits what waits, again and again. Each shard hears of a commit once. */
 final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   private static final Logger LOG = LoggerFactory.getLogger(CommitThread.class);
+
+  /** The map of a commit's callers takes so many without growing. */
+  private static final int MANY_SHARDS = 64;
 
   private final Volume volume;
   private final CommitWork<E, R> work;
@@ -144,13 +146,13 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   /** Nothing that the work throws may end the thread. */
   private void commit(List<Waiting<E, R>> group) {
     List<E> entries = new ArrayList<>(group.size());
-    IdentityHashMap<Shard, IntStream.Builder> byCaller = new IdentityHashMap<>(2);
+    Map<Shard, List<Integer>> byCaller = new IdentityHashMap<>(Math.min(group.size(), MANY_SHARDS));
     for (Waiting<E, R> waiting : group) {
-      byCaller.computeIfAbsent(waiting.caller(), caller -> IntStream.builder()).add(entries.size());
+      byCaller.computeIfAbsent(waiting.caller(), caller -> new ArrayList<>(2)).add(entries.size());
       entries.add(waiting.entry());
     }
     Runnable onEnded = priority.begin();
-    IntConsumer complete;
+    Consumer<Integer> complete;
     try {
       List<R> results = work.commit(volume, entries);
       Objects.checkIndex(group.size() - 1, results.size());
@@ -159,14 +161,14 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
       Defects.check(e);
       complete = i -> group.get(i).stage().completeExceptionally(e);
     }
-    for (Map.Entry<Shard, IntStream.Builder> caller : byCaller.entrySet()) {
-      handOver(caller.getKey(), caller.getValue().build(), complete);
+    for (Map.Entry<Shard, List<Integer>> caller : byCaller.entrySet()) {
+      handOver(caller.getKey(), caller.getValue(), complete);
     }
     byCaller.keySet().forEach(Shard::wake);
     onEnded.run();
   }
 
-  private static void handOver(Shard shard, IntStream indexes, IntConsumer complete) {
+  private static void handOver(Shard shard, List<Integer> indexes, Consumer<Integer> complete) {
     try {
       shard.post(() -> indexes.forEach(complete));
     } catch (RejectedExecutionException e) {
