@@ -2,11 +2,9 @@ package io.barnabas.log;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.log.segment.SegmentPaths;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -28,7 +26,7 @@ class IndexRebuildTest {
     SegmentPaths first = log.segments().first().paths();
     Path index = isTimeIndex ? first.timeIndex() : first.offsetIndex();
     byte[] sound = fixture.volume.content(index);
-    new Scrubber(fixture.shard(), 1 << 30, 1_000, () -> List.of(log)).start();
+    fixture.startScrubber(log, 1 << 30, 1_000);
     awaitScrub();
     assertThat(fixture.volume.isSynced(index)).as("a sound one is left alone").isTrue();
 

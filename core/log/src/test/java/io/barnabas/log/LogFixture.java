@@ -5,8 +5,10 @@ import io.barnabas.environment.Shard;
 import io.barnabas.environment.simulated.SimulatedProcess;
 import io.barnabas.environment.simulated.SimulatedVolume;
 import io.barnabas.environment.simulated.SimulatedWorld;
+import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.directory.Inventory;
 import io.barnabas.log.directory.LogDirectory;
+import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.log.journal.Journal;
 import io.barnabas.log.journal.JournalTerms;
 import io.barnabas.log.read.ReadResult;
@@ -87,6 +89,11 @@ public final class LogFixture {
 
   public Shard shard() {
     return process.shards().getFirst();
+  }
+
+  public void startScrubber(PartitionLog log, long bytesPerSecond, long maxRestMs) {
+    var logs = new Scrubber.ShardLogs(shard(), () -> List.of(log));
+    new Scrubber(shard(), new Tasks(shard()), bytesPerSecond, maxRestMs, List.of(logs)).start();
   }
 
   public PartitionLog open(LogConfig config, StartPoint start) {

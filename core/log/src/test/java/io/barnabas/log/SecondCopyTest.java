@@ -8,7 +8,6 @@ import io.barnabas.environment.simulated.FaultPlan.Fault;
 import io.barnabas.environment.simulated.FaultPlan.Kind;
 import io.barnabas.log.compaction.CleanerLimits;
 import io.barnabas.log.integrity.Corruption;
-import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.RecordBatchBuilder;
 import java.io.IOException;
@@ -156,7 +155,7 @@ class SecondCopyTest implements LogListener {
       List<String> original = served();
       startOnTheCopy();
       assertThat(served()).as("seed %d", seed).isEqualTo(original);
-      new Scrubber(fixture.shard(), 1 << 30, 60_000, () -> List.of(log)).start();
+      fixture.startScrubber(log, 1 << 30, 60_000);
       fixture.world.runFor(5_000_000_000L);
       assertThat(reported).as("seed %d", seed).isEmpty();
       assertThat(fixture.volume.fileSizes().keySet())

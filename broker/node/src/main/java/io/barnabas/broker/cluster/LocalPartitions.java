@@ -253,7 +253,7 @@ public final class LocalPartitions {
             Math.min(
                 config.storage().flushOffsetCheckpointIntervalMs(),
                 config.storage().highWatermarkCheckpointIntervalMs())));
-    partitions.orderAll(this::watchForFaults);
+    watchForFaults();
     int expiryCheckMs = config.storage().producerIdExpirationCheckIntervalMs();
     partitions.orderAll(shard -> shard.expireProducersEvery(expiryCheckMs));
     long retentionCheckMs = config.storage().retentionCheckIntervalMs();
@@ -267,12 +267,17 @@ public final class LocalPartitions {
         shard -> shard.tellOfLogStartOffsets(() -> home.execute(checkpoints::writeNow)));
   }
 
-  private void watchForFaults(ShardPartitions shard) {
+  private void watchForFaults() {
     StorageConfig storage = config.storage();
-    shard.watchDisks(storage.diskTimeoutMs());
-    long bytesPerSecond = Math.ceilDiv(storage.scrubBytesPerSecond(), partitions.shards().size());
-    if (bytesPerSecond > 0) {
-      new Scrubber(shard.shard(), bytesPerSecond, storage.scrubIntervalMs(), shard::logs).start();
+    partitions.orderAll(shard -> shard.watchDisks(storage.diskTimeoutMs()));
+    if (storage.scrubBytesPerSecond() > 0) {
+      new Scrubber(
+              home,
+              tasks,
+              storage.scrubBytesPerSecond(),
+              storage.scrubIntervalMs(),
+              partitions.logs())
+          .start();
     }
   }
 

@@ -4,6 +4,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.integrity.Scrubber;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Role;
 import java.util.ArrayList;
@@ -20,12 +21,14 @@ import java.util.function.Function;
  */
 public final class Partitions {
   private final List<ShardPartitions> shards;
+  private final List<Shard> executors;
   private final AppendAllowances rooms = new AppendAllowances();
   private final ReplicaFaults faults = new ReplicaFaults();
   private final OfflinePartitions offline = new OfflinePartitions();
 
   public Partitions(List<ShardPartitions> shards) {
     this.shards = List.copyOf(shards);
+    executors = shards.stream().map(ShardPartitions::shard).toList();
     this.shards.forEach(shard -> shard.join(rooms, faults));
   }
 
@@ -106,7 +109,12 @@ public final class Partitions {
 
   /** All shards, in the order of their indexes. */
   public List<Shard> shards() {
-    return shards.stream().map(ShardPartitions::shard).toList();
+    return executors;
+  }
+
+  @Internal
+  public List<Scrubber.ShardLogs> logs() {
+    return shards.stream().map(it -> new Scrubber.ShardLogs(it.shard(), it::logs)).toList();
   }
 
   /** Gives all shards the same order. */

@@ -1,9 +1,11 @@
 package io.barnabas.log.integrity;
 
 import io.barnabas.environment.DiskWait;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.PartitionLog;
@@ -18,9 +20,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies the logs of a shard in the background, one after the other, pass after pass. It rests
- * between passes many times as long as one takes, so little data is verified often. To be used on
- * the shard.
+ * Verifies logs in the background, one after the other, pass after pass. It rests between passes
+ * many times as long as one takes, so little data is verified often. One scrubber serves all
+ * shards, so that their number changes neither its rate nor its cost.
  */
 public final class Scrubber {
   private static final int STEP_BYTES = 1 << 20;
@@ -36,77 +38,114 @@ public final class Scrubber {
   private static final long FIRST_REST_MS = 2_000;
   private static final long MIN_REST_MS = 15_000;
   private static final int REST_FACTOR = 20;
-  private static final long STALLED = -1;
 
-  private final Shard shard;
+  /** The log is verified or closed, or its disk is stalled. */
+  private static final long ENDED = -1;
+
+  private final Shard home;
   private final long bytesPerSecond;
   private final long maxRestMs;
-  private final Supplier<List<PartitionLog>> logs;
-  private final ArrayDeque<PartitionLog> waiting = new ArrayDeque<>();
-  private final Task passes;
+  private final List<ShardLogs> shards;
+  private final ArrayDeque<Job> waiting = new ArrayDeque<>();
   private final Task steps;
-  private @Nullable Job job;
   private long passMs;
   private long minPauseMs;
 
-  private record Job(PartitionLog log, LogScrub scrub) {}
+  /** The logs of one shard, which are listed and read on that shard. */
+  @Internal
+  public record ShardLogs(Shard shard, Supplier<List<PartitionLog>> logs) {}
 
   /**
-   * @param bytesPerSecond above 0
+   * @deprecated a broker has one scrubber for all its shards
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public Scrubber(
       Shard shard, long bytesPerSecond, long maxRestMs, Supplier<List<PartitionLog>> logs) {
-    this.shard = shard;
+    this(shard, new Tasks(shard), bytesPerSecond, maxRestMs, List.of(new ShardLogs(shard, logs)));
+  }
+
+  /**
+   * To be used on the home shard.
+   *
+   * @param bytesPerSecond above 0
+   */
+  @Internal
+  public Scrubber(
+      Shard home, Tasks tasks, long bytesPerSecond, long maxRestMs, List<ShardLogs> shards) {
+    this.home = home;
     this.bytesPerSecond = bytesPerSecond;
     this.maxRestMs = maxRestMs;
-    this.logs = logs;
-    Tasks tasks = new Tasks(shard);
-    passes = tasks.timer("log scrub", this::beginPass);
+    this.shards = shards;
     steps = tasks.loop("log scrub", Backoff.fixed(FIRST_REST_MS), this::step);
   }
 
   public void start() {
-    passes.runIn(Math.min(maxRestMs, FIRST_REST_MS));
-  }
-
-  /** At any of the logs: a broker that restarts often would never get to the last. */
-  private void beginPass() {
-    List<PartitionLog> all = new ArrayList<>(logs.get());
-    all.removeIf(log -> log.sizeBytes() == 0 && log.logStartOffset() == log.logEndOffset());
-    Collections.rotate(all, (int) shard.randomness().nextLong());
-    waiting.addAll(all);
-    passMs = 0;
-    minPauseMs = 1_000 * Math.min(STEP_BYTES, all.size() * STEP_BYTES_PER_LOG) / bytesPerSecond;
-    steps.runNow();
-  }
-
-  private long nextLog() {
-    PartitionLog log = waiting.poll();
-    if (log == null) {
-      passes.runIn(Math.min(maxRestMs, Math.max(MIN_REST_MS, REST_FACTOR * passMs)));
-      return Task.IDLE;
-    }
-    job = new Job(log, log.scrub());
-    return 0;
+    steps.runIn(Math.min(maxRestMs, FIRST_REST_MS));
   }
 
   private CompletionStage<Long> step() {
-    Job current = job;
-    job = null; // a step that throws must not starve the other logs
-    if (current == null || current.scrub().isDone() || current.log().unavailable().isPresent()) {
-      return CompletableFuture.completedStage(nextLog());
+    Job job = waiting.poll(); // a step that throws must not starve the other logs
+    return job == null
+        ? Stages.gather(shards, it -> Stages.ask(home, it.shard(), () -> jobsOf(it)))
+            .thenApply(this::beginPass)
+        : Stages.ask(home, job.shard, job::step).thenApply(bytes -> pauseAfter(job, bytes));
+  }
+
+  private static CompletionStage<List<Job>> jobsOf(ShardLogs owner) {
+    return CompletableFuture.completedStage(
+        owner.logs().get().stream()
+            .filter(log -> log.sizeBytes() > 0 || log.logStartOffset() != log.logEndOffset())
+            .map(log -> new Job(owner.shard(), log))
+            .toList());
+  }
+
+  /** At any of the logs: a broker that restarts often would never get to the last. */
+  private long beginPass(List<List<Job>> byShard) {
+    List<Job> all = new ArrayList<>();
+    byShard.forEach(all::addAll);
+    Collections.rotate(all, (int) home.randomness().nextLong());
+    waiting.addAll(all);
+    passMs = 0;
+    minPauseMs = 1_000 * Math.min(STEP_BYTES, all.size() * STEP_BYTES_PER_LOG) / bytesPerSecond;
+    return restIfDone();
+  }
+
+  private long pauseAfter(Job job, long bytes) {
+    if (bytes == ENDED) {
+      return restIfDone();
     }
-    Path directory = current.log().identity().directory();
-    Lane lane = shard.disk().of(directory).coldLane(shard.index());
-    CompletionStage<Long> read =
-        new DiskWait(shard, directory)
-            .orElse(STALLED, () -> current.scrub().step(lane, STEP_BYTES));
-    return read.thenApply(
-        bytes -> {
-          long pauseMs = Math.ceilDiv(1_000 * Math.max(bytes, MIN_STEP_BYTES), bytesPerSecond);
-          passMs += pauseMs;
-          job = bytes == STALLED ? null : current;
-          return Math.max(minPauseMs, pauseMs);
-        });
+    waiting.addFirst(job);
+    long pauseMs = Math.ceilDiv(1_000 * Math.max(bytes, MIN_STEP_BYTES), bytesPerSecond);
+    passMs += pauseMs;
+    return Math.max(minPauseMs, pauseMs);
+  }
+
+  private long restIfDone() {
+    return waiting.isEmpty() ? Math.min(maxRestMs, Math.max(MIN_REST_MS, REST_FACTOR * passMs)) : 0;
+  }
+
+  /** One log's part in a pass. */
+  private static final class Job {
+    private final Shard shard;
+    private final PartitionLog log;
+    private @Nullable LogScrub scrub;
+
+    Job(Shard shard, PartitionLog log) {
+      this.shard = shard;
+      this.log = log;
+    }
+
+    /** On the log's shard. Completes with the bytes read, or with {@link #ENDED}. */
+    CompletionStage<Long> step() {
+      LogScrub begun = scrub == null ? log.scrub() : scrub;
+      scrub = begun;
+      if (begun.isDone() || log.unavailable().isPresent()) {
+        return CompletableFuture.completedStage(ENDED);
+      }
+      Path directory = log.identity().directory();
+      Lane lane = shard.disk().of(directory).coldLane(0);
+      return new DiskWait(shard, directory).orElse(ENDED, () -> begun.step(lane, STEP_BYTES));
+    }
   }
 }

@@ -80,7 +80,7 @@ class LogScrubTest {
     fixture.append(log, LogFixture.batch("x".repeat(valueBytes)));
     fixture.volume.flipBit(log.segments().active().paths().log(), 8 * 9 + 4);
 
-    new Scrubber(fixture.shard(), 1 << 20, 60_000, () -> List.of(log)).start();
+    fixture.startScrubber(log, 1 << 20, 60_000);
     fixture.world.runFor(5_000_000_000L);
 
     assertThat(reported).hasSize(1);
