@@ -54,6 +54,10 @@ public final class LogDirs {
   private final LogDirsOpening opening;
   private final String clusterId;
   private final Journals journals;
+
+  /** The directories that the shutdown has closed, and whether cleanly. */
+  private final Map<Path, Boolean> released = new HashMap<>();
+
   private final DirectoryLosses losses;
   private final Placement placement = new Placement();
   private final Map<TopicPartition, String> undecided = new HashMap<>();
@@ -219,7 +223,7 @@ public final class LogDirs {
 
   static CompletionStage<Void> giveBack(List<LogDirectory> directories) {
     return Stages.all(
-        directories, directory -> close(directory, directory.restoreCleanShutdownMark()));
+        directories, it -> mark(it, it.restoreCleanShutdownMark()).thenCompose(_ -> it.close()));
   }
 
   /**
@@ -238,19 +242,30 @@ public final class LogDirs {
     return journals
         .close(directory.path())
         .thenCompose(
-            _ -> close(directory, isInOrder ? directory.markCleanShutdown() : Stages.done()));
+            _ -> isInOrder ? mark(directory, directory.markCleanShutdown()) : Stages.done())
+        .thenCompose(_ -> noteReleased(directory, isInOrder))
+        .thenCompose(_ -> directory.close());
   }
 
-  private static CompletionStage<Void> close(
-      LogDirectory directory, CompletionStage<Void> marking) {
-    return marking
-        .exceptionally(
-            recovery(
-                failure -> {
-                  log.warn("{} is not marked as closed: {}", directory.path(), failure.toString());
-                  return null;
-                }))
-        .thenCompose(_ -> directory.close());
+  /** The last directory keeps its lock until the rosters say which were shut down cleanly. */
+  private CompletionStage<Void> noteReleased(LogDirectory directory, boolean isInOrder) {
+    released.put(directory.path(), isInOrder);
+    if (released.size() < owned.size()) {
+      return Stages.done();
+    }
+    List<OwnedDirectory> clean =
+        owned.stream().filter(it -> released.getOrDefault(it.path(), false)).toList();
+    List<Uuid> ids = clean.stream().map(OwnedDirectory::id).toList();
+    return Stages.all(clean, it -> mark(it.directory(), it.directory().markClosedInRoster(ids)));
+  }
+
+  private static CompletionStage<Void> mark(LogDirectory directory, CompletionStage<Void> marking) {
+    return marking.exceptionally(
+        recovery(
+            failure -> {
+              log.warn("{} is not marked as closed: {}", directory.path(), failure.toString());
+              return null;
+            }));
   }
 
   /** From now on asks there how much room a directory has; empty for one that has failed. */

@@ -146,13 +146,21 @@ class OrdinaryDiskWorkTest {
     assertThat(offline()).isEmpty();
   }
 
-  @Test
-  void partitionFoldersThatWereCopiedAfterACrashWaitForTheirJournal() throws IOException {
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void partitionFoldersOfACrashedOrFailedDirectoryWaitForTheirJournal(boolean hasFailed)
+      throws IOException {
     broker.volume().setMount(B, new Mount(B, true));
     fill(BOTH);
-    broker.crash();
-    broker.volume().restart();
-    mounts.unmount(B);
+    if (hasFailed) {
+      mounts.unmount(B);
+      broker.runForMs(3_000);
+      broker.stop();
+    } else {
+      broker.crash();
+      broker.volume().restart();
+      mounts.unmount(B);
+    }
     mounts.copy(Path.of(B + ".away", "orders-1"), B.resolve("orders-1"));
 
     broker.start();

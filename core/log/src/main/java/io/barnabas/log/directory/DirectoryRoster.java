@@ -23,15 +23,15 @@ import org.slf4j.LoggerFactory;
  *
  * @param paths where each directory was last seen
  * @param mounts the mount point above each
- * @param unclean the missing directories that were not shut down cleanly
+ * @param closed the directories that were shut down cleanly, and have not been opened since
  */
 record DirectoryRoster(
-    Map<Uuid, String> paths, Map<Uuid, String> mounts, Set<Uuid> givenUp, Set<Uuid> unclean) {
+    Map<Uuid, String> paths, Map<Uuid, String> mounts, Set<Uuid> givenUp, Set<Uuid> closed) {
   static final String FILE_NAME = "log-directories";
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryRoster.class);
   private static final String CHECKSUM = "#crc32c=";
   private static final Pattern LINE =
-      Pattern.compile("(?m)^([\\w-]{21}[AQgw]) (given-up|unclean|(at|on) (.+))$");
+      Pattern.compile("(?m)^([\\w-]{21}[AQgw]) (given-up|closed|(at|on) (.+))$");
 
   DirectoryRoster() {
     this(
@@ -68,7 +68,7 @@ record DirectoryRoster(
     while (line.find()) {
       Uuid id = Uuid.parse(line.group(1));
       if (line.group(3) == null) {
-        (line.group(2).equals("unclean") ? roster.unclean : roster.givenUp).add(id);
+        (line.group(2).equals("closed") ? roster.closed : roster.givenUp).add(id);
       } else {
         (line.group(3).equals("at") ? roster.paths : roster.mounts).put(id, line.group(4));
       }
@@ -80,13 +80,13 @@ record DirectoryRoster(
     return paths.isEmpty() && givenUp.isEmpty();
   }
 
+  /** Leaves out {@link #closed}: the other roster may be outdated. */
   void addAll(DirectoryRoster other) {
     paths.putAll(other.paths);
     givenUp.addAll(other.givenUp);
     paths.keySet().removeAll(givenUp);
     mounts.putAll(other.mounts);
     mounts.keySet().retainAll(paths.keySet());
-    unclean.addAll(other.unclean);
   }
 
   /** Keeps what the operator has given up since the file was read. Blocking. */
@@ -100,7 +100,7 @@ record DirectoryRoster(
       paths.forEach((id, path) -> text.append(id + " at " + path + "\n"));
       mounts.forEach((id, point) -> text.append(id + " on " + point + "\n"));
       givenUp.forEach(id -> text.append(id + " given-up\n"));
-      unclean.forEach(id -> text.append(id + " unclean\n"));
+      closed.forEach(id -> text.append(id + " closed\n"));
       volume.replace(file, UTF_8.encode(withChecksum(text.toString())));
     }
     if (stored.isEmpty()) {

@@ -111,9 +111,6 @@ public final class DirectorySurvey {
     Stream.concat(logDirs.stream(), metadataDir.stream())
         .distinct()
         .forEach(path -> survey.folders.put(path, survey.look(volume, path)));
-    if (!survey.wasShutDownCleanly) {
-      survey.roster.unclean().addAll(survey.missing().keySet());
-    }
     return survey;
   }
 
@@ -125,6 +122,10 @@ public final class DirectorySurvey {
       }
       DirectoryRoster its = DirectoryRoster.read(volume, path);
       if (!its.isEmpty() && owner.filter(this::isForeign).isEmpty()) {
+        if (roster.isEmpty()) {
+          roster.closed().addAll(its.closed());
+        }
+        roster.closed().retainAll(its.closed());
         roster.addAll(its);
         wasShutDownCleanly |= volume.exists(path.resolve(DirectoryContent.CLEAN_SHUTDOWN_FILE));
         return new Folder(owner, Content.ROSTER, volume.mountOf(path));
@@ -238,7 +239,7 @@ public final class DirectorySurvey {
   /** A running broker adopts no copy either, because the copying may not have finished. */
   private boolean mayLackJournal() {
     return missing().keySet().stream()
-        .anyMatch(it -> !wasShutDownCleanly || roster.unclean().contains(it));
+        .anyMatch(it -> !wasShutDownCleanly || !roster.closed().contains(it));
   }
 
   /**
@@ -338,8 +339,6 @@ public final class DirectorySurvey {
 
   /** Takes over what an earlier survey has recorded, which a full disk may have refused. */
   public void remember(DirectorySurvey earlier) {
-    // Only the survey at the start can see the mark of a clean shutdown.
-    roster.unclean().removeAll(earlier.missing().keySet());
     roster.addAll(earlier.roster);
   }
 
@@ -447,7 +446,7 @@ public final class DirectorySurvey {
     boolean isNeeded = hasRoster() || folders.size() > 1 || added.size() > 1;
     roster.paths().putAll(added);
     roster.paths().keySet().removeAll(removed);
-    roster.unclean().retainAll(missing().keySet());
+    roster.closed().retainAll(missing().keySet());
     for (Folder it : folders.values()) {
       it.id()
           .ifPresent(
