@@ -162,7 +162,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
               .anyMatch(it -> it.isFinal() && it.text().startsWith("partition " + partition + ":"));
       if (isNamed
           ? source.endOffset(partition) <= copied
-          : before > Math.max(copied, source.startOffset(partition))) {
+          : hasRecords(partition, Math.max(copied, source.startOffset(partition)), before)) {
         throw new Violation(
             "%s was copied up to %d of %d, but a comparison finds %s"
                 .formatted(partition, copied, before, found.differences()));
@@ -177,6 +177,13 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
       }
       left = records.left();
     }
+  }
+
+  /** Transaction markers alone strand nothing at the source. */
+  private boolean hasRecords(Partition partition, long from, long to) {
+    return from < to
+        && source.beginRead(partition, 0, from, to, false).await().records(to).stream()
+            .anyMatch(it -> it.offset() >= from && !it.isMarker());
   }
 
   private <A extends MirrorAnswer> Optional<A> ask(MirrorQuestion question, Class<A> type) {
