@@ -2,6 +2,7 @@ package io.barnabas.replication;
 
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Stages;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -30,6 +31,11 @@ public final class Permits {
       waiting.add(turn);
     }
     return turn.thenCompose(_ -> work.get()).whenComplete((_, _) -> release());
+  }
+
+  /** As {@link #run}, for any shard. The work runs on that shard, and completes there. */
+  public <T> CompletionStage<T> runOn(Shard asker, Supplier<CompletionStage<T>> work) {
+    return Stages.ask(asker, shard, () -> run(() -> Stages.ask(shard, asker, work)));
   }
 
   private void release() {

@@ -15,7 +15,6 @@ import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.handler.DescribeLogDirsHandler;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.RequestHook;
-import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.environment.task.Stages;
@@ -39,6 +38,7 @@ import io.barnabas.replication.backup.CatalogSeal;
 import io.barnabas.replication.backup.SavedBatches;
 import io.barnabas.replication.backup.SavedLog;
 import io.barnabas.replication.remote.Bucket;
+import io.barnabas.replication.remote.RemoteMemory;
 import io.barnabas.replication.remote.RemoteShard;
 import io.barnabas.replication.remote.RemoteTerms;
 import io.barnabas.replication.remote.ShardStore;
@@ -56,7 +56,6 @@ import org.jspecify.annotations.Nullable;
  * and the settings of their topics, which any thread may read.
  */
 final class RemoteStorage implements NodeFeature, RemoteShard.Host {
-  private static final long MAX_SHARD_BYTES = 256 << 20;
 
   private final BrokerConfig started;
   private final OwnedBucket bucket;
@@ -96,11 +95,10 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
     metrics = new RemoteMetrics(bucket, partitions, backup, pressure, this::on);
     configure(config);
     byShard = new RemoteShard[partitions.shards().size()];
+    RemoteMemory memory = new RemoteMemory(member.home(), byShard.length);
     partitions.orderAll(
         hosted -> {
-          ResourceBudget budget = hosted.shard().budget();
-          long memoryBytes = Math.min(MAX_SHARD_BYTES, budget.heapBytes() / 10 / budget.shards());
-          byShard[hosted.shard().index()] = new RemoteShard(hosted.shard(), this, memoryBytes);
+          byShard[hosted.shard().index()] = new RemoteShard(hosted.shard(), this, memory);
           hosted.use(on(hosted.shard()));
         });
   }

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.Test;
 class RemoteReadAheadTest {
   private static final int RECORDS = 40;
 
-  /** The shards divide the remote cache among them, and a smaller cache reads less ahead. */
-  private final TieredTopic tiered = new TieredTopic("num.worker.threads=1");
+  /** A busy shard reads ahead with the memory of the idle ones. */
+  private final TieredTopic tiered = new TieredTopic("num.worker.threads=15");
 
   private final ReplicatedTopic topic = tiered.topic;
 
@@ -26,6 +26,11 @@ class RemoteReadAheadTest {
     tiered.fill(RECORDS).set("local.retention.ms=1");
     topic.pass(5);
     assertThat(tiered.localStart(1)).isEqualTo(RECORDS);
+  }
+
+  @Test
+  void objectsAreAsLargeAsWithOneShard() {
+    assertThat(tiered.keys(".log")).hasSize(3);
   }
 
   @Test

@@ -10,6 +10,7 @@ import io.barnabas.coordinator.share.delivery.ShareCounters;
 import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.coordinator.share.state.ShareCoordinator;
 import io.barnabas.coordinator.share.state.ShareStateAdmin;
+import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
@@ -44,7 +45,9 @@ public final class HostedShares {
     List<Shard> shards = hosted.shards();
     StateMemory.Account memory =
         shards.getFirst().stateMemory().of(StateMemory.Kind.SHARE_CONSUMERS);
-    long lockBytes = shards.getFirst().budget().of(ResourceBudget.Share.SHARE_LOCKS);
+    ResourceBudget budget = shards.getFirst().budget();
+    var locks = new DividedMemory(budget.of(ResourceBudget.Share.SHARE_LOCKS), shards.size());
+    var reads = new DividedMemory(budget.of(ResourceBudget.Share.DECOMPRESSION), shards.size());
     this.hosted = hosted;
     coordinators = ShareCoordinators.start(config, image, hosted);
     List<ShardShares> shardShares = new ArrayList<>();
@@ -58,8 +61,9 @@ public final class HostedShares {
                   states.getLast(),
                   new DeadLetterProducer(shard, config, image, hosted, forDeadLetters, topics),
                   new ShareGroupSettings(config.shares(), image),
-                  new LockMemory(memory, lockBytes / shards.size()),
-                  new ShareCounters(null))));
+                  new LockMemory(memory, locks.newPart()),
+                  new ShareCounters(null)),
+              new ReadMemory(shard, reads.newPart())));
     }
     partitions = new SharePartitions(image, hosted, shardShares);
     hosted.orderAll(

@@ -23,6 +23,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -91,13 +92,13 @@ final class LeaderShareLog implements ShareLog {
                     leader.whole().isRemote(offset)
                         ? sizeFrom(offset, bytes, isReadCommitted)
                         : CompletableFuture.completedStage(0));
-    Supplier<CompletionStage<Slice>> slice =
-        () ->
-            find(offset, bytes, isReadCommitted)
+    IntFunction<CompletionStage<Slice>> slice =
+        allowed ->
+            find(offset, allowed, isReadCommitted)
                 .thenCompose(
                     read -> load(read).thenApply(batches -> sliceOf(batches, read.aborted())));
     return cached
-        .thenCompose(_ -> memory.inTurn(() -> unlessStalled(slice)))
+        .thenCompose(_ -> memory.inTurn(bytes, it -> unlessStalled(() -> slice.apply(it))))
         .whenComplete(
             (_, failure) ->
                 retryNs = failure == null ? retryNs : shard.clock().monotonicNs() + RETRY_NS);

@@ -50,9 +50,9 @@ final class ShardShares implements PartitionListener {
   private final Task sweeper;
   private final Task rechecker;
 
-  ShardShares(ShareWorld world) {
+  ShardShares(ShareWorld world, ReadMemory readMemory) {
     this.world = world;
-    this.readMemory = new ReadMemory(world.shard());
+    this.readMemory = readMemory;
     Tasks tasks = new Tasks(world.shard());
     sweeper = tasks.timer("idle share partitions", this::sweep);
     rechecker = tasks.timer("waiting share fetches", this::recheck);

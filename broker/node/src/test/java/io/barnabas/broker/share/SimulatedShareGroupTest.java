@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.simulated.SimulatedBroker;
+import io.barnabas.broker.simulated.Topics;
 import io.barnabas.broker.simulated.TransactionalProducer;
 import io.barnabas.broker.simulated.WireClient;
 import io.barnabas.environment.Outbound;
@@ -46,13 +47,16 @@ class SimulatedShareGroupTest {
   private static final byte ACCEPT = 1;
   private static final byte REJECT = 3;
 
-  private final SimulatedBroker broker =
-      new SimulatedBroker(3)
-          .set("share.coordinator.state.topic.num.partitions", "2")
-          .set("offsets.topic.num.partitions", "1")
-          .set("errors.deadletterqueue.auto.create.topics.enable", "true");
+  private SimulatedBroker broker = withShards(3);
   private WireClient admin;
   private Uuid topicId;
+
+  private static SimulatedBroker withShards(int shards) {
+    return new SimulatedBroker(shards)
+        .set("share.coordinator.state.topic.num.partitions", "2")
+        .set("offsets.topic.num.partitions", "1")
+        .set("errors.deadletterqueue.auto.create.topics.enable", "true");
+  }
 
   private final class Member {
     final WireClient client = broker.connect();
@@ -160,6 +164,17 @@ class SimulatedShareGroupTest {
     IncrementalAlterConfigsResponse altered =
         admin.ask(1, new IncrementalAlterConfigsRequest().resources(List.of(group)));
     assertThat(altered.responses().getFirst().errorMessage()).isNull();
+  }
+
+  @Test
+  void aBrokerWithManyShardsFillsAResponseFromOnePartition() {
+    broker = withShards(31);
+    start();
+    for (int i = 0; i < 100; i++) {
+      new Topics(admin).produce("jobs", 0, Topics.batch(10_000));
+    }
+
+    assertThat(new Member("a").join().fetch(500)).hasSize(100);
   }
 
   private void produce(int partition, int records) {

@@ -174,7 +174,7 @@ final class LogBackup {
         scheduleMerge();
       }
       dropSmallRun();
-      return log.remote().uploads().run(() -> addPiece(at, packs)).thenApply(_ -> true);
+      return log.remote().asUpload(() -> addPiece(at, packs)).thenApply(_ -> true);
     }
     return completedStage(false);
   }

@@ -76,7 +76,7 @@ final class LogDownload implements RemoteLogs.Download {
             saved ->
                 saved.saved().endOffset() == 0
                     ? completedStage(0L)
-                    : remote.downloads().run(() -> seal.apply(saved)));
+                    : remote.asDownload(() -> seal.apply(saved)));
   }
 
   @Override
@@ -84,7 +84,7 @@ final class LogDownload implements RemoteLogs.Download {
     CompletionStage<Void> done =
         lane()
             .submit(this::hasSegments)
-            .thenCompose(exists -> exists ? Stages.done() : remote.downloads().run(this::fetch));
+            .thenCompose(exists -> exists ? Stages.done() : remote.asDownload(this::fetch));
     Stages.forward(done.thenApply(_ -> Optional.empty()), result);
     return result;
   }

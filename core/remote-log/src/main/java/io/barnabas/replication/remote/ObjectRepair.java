@@ -220,6 +220,6 @@ final class ObjectRepair {
         _ ->
             last.objectOffset() < log.local().logStartOffset()
                 ? probe
-                : log.remote().uploads().run(upload));
+                : log.remote().asUpload(upload));
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.replication.remote;
 
+import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Timers;
@@ -31,6 +32,9 @@ final class RemoteCache {
     }
   }
 
+  /** More would only keep blocks that have been read. */
+  private static final long MAX_BYTES = 160 << 20;
+
   private static final int MAX_LOADS = 64;
   private static final int MAX_LOADS_AHEAD = 48;
   private static final int SLOT_BYTES = 512;
@@ -45,7 +49,8 @@ final class RemoteCache {
   private static final long LEASE_MS = 2_000;
 
   private final Shard shard;
-  private final long maxBytes;
+  private final DividedMemory.Part memory;
+  private final long maxRangeBytes;
   private final LongSupplier maxWaitMs;
 
   /** Neither loading nor held, the longest unused first. */
@@ -55,7 +60,6 @@ final class RemoteCache {
   private final SequencedSet<Slot> unread = new LinkedHashSet<>();
 
   private final Map<String, Slot> slots = new HashMap<>();
-  private long allBytes;
   private long spentBytes;
   private long heldBytes;
   private int loads;
@@ -92,9 +96,10 @@ final class RemoteCache {
   /**
    * @param maxWaitMs nobody joins an older load: a hung store must not hold up every fetch
    */
-  RemoteCache(Shard shard, long maxBytes, LongSupplier maxWaitMs) {
+  RemoteCache(Shard shard, DividedMemory.Part memory, long maxRangeBytes, LongSupplier maxWaitMs) {
     this.shard = shard;
-    this.maxBytes = maxBytes;
+    this.memory = memory;
+    this.maxRangeBytes = maxRangeBytes;
     this.maxWaitMs = maxWaitMs;
   }
 
@@ -155,9 +160,8 @@ final class RemoteCache {
     return slots.containsKey(key);
   }
 
-  /** A small cache gets small ranges, so that several are under way. */
   long maxRangeBytes() {
-    return Math.min(BlockRange.MAX_BYTES, maxBytes / 16);
+    return maxRangeBytes;
   }
 
   /**
@@ -179,7 +183,7 @@ final class RemoteCache {
   boolean hasRoomAfter(int blocks) {
     boolean hasRoom =
         loads + blocks < MAX_LOADS
-            && heldBytes + (long) blocks * SegmentUpload.BLOCK_BYTES <= maxBytes;
+            && heldBytes + (long) blocks * SegmentUpload.BLOCK_BYTES <= limitBytes();
     if (!hasRoom) {
       onCrowded();
     }
@@ -193,7 +197,11 @@ final class RemoteCache {
   boolean mayReadAhead(long bytes) {
     return loads < MAX_LOADS_AHEAD
         && nowNs() >= crowdedUntilNs
-        && allBytes - spentBytes + bytes <= maxBytes / 2;
+        && memory.usedBytes() - spentBytes + bytes <= limitBytes() / 2;
+  }
+
+  private long limitBytes() {
+    return Math.min(MAX_BYTES, memory.limitBytes());
   }
 
   private boolean makeRoomAhead(long bytes) {
@@ -204,10 +212,10 @@ final class RemoteCache {
     if (!hasRoomAfter(0)) {
       return false;
     }
-    while (allBytes + bytes > maxBytes && !spent.isEmpty()) {
+    while (memory.usedBytes() + bytes > limitBytes() && !spent.isEmpty()) {
       evict(spent.getFirst());
     }
-    while (allBytes + bytes > maxBytes && !unread.isEmpty()) {
+    while (memory.usedBytes() + bytes > limitBytes() && !unread.isEmpty()) {
       evict(unread.getFirst());
       onCrowded();
     }
@@ -228,7 +236,7 @@ final class RemoteCache {
 
   private void load(Slot slot, Item<?> item) {
     slots.put(slot.key, slot);
-    allBytes += slot.bytes;
+    memory.add(slot.bytes);
     loads++;
     file(slot, 1);
     Stages.whenDone(
@@ -275,7 +283,7 @@ final class RemoteCache {
   private void remove(Slot slot) {
     if (slots.remove(slot.key, slot)) {
       unlist(slot);
-      allBytes -= slot.bytes;
+      memory.add(-slot.bytes);
     }
   }
 

@@ -21,14 +21,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 
 /** What the partitions of one shard share for remote storage: memory, turns and settings. */
 public final class RemoteShard implements RemoteLogs {
   private static final long THROTTLE_MS = 50;
   private static final int MAX_TASKS = 16;
-  private static final int DOWNLOAD_BYTES = 32 << 20;
-  private static final int MAX_OBJECTS_IN_FLIGHT = 8;
-  private static final int MAX_OBJECT_BYTES = 2 * BlockRange.MAX_BYTES;
 
   private final Shard shard;
   private final Host host;
@@ -37,9 +35,7 @@ public final class RemoteShard implements RemoteLogs {
   private final RemoteCache indexes;
   private final Tasks tasks;
   private final Permits rounds;
-  private final Permits uploads;
-  private final Permits downloads;
-  private final int objectBytes;
+  private final RemoteMemory memory;
   private final Set<TieredLog> logs = new LinkedHashSet<>();
   private boolean isStarted;
   private long highWatermarkSum;
@@ -99,21 +95,16 @@ public final class RemoteShard implements RemoteLogs {
     BUILD_AUX_STATE_ERRORS
   }
 
-  /**
-   * @param memoryBytes heap: a quarter for uploads, the rest for reads
-   */
-  public RemoteShard(Shard shard, Host host, long memoryBytes) {
+  public RemoteShard(Shard shard, Host host, RemoteMemory memory) {
     this.shard = shard;
     this.host = host;
+    this.memory = memory;
     store = new ShardStore(host.bucket().store(), shard);
-    objectBytes = Math.clamp(memoryBytes / 8, 1, MAX_OBJECT_BYTES);
-    uploads =
-        new Permits(shard, Math.clamp(memoryBytes / 4 / objectBytes, 1, MAX_OBJECTS_IN_FLIGHT));
     tasks = new Tasks(shard);
     rounds = new Permits(shard, MAX_TASKS);
-    downloads = new Permits(shard, Math.clamp(memoryBytes / DOWNLOAD_BYTES, 1, MAX_TASKS));
-    blocks = new RemoteCache(shard, memoryBytes * 5 / 8, () -> host.settings().fetchMaxWaitMs());
-    indexes = new RemoteCache(shard, memoryBytes / 8, () -> host.settings().fetchMaxWaitMs());
+    LongSupplier maxWaitMs = () -> host.settings().fetchMaxWaitMs();
+    blocks = new RemoteCache(shard, memory.blocks.newPart(), memory.rangeBytes, maxWaitMs);
+    indexes = new RemoteCache(shard, memory.indexes.newPart(), memory.rangeBytes, maxWaitMs);
   }
 
   /** To be called when the broker's metadata is current: outdated settings must delete nothing. */
@@ -203,9 +194,9 @@ public final class RemoteShard implements RemoteLogs {
     return indexes;
   }
 
-  /** One for each log that is being restored. */
-  Permits downloads() {
-    return downloads;
+  /** Restores one log, once the broker has memory for that. */
+  <T> CompletionStage<T> asDownload(Supplier<CompletionStage<T>> work) {
+    return memory.downloads.runOn(shard, work);
   }
 
   Tasks tasks() {
@@ -216,9 +207,9 @@ public final class RemoteShard implements RemoteLogs {
     return rounds;
   }
 
-  /** One for each object in memory. */
-  Permits uploads() {
-    return uploads;
+  /** Runs work that holds one object, once the broker has memory for that. */
+  <T> CompletionStage<T> asUpload(Supplier<CompletionStage<T>> work) {
+    return memory.uploads.runOn(shard, work);
   }
 
   /** The pause of an upload that the limit does not admit. */
@@ -227,7 +218,7 @@ public final class RemoteShard implements RemoteLogs {
   }
 
   int objectBytes() {
-    return objectBytes;
+    return memory.objectBytes;
   }
 
   CompletionStage<Long> generation() {

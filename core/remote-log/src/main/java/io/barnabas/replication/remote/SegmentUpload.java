@@ -70,9 +70,8 @@ final class SegmentUpload {
         .thenCompose(_ -> Stages.all(puts))
         .thenCompose(
             _ ->
-                remote
-                    .uploads()
-                    .run(() -> log.tier().producersAt(nextOffset).thenCompose(this::putManifest)))
+                remote.asUpload(
+                    () -> log.tier().producersAt(nextOffset).thenCompose(this::putManifest)))
         .exceptionallyCompose(recovery(this::deleteAll));
   }
 
@@ -95,7 +94,7 @@ final class SegmentUpload {
       return remote.throttle().thenApply(_ -> true);
     }
     CompletableFuture<Boolean> read = new CompletableFuture<>();
-    puts.add(remote.uploads().run(() -> copyObject(read)));
+    puts.add(remote.asUpload(() -> copyObject(read)));
     Stages.onFailure(
         puts.getLast(),
         _ -> {

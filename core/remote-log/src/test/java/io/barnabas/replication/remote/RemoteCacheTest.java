@@ -2,6 +2,7 @@ package io.barnabas.replication.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.MemoryFile;
 import io.barnabas.environment.ObjectStoreException;
 import io.barnabas.environment.Shard;
@@ -21,7 +22,9 @@ class RemoteCacheTest {
 
   private final SimulatedWorld world = new SimulatedWorld(1);
   private final Shard shard = world.start(world.newVolume(Path.of("/data")), 1).shards().getFirst();
-  private final RemoteCache cache = new RemoteCache(shard, 16 * RANGE_BYTES, () -> 500);
+  private final RemoteCache cache =
+      new RemoteCache(
+          shard, new DividedMemory(16 * RANGE_BYTES, 1).newPart(), RANGE_BYTES, () -> 500);
   private final List<byte[]> buffers = new ArrayList<>();
 
   private void load(int count, CompletionStage<Void> outcome) {

@@ -1,13 +1,14 @@
 package io.barnabas.coordinator.share.delivery;
 
+import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 
 /**
- * The heap that the share partitions of one shard may take. Their records have a fixed part of it:
- * they would take whatever is free, and a smaller window refuses nobody.
+ * The heap that the share partitions of one shard may take. Their records have a share of their
+ * own: they would take whatever is free, and a smaller window refuses nobody.
  */
 public final class LockMemory {
   /** With {@link #GUARANTEED_RECORDS}. */
@@ -17,9 +18,8 @@ public final class LockMemory {
   static final int GUARANTEED_RECORDS = 4;
 
   private final StateMemory.Account partitions;
-  private final long maxRecordBytes;
+  private final DividedMemory.Part records;
   private long partitionBytes;
-  private long recordBytes;
 
   /**
    * @deprecated use the constructor that takes an account
@@ -27,17 +27,17 @@ public final class LockMemory {
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public LockMemory(long limitBytes) {
-    this(StateMemory.fixed(limitBytes), limitBytes);
+    this(StateMemory.fixed(limitBytes), new DividedMemory(limitBytes, 1).newPart());
   }
 
   @Internal
-  public LockMemory(StateMemory.Account partitions, long maxRecordBytes) {
+  public LockMemory(StateMemory.Account partitions, DividedMemory.Part records) {
     this.partitions = partitions;
-    this.maxRecordBytes = maxRecordBytes;
+    this.records = records;
   }
 
   public long usedBytes() {
-    return partitionBytes + recordBytes;
+    return partitionBytes + records.usedBytes();
   }
 
   /** What one unfinished record takes at most: when it is a span of its own. */
@@ -62,10 +62,10 @@ public final class LockMemory {
 
   /** Negative bytes are given back. */
   void addRecords(long bytes) {
-    recordBytes += bytes;
+    records.add(bytes);
   }
 
   long freeBytes() {
-    return Math.max(0, maxRecordBytes - recordBytes);
+    return Math.max(0, records.limitBytes() - records.usedBytes());
   }
 }

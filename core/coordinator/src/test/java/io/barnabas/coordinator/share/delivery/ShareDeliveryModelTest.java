@@ -2,6 +2,7 @@ package io.barnabas.coordinator.share.delivery;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.property.Draw;
 import io.barnabas.property.Property;
@@ -76,7 +77,8 @@ class ShareDeliveryModelTest {
       scene.stateFailures = draw.oneOf(0.0, 0.3);
       scene.deadLetterFailures = draw.oneOf(0.0, 0.5);
       int lockBytes = draw.oneOf(4_000, 1 << 20);
-      scene.memory = new LockMemory(StateMemory.fixed(lockBytes), lockBytes);
+      scene.memory =
+          new LockMemory(StateMemory.fixed(lockBytes), new DividedMemory(lockBytes, 1).newPart());
     }
 
     void step() {

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.barnabas.coordinator.share.delivery.ShareSettings.Scheduling;
+import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.StateMemory;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -211,7 +212,7 @@ class SharePartitionTest {
 
   @Test
   void withoutMemoryTheWindowShrinksButMovesOn() {
-    scene.memory = new LockMemory(StateMemory.fixed(2_560), 0);
+    scene.memory = new LockMemory(StateMemory.fixed(2_560), new DividedMemory(0, 1).newPart());
     produce(1, 100);
 
     List<Long> got = scene.fetch("a", 100);

@@ -11,6 +11,7 @@ import io.barnabas.coordinator.share.state.ShareProgress;
 import io.barnabas.coordinator.share.state.ShareState;
 import io.barnabas.coordinator.share.state.ShareStateStore;
 import io.barnabas.coordinator.share.state.ShareStateSummary;
+import io.barnabas.environment.DividedMemory;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
 import io.barnabas.environment.simulated.SimulatedWorld;
@@ -46,7 +47,8 @@ final class ShareScene implements ShareStateStore, ShareCoordinator.Host {
   private final InMemoryRuntime<ShareCoordinator> coordinator;
   private @Nullable SharePartition partition;
 
-  LockMemory memory = new LockMemory(StateMemory.fixed(10 << 20), 10 << 20);
+  LockMemory memory =
+      new LockMemory(StateMemory.fixed(10 << 20), new DividedMemory(10 << 20, 1).newPart());
   ShareSettings.Scheduling scheduling = ShareSettings.Scheduling.NONE;
   ShareSettings.Reset reset = new ShareSettings.Reset.Earliest();
   ShareSettings.@Nullable DeadLetters deadLetterTopic = new ShareSettings.DeadLetters("dlq", true);

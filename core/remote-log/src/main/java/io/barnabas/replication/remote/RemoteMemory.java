@@ -1,0 +1,50 @@
+package io.barnabas.replication.remote;
+
+import io.barnabas.environment.DividedMemory;
+import io.barnabas.environment.Shard;
+import io.barnabas.replication.Permits;
+
+/**
+ * The heap that all shards of a broker have for remote storage: a quarter for uploads, the rest for
+ * reads. The size of an object does not depend on the number of shards.
+ */
+public final class RemoteMemory {
+  private static final long MAX_BYTES_PER_SHARD = 256 << 20;
+  private static final int MAX_OBJECT_BYTES = 2 * BlockRange.MAX_BYTES;
+  private static final int MAX_UPLOADS_PER_SHARD = 8;
+  private static final int DOWNLOAD_BYTES = 32 << 20;
+  private static final int MAX_DOWNLOADS_PER_SHARD = 16;
+
+  /** A small cache gets small ranges, so that several are under way. */
+  private static final int MIN_RANGES = 16;
+
+  /** Each shard may exceed its limit by one range, which is at most half of an equal part. */
+  private static final int MIN_RANGES_PER_SHARD = 2;
+
+  final int objectBytes;
+  final long rangeBytes;
+
+  /** One for each object in memory. */
+  final Permits uploads;
+
+  /** One for each log that is being restored. */
+  final Permits downloads;
+
+  final DividedMemory blocks;
+  final DividedMemory indexes;
+
+  public RemoteMemory(Shard home, int shards) {
+    long bytes = Math.min(MAX_BYTES_PER_SHARD * shards, home.budget().heapBytes() / 10);
+    objectBytes = Math.clamp(bytes / 8, 1, MAX_OBJECT_BYTES);
+    uploads =
+        new Permits(home, Math.clamp(bytes / 4 / objectBytes, 1, MAX_UPLOADS_PER_SHARD * shards));
+    downloads =
+        new Permits(home, Math.clamp(bytes / DOWNLOAD_BYTES, 1, MAX_DOWNLOADS_PER_SHARD * shards));
+    long blockBytes = bytes * 5 / 8;
+    rangeBytes =
+        Math.min(
+            BlockRange.MAX_BYTES, blockBytes / Math.max(MIN_RANGES, MIN_RANGES_PER_SHARD * shards));
+    blocks = new DividedMemory(blockBytes, shards);
+    indexes = new DividedMemory(bytes / 8, shards);
+  }
+}
