@@ -167,7 +167,6 @@ final class RaftNode implements RaftThread.Pollable {
       elections.clear();
     }
     elections.restore(repair.isReplicated());
-    guard = new RepairGuard(member.nodeId(), repair, elections);
     if (settings.isController()
         && elections.readElectionState().isEmpty()
         && !repair.isUnderWay()) {
@@ -188,6 +187,8 @@ final class RaftNode implements RaftThread.Pollable {
             new MetadataSerde(),
             Math.min(FETCH_MAX_WAIT_MS, settings.fetchTimeoutMs() / FETCHES_PER_TIMEOUT),
             configs(settings));
+    guard =
+        new RepairGuard(member.nodeId(), repair, elections, id -> RaftAccess.isVoter(created, id));
     created.register(committed);
     Metrics metrics = new Metrics(time);
     created.initialize(settings.voters(), guard(), metrics, status::setIgnoresStaticVoters);

@@ -10,6 +10,7 @@ import io.barnabas.quorum.log.LogRepair;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.IntPredicate;
 import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.QuorumStateStore;
 import org.apache.kafka.raft.ReplicaKey;
@@ -18,8 +19,11 @@ import org.apache.kafka.server.common.KRaftVersion;
 /**
  * Keeps a controller whose log is being fetched again from breaking Raft's promises. It does not
  * stand for election, and votes only for whom it would have voted with the log that it lost.
+ *
+ * @param isVoter whether this node's log names a node as a voter
  */
-record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements QuorumStateStore {
+record RepairGuard(int nodeId, LogRepair repair, ElectionFile file, IntPredicate isVoter)
+    implements QuorumStateStore {
   /** Whether the library may see a request. */
   boolean admits(Message request) {
     if (request.apiKey() == ApiKey.END_QUORUM_EPOCH.id()) {
@@ -36,7 +40,16 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements Q
   @Override
   public Optional<ElectionState> readElectionState() {
     return file.readElectionState()
-        .map(state -> repair.isUnderWay() ? forEmptyLog(state) : asFollower(state));
+        .map(state -> repair.isUnderWay() ? forEmptyLog(state) : forLog(asFollower(state)));
+  }
+
+  /**
+   * A new controller learns who leads before it has fetched the voters, and may stop in between.
+   */
+  private ElectionState forLog(ElectionState state) {
+    return state.hasLeader() && !state.isLeader(nodeId) && !isVoter.test(state.leaderId())
+        ? withoutLeader(state)
+        : state;
   }
 
   /**
@@ -50,17 +63,18 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file) implements Q
         : state;
   }
 
-  /**
-   * A former candidate or leader goes on in the next epoch, in which it has promised nothing. The
-   * library fails over a leader that its log does not name, so a follower keeps only a vote.
-   */
+  /** A former candidate or leader goes on in the next epoch, in which it has promised nothing. */
   private ElectionState forEmptyLog(ElectionState state) {
     if (isForbidden(state)) {
       return ElectionState.withUnknownLeader(state.epoch() + 1, Set.of());
     }
-    if (!state.hasLeader()) {
-      return state;
-    }
+    return state.hasLeader() ? withoutLeader(state) : state;
+  }
+
+  /**
+   * The library fails over a leader that its log does not name, so a follower keeps only a vote.
+   */
+  private static ElectionState withoutLeader(ElectionState state) {
     ReplicaKey leader = ReplicaKey.of(state.leaderId(), ReplicaKey.NO_DIRECTORY_ID);
     return ElectionState.withVotedCandidate(
         state.epoch(), state.optionalVotedKey().orElse(leader), Set.of());

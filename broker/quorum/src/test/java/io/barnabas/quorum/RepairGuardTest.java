@@ -21,7 +21,8 @@ class RepairGuardTest {
   private static ElectionState afterRestart(ElectionState state) throws IOException {
     SimulatedVolume volume = new SimulatedVolume(1, Path.of("/disk"));
     LogRepair repair = LogRepair.check(volume, volume.root(), true);
-    RepairGuard guard = new RepairGuard(SELF.id(), repair, new ElectionFile(volume, volume.root()));
+    RepairGuard guard =
+        new RepairGuard(SELF.id(), repair, new ElectionFile(volume, volume.root()), id -> id <= 3);
     guard.writeElectionState(state, KRaftVersion.KRAFT_VERSION_1);
     return guard.readElectionState().orElseThrow();
   }
@@ -32,6 +33,17 @@ class RepairGuardTest {
         afterRestart(ElectionState.withElectedLeader(2, 1, Optional.of(SELF), Set.of()));
 
     assertThat(read).isEqualTo(ElectionState.withElectedLeader(2, 1, Optional.empty(), Set.of()));
+  }
+
+  @Test
+  void aLeaderThatTheLogDoesNotNameBecomesAVoteForIt() throws IOException {
+    ElectionState read =
+        afterRestart(ElectionState.withElectedLeader(2, 4, Optional.empty(), Set.of()));
+
+    assertThat(read)
+        .isEqualTo(
+            ElectionState.withVotedCandidate(
+                2, ReplicaKey.of(4, ReplicaKey.NO_DIRECTORY_ID), Set.of()));
   }
 
   @Test
