@@ -18,6 +18,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -46,6 +47,7 @@ final class ClusterNode {
   private final SimulatedVolume volume;
   private @Nullable Life life;
   private @Nullable Throwable lastFailure;
+  private @Nullable ClusterImage imageAtEnd;
   private boolean isScrapped;
   private FaultPlan flaws = FaultPlan.NONE;
   private long pausedUntilNs;
@@ -88,6 +90,16 @@ final class ClusterNode {
   /** Whether it is ready, and something is true of its metadata. */
   boolean knows(Predicate<ClusterImage> fact) {
     return isReady() && life != null && life.image != null && fact.test(life.image);
+  }
+
+  /** Its metadata now, if it has any. */
+  Optional<ClusterImage> image() {
+    return Optional.ofNullable(life).map(it -> it.image);
+  }
+
+  /** Its metadata when its process last ended. */
+  Optional<ClusterImage> imageAtEnd() {
+    return Optional.ofNullable(imageAtEnd);
   }
 
   BrokerConfig config() {
@@ -149,6 +161,7 @@ final class ClusterNode {
     Life ended = life;
     if (ended != null) {
       life = null;
+      imageAtEnd = ended.image == null ? imageAtEnd : ended.image;
       if (losesPower) {
         ended.process.crash();
       } else {

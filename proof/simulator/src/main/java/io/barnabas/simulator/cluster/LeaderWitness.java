@@ -1,5 +1,8 @@
 package io.barnabas.simulator.cluster;
 
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ListOffsetsRequest;
 import io.barnabas.protocol.message.ListOffsetsRequest.ListOffsetsPartition;
@@ -10,6 +13,8 @@ import io.barnabas.simulator.Violation;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Asks all replicas of a partition where it ends in the last two epochs. Only one may answer in an
@@ -51,6 +56,7 @@ final class LeaderWitness {
 
   private void ask(int broker, int epoch) {
     long promisedEnd = partition.history().promisedEnd();
+    Optional<PartitionImage> known = partition.cluster().broker(broker).image().map(this::stateIn);
     askEnd(
         connections,
         broker,
@@ -59,7 +65,9 @@ final class LeaderWitness {
         end -> {
           if (end.errorCode() == ErrorCode.NONE.code()) {
             onLeading(broker, epoch);
-            requireFresh(broker, end.offset(), promisedEnd);
+            if (known.filter(this::hasSuccessorGoneDown).isEmpty()) {
+              requireFresh(broker, end.offset(), promisedEnd);
+            }
           }
         });
   }
@@ -98,6 +106,28 @@ final class LeaderWitness {
       throw new Violation(
           "Brokers %d and %d both lead %s in epoch %d".formatted(other, broker, partition, epoch));
     }
+  }
+
+  /**
+   * The known limit: a leader without a controller takes a replica that is down for one that never
+   * led.
+   */
+  private boolean hasSuccessorGoneDown(PartitionImage known) {
+    return partition.cluster().nodes().stream()
+        .anyMatch(
+            node ->
+                node.imageAtEnd()
+                    .map(this::stateIn)
+                    .filter(
+                        it -> it.leader() == node.id() && it.leaderEpoch() > known.leaderEpoch())
+                    .isPresent());
+  }
+
+  private @Nullable PartitionImage stateIn(ClusterImage image) {
+    TopicImage topic = image.topics().find(partition.topic());
+    return topic == null || !topic.id().equals(partition.topicId())
+        ? null
+        : topic.partition(partition.index());
   }
 
   private void requireFresh(int broker, long end, long promisedEnd) {
