@@ -67,6 +67,11 @@ public final class OwnerSequence {
             });
   }
 
+  /** Closing the store fails a renewal that is under way, which deserves no warning. */
+  public void close() {
+    hasWarned = true;
+  }
+
   /** Whether the number is to rise. */
   public boolean isDue(boolean isIdle) {
     return !isRenewing

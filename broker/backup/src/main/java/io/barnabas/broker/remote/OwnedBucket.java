@@ -137,6 +137,7 @@ final class OwnedBucket implements Bucket {
 
   void close() {
     tasks.close();
+    sequence.close();
     store().close();
   }
 
