@@ -9,6 +9,8 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.ControllerLink;
 import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.session.FailureDetection;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -85,7 +87,18 @@ final class Heartbeats {
     epoch = brokerEpoch;
     takenNs = home.clock().monotonicNs();
     beats.runNow();
+    controller.addListener((_, after, delta) -> confirmHandOver(after, delta));
     return inService;
+  }
+
+  /** A node that shuts down waits until this broker has applied its hand-over. */
+  private void confirmHandOver(ClusterImage image, ImageDelta delta) {
+    if (!isLeaving
+        && delta.brokers().changed().stream()
+            .map(image.brokers()::get)
+            .anyMatch(it -> it != null && it.isFenced() && it.isInControlledShutdown())) {
+      beats.runNow();
+    }
   }
 
   /** Tells of a change at once: a single node sends no regular heartbeats. */

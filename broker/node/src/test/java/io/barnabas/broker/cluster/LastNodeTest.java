@@ -38,7 +38,7 @@ class LastNodeTest {
   private static final List<Integer> NODES = List.of(1, 2, 3);
   private static final String TOPIC = "orders";
 
-  private final SimulatedQuorum cluster = SimulatedQuorum.ofVoters(3, 3);
+  private SimulatedQuorum cluster = SimulatedQuorum.ofVoters(3, 3);
 
   enum Ending {
     ONE_AFTER_THE_OTHER,
@@ -50,6 +50,10 @@ class LastNodeTest {
 
   private void start(int minInSync) {
     cluster.start(1, 2, 3);
+    fill(minInSync);
+  }
+
+  private void fill(int minInSync) {
     WireClient client = cluster.connect(1);
     createTopics(client, "" + minInSync);
     cluster.await(() -> commit(client, 472) == NONE);
@@ -147,6 +151,24 @@ class LastNodeTest {
     cluster.start(first, second);
     cluster.await(() -> commit(cluster.connect(last), 473) == NONE);
     assertThat(committed(cluster.connect(last))).isEqualTo(473);
+  }
+
+  @Test
+  void theOnlyControllerStaysUntilASlowBrokerHasLearntThatItLeads() {
+    cluster = SimulatedQuorum.ofVoters(3, 1);
+    cluster.start(1);
+    for (int node : List.of(2, 3)) {
+      cluster.start(
+          node,
+          Map.of("process.roles", "broker", "listeners", "PLAINTEXT://127.0.0.1:1000" + node));
+    }
+    fill(1);
+    cluster.volume(2).slowSyncsBy(300 * MS_NS);
+    new Topics(cluster.connect(1)).create("keeps-the-metadata-log-busy", 1);
+
+    cluster.stop(1);
+
+    assertServes(2, 472);
   }
 
   @Test

@@ -23,6 +23,7 @@ final class BrokerSession {
   private long ageMs;
   private long progressAtMs;
   private long appliedOffset = -1;
+  private long handOverOffset = Long.MAX_VALUE;
 
   /** Since the last heartbeat, or the last attempt to fence it. */
   private long silentMs;
@@ -179,6 +180,16 @@ final class BrokerSession {
       appliedOffset = applied;
       progressAtMs = ageMs;
     }
+  }
+
+  boolean hasApplied(long offset) {
+    return appliedOffset >= offset;
+  }
+
+  /** The committed offset at the first call, by which the broker had handed over its partitions. */
+  long handOverOffset(long committed) {
+    handOverOffset = Math.min(handOverOffset, committed);
+    return handOverOffset;
   }
 
   /** For how long the broker has been behind the metadata log without applying any of it. */

@@ -8,6 +8,7 @@ import io.barnabas.metadata.controller.Command;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
@@ -22,6 +23,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -263,21 +265,35 @@ public final class BrokerSessions {
     if (!broker.isFenced()) {
       starting.remove(broker.id());
     }
-    return response.whenComplete((_, _) -> session.onHeartbeatAnswered());
+    return response
+        .whenComplete((_, _) -> session.onHeartbeatAnswered())
+        .thenApply(it -> it.shouldShutDown(it.shouldShutDown() && mayLeave(broker.id(), session)));
+  }
+
+  /**
+   * A node that is a controller too may take the quorum with it. So it stays, as Kafka's brokers
+   * do, until the other brokers have learnt that they lead its partitions.
+   */
+  private boolean mayLeave(int id, BrokerSession leaving) {
+    ClusterImage image = controller.image();
+    long handOver = leaving.handOverOffset(image.offset());
+    return !image.controllers().containsKey(id)
+        || image.brokers().values().stream()
+            .filter(BrokerRegistration::isInService)
+            .flatMap(it -> Stream.ofNullable(sessions.get(it.id())))
+            .allMatch(it -> it.hasApplied(handOver));
   }
 
   private boolean isStalled(BrokerHeartbeatRequest request) {
     BrokerRegistration broker = controller.image().brokers().get(request.brokerId());
     BrokerSession session = sessions.get(request.brokerId());
-    if (broker == null
-        || session == null
-        || session.epoch() != request.brokerEpoch()
-        || !isFast(broker)) {
+    if (broker == null || session == null || session.epoch() != request.brokerEpoch()) {
       return false;
     }
     session.onMetadataOffset(request.currentMetadataOffset(), controller.image().offset());
     long overdueMs = session.stalledMs() - MAX_METADATA_STALL_MS;
-    boolean isStalled = overdueMs >= 0 && overdueMs >= partitionCount(); // a millisecond for each
+    // Each partition adds a millisecond.
+    boolean isStalled = isFast(broker) && overdueMs >= 0 && overdueMs >= partitionCount();
     if (isStalled && !broker.isFenced()) {
       log.warn(
           "Broker {} is fenced: it has applied no metadata for {} ms; its disk may hang",
