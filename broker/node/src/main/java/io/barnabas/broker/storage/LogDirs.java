@@ -253,10 +253,10 @@ public final class LogDirs {
     if (released.size() < owned.size()) {
       return Stages.done();
     }
-    List<OwnedDirectory> clean =
-        owned.stream().filter(it -> released.getOrDefault(it.path(), false)).toList();
-    List<Uuid> ids = clean.stream().map(OwnedDirectory::id).toList();
-    return Stages.all(clean, it -> mark(it.directory(), it.directory().markClosedInRoster(ids)));
+    return mark(
+        directory,
+        opening.recordClosed(
+            owned.stream().filter(it -> released.getOrDefault(it.path(), false)).toList()));
   }
 
   private static CompletionStage<Void> mark(LogDirectory directory, CompletionStage<Void> marking) {

@@ -6,6 +6,7 @@ import io.barnabas.environment.FileLockedException;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.FileChange;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.DirectorySurvey.Verdict;
@@ -267,6 +268,22 @@ final class LogDirsOpening {
               return next;
             })
         .thenAccept(next -> survey = next);
+  }
+
+  /**
+   * Notes a clean shutdown of directories in their rosters, and in a separate metadata folder's.
+   */
+  CompletionStage<Void> recordClosed(List<OwnedDirectory> clean) {
+    List<Uuid> ids = clean.stream().map(OwnedDirectory::id).toList();
+    Stream<Path> separate = node.metadataDir().filter(it -> !node.logDirs().contains(it)).stream();
+    return Stages.all(
+        Stream.concat(clean.stream().map(OwnedDirectory::path), separate).toList(),
+        folder ->
+            shard
+                .disk()
+                .laneOf(folder)
+                .submit(
+                    FileChange.work(volume -> DirectorySurvey.recordClosed(volume, folder, ids))));
   }
 
   NodeFolders node() {

@@ -132,6 +132,23 @@ class OrdinaryDiskWorkTest {
     assertThat(offline()).isEmpty();
   }
 
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void partitionFoldersAreCopiedBesideASeparateMetadataDirectory(boolean isOnlyDirectory)
+      throws IOException {
+    broker.set("metadata.log.dir", C.toString()).volume().setMount(B, new Mount(B, true));
+    fillAndStop(isOnlyDirectory ? B.toString() : BOTH);
+    mounts.unmount(B);
+    for (String name : isOnlyDirectory ? List.of("orders-0", "orders-1") : List.of("orders-0")) {
+      mounts.copy(Path.of(B + ".away", name), B.resolve(name));
+    }
+
+    broker.start();
+    broker.runForMs(2_000);
+
+    assertThat(produce()).containsOnly(1L);
+  }
+
   @Test
   void partitionFoldersAreCopiedToADiskThatTakesTheMountPointOfTheirs() throws IOException {
     broker.volume().setMount(B, new Mount(B, true));

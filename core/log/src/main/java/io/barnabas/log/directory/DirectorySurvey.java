@@ -238,8 +238,9 @@ public final class DirectorySurvey {
 
   /** A running broker adopts no copy either, because the copying may not have finished. */
   private boolean mayLackJournal() {
-    return missing().keySet().stream()
-        .anyMatch(it -> !wasShutDownCleanly || !roster.closed().contains(it));
+    // An only log directory has taken the mark of the shutdown with it.
+    boolean isStopped = wasShutDownCleanly || logDirs.size() == 1;
+    return missing().keySet().stream().anyMatch(it -> !isStopped || !roster.closed().contains(it));
   }
 
   /**
@@ -466,6 +467,15 @@ public final class DirectorySurvey {
     for (Path path : autoFormatted) {
       volume.delete(path.resolve(AUTO_FORMATTED));
       volume.syncDirectory(path);
+    }
+  }
+
+  /** Notes in a folder's roster that these directories need their journals no more. Blocking. */
+  public static void recordClosed(Volume volume, Path folder, List<Uuid> ids) throws IOException {
+    DirectoryRoster stored = DirectoryRoster.read(volume, folder);
+    if (!stored.isEmpty()) {
+      stored.closed().addAll(ids);
+      stored.write(volume, folder);
     }
   }
 

@@ -245,19 +245,6 @@ public final class LogDirectory {
         });
   }
 
-  /** Notes in the roster, if there is one, that these directories need their journals no more. */
-  @Internal
-  public CompletionStage<Void> markClosedInRoster(List<Uuid> ids) {
-    return submit(
-        volume -> {
-          DirectoryRoster roster = DirectoryRoster.read(volume, path());
-          if (!roster.isEmpty()) {
-            roster.closed().addAll(ids);
-            roster.write(volume, path());
-          }
-        });
-  }
-
   /** Puts the mark of a clean shutdown back as it was found: nothing was done with the logs. */
   public CompletionStage<Void> restoreCleanShutdownMark() {
     return submit(content::restoreCleanShutdownMark);
