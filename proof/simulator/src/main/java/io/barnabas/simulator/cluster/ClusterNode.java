@@ -51,6 +51,7 @@ final class ClusterNode {
   private boolean isScrapped;
   private FaultPlan flaws = FaultPlan.NONE;
   private long pausedUntilNs;
+  private long readyNs;
 
   /**
    * A machine that is still off.
@@ -90,6 +91,10 @@ final class ClusterNode {
   /** Whether it is ready, and something is true of its metadata. */
   boolean knows(Predicate<ClusterImage> fact) {
     return isReady() && life != null && life.image != null && fact.test(life.image);
+  }
+
+  boolean wasDownWithin(long durationNs) {
+    return !isReady() || world.nowNs() - readyNs < durationNs;
   }
 
   /** Its metadata now, if it has any. */
@@ -145,6 +150,7 @@ final class ClusterNode {
   private void onStart(Life begun, @Nullable Broker broker) {
     if (broker != null) {
       begun.broker = broker;
+      readyNs = world.nowNs();
       broker.follow(
           image -> {
             begun.image = image;

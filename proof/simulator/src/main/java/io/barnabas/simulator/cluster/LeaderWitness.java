@@ -27,6 +27,9 @@ final class LeaderWitness {
   static final int ANY_EPOCH = -1;
   private static final long LATEST = -1;
 
+  /** How old a leader's finding may be that a follower is down. */
+  private static final long PROBE_NS = 2_500_000_000L;
+
   private final ClusterClients clients;
   private final SimulatedPartition partition;
   private final ClusterClients.Connections connections;
@@ -65,7 +68,10 @@ final class LeaderWitness {
         end -> {
           if (end.errorCode() == ErrorCode.NONE.code()) {
             onLeading(broker, epoch);
-            if (known.filter(this::hasSuccessorGoneDown).isEmpty()) {
+            if (known
+                .filter(this::hasSuccessorGoneDown)
+                .filter(this::wereAllFollowersDown)
+                .isEmpty()) {
               requireFresh(broker, end.offset(), promisedEnd);
             }
           }
@@ -121,6 +127,12 @@ final class LeaderWitness {
                     .filter(
                         it -> it.leader() == node.id() && it.leaderEpoch() > known.leaderEpoch())
                     .isPresent());
+  }
+
+  private boolean wereAllFollowersDown(PartitionImage known) {
+    return known.isr().stream()
+        .filter(it -> it != known.leader())
+        .allMatch(it -> partition.cluster().broker(it).wasDownWithin(PROBE_NS));
   }
 
   private @Nullable PartitionImage stateIn(ClusterImage image) {
