@@ -167,14 +167,16 @@ final class LogBackup {
       return log.remote().throttle().thenApply(_ -> true); // the catalog changes first
     } else if (Math.max(from, local.logStartOffset()) >= at.endOffset) {
       at.complete(result(at));
-    } else if (!log.remote().host().settings().copies().admits(log.remote().nowNs())) {
+    } else if (!log.remote().mayUpload()) {
       return log.remote().throttle().thenApply(_ -> true);
     } else {
       if (tail.isEmpty()) {
         scheduleMerge();
       }
       dropSmallRun();
-      return log.remote().asUpload(() -> addPiece(at, packs)).thenApply(_ -> true);
+      return log.remote()
+          .asUpload(() -> log.remote().mayUpload() ? addPiece(at, packs) : Stages.done())
+          .thenApply(_ -> true);
     }
     return completedStage(false);
   }

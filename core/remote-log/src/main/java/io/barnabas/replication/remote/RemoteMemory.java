@@ -12,6 +12,7 @@ public final class RemoteMemory {
   private static final long MAX_BYTES_PER_SHARD = 256 << 20;
   private static final int MAX_OBJECT_BYTES = 2 * BlockRange.MAX_BYTES;
   private static final int MAX_UPLOADS_PER_SHARD = 8;
+  private static final int MIN_SEGMENTS = 16;
   private static final int DOWNLOAD_BYTES = 32 << 20;
   private static final int MAX_DOWNLOADS_PER_SHARD = 16;
 
@@ -27,6 +28,9 @@ public final class RemoteMemory {
   /** One for each object in memory. */
   final Permits uploads;
 
+  /** One for each segment being uploaded. More would only queue ahead of the backup's pieces. */
+  final Permits segments;
+
   /** One for each log that is being restored. */
   final Permits downloads;
 
@@ -36,8 +40,9 @@ public final class RemoteMemory {
   public RemoteMemory(Shard home, int shards) {
     long bytes = Math.min(MAX_BYTES_PER_SHARD * shards, home.budget().heapBytes() / 10);
     objectBytes = Math.clamp(bytes / 8, 1, MAX_OBJECT_BYTES);
-    uploads =
-        new Permits(home, Math.clamp(bytes / 4 / objectBytes, 1, MAX_UPLOADS_PER_SHARD * shards));
+    int objects = Math.clamp(bytes / 4 / objectBytes, 1, MAX_UPLOADS_PER_SHARD * shards);
+    uploads = new Permits(home, objects);
+    segments = new Permits(home, Math.max(MIN_SEGMENTS, 2 * objects));
     downloads =
         new Permits(home, Math.clamp(bytes / DOWNLOAD_BYTES, 1, MAX_DOWNLOADS_PER_SHARD * shards));
     long blockBytes = bytes * 5 / 8;

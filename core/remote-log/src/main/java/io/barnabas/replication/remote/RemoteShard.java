@@ -212,6 +212,16 @@ public final class RemoteShard implements RemoteLogs {
     return memory.uploads.runOn(shard, work);
   }
 
+  /** Runs the upload of a whole segment in its turn among those of all shards. */
+  <T> CompletionStage<T> asSegmentUpload(Supplier<CompletionStage<T>> work) {
+    return memory.segments.runOn(shard, work);
+  }
+
+  /** Whether the limit on uploads admits one now. Ask again after waiting for memory. */
+  boolean mayUpload() {
+    return host.settings().copies().admits(nowNs());
+  }
+
   /** The pause of an upload that the limit does not admit. */
   CompletionStage<Void> throttle() {
     return Stages.after(shard, THROTTLE_MS);

@@ -44,7 +44,7 @@ final class SegmentUpload {
       new TreeSet<>(Comparator.comparingLong(AbortedTransaction::lastOffset));
   private final List<String> keys = new ArrayList<>();
   private final List<CompletionStage<Void>> puts = new ArrayList<>();
-  private final long beganNs;
+  private long beganNs;
   private long nextOffset;
   private boolean hasFailed;
 
@@ -60,11 +60,15 @@ final class SegmentUpload {
     this.endOffset = endOffset;
     this.requireCurrent = requireCurrent;
     nextOffset = baseOffset;
-    beganNs = remote.nowNs();
   }
 
   /** The segment may end before the end offset. After a failure it deletes what it can. */
   CompletionStage<Extent> run() {
+    return remote.asSegmentUpload(this::copyAll);
+  }
+
+  private CompletionStage<Extent> copyAll() {
+    beganNs = remote.nowNs();
     log.count(RemoteShard.Event.COPY_REQUESTS, 1);
     return Stages.repeat(remote.shard(), this::next)
         .thenCompose(_ -> Stages.all(puts))
@@ -90,7 +94,7 @@ final class SegmentUpload {
         || (!blocks.isEmpty() && remote.nowNs() - beganNs > MAX_NS)) {
       return CompletableFuture.completedStage(false);
     }
-    if (!remote.host().settings().copies().admits(remote.nowNs())) {
+    if (!remote.mayUpload()) {
       return remote.throttle().thenApply(_ -> true);
     }
     CompletableFuture<Boolean> read = new CompletableFuture<>();
@@ -106,6 +110,10 @@ final class SegmentUpload {
 
   private CompletionStage<Void> copyObject(CompletableFuture<Boolean> read) {
     requireCurrent.run();
+    if (!remote.mayUpload()) {
+      read.complete(true);
+      return Stages.done();
+    }
     return log.local()
         .readStable(nextOffset, remote.objectBytes())
         .thenCompose(
