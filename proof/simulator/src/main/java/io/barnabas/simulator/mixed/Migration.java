@@ -6,6 +6,7 @@ import static io.barnabas.simulator.mixed.Applications.LATE;
 import io.barnabas.environment.simulated.SeededRandomness;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreatePartitionsRequest;
@@ -229,7 +230,15 @@ final class Migration {
 
   private static void requireReadOnly(SiteClient target, Partition partition) {
     Predicate<ErrorCode> isFinal = Set.of(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION)::contains;
-    if (target.insist(() -> target.tryWrite(partition, true), isFinal) == ErrorCode.NONE
+    boolean isWritten =
+        target.insist(() -> target.tryWrite(partition, true), isFinal) == ErrorCode.NONE;
+    // A leader that has not learnt of a failback refuses writes for the lock, but still deletes.
+    target
+        .site()
+        .awaitKnown(
+            image -> MirrorTopic.of(image, partition.topic()).isPresent(),
+            "A node misses the mirror");
+    if (isWritten
         || target.insist(() -> target.tryDelete(partition, -1), isFinal) == ErrorCode.NONE) {
       throw new Violation("A client has changed the mirror " + partition);
     }
