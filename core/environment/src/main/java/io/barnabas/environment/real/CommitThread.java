@@ -146,7 +146,7 @@ final class CommitThread<E, R> implements CommitLane<E, R>, Runnable {
   /** Nothing that the work throws may end the thread. */
   private void commit(List<Waiting<E, R>> group) {
     List<E> entries = new ArrayList<>(group.size());
-    Map<Shard, List<Integer>> byCaller = new IdentityHashMap<>(Math.min(group.size(), MANY_SHARDS));
+    var byCaller = new IdentityHashMap<Shard, List<Integer>>(Math.min(group.size(), MANY_SHARDS));
     for (Waiting<E, R> waiting : group) {
       byCaller.computeIfAbsent(waiting.caller(), caller -> new ArrayList<>(2)).add(entries.size());
       entries.add(waiting.entry());
