@@ -155,11 +155,11 @@ final class DiskPressure {
     long usedBytes = before.bytes() - bytes;
 
     rooms.put(directory, new Room(bytes, Math.max(bytes, before.peakBytes()), usedBytes));
-    // One burst, or one preallocated file, tells less of the future than a steady rate.
-    int looksAhead = before.usedBytes() > usedBytes / LOOKS_AHEAD ? LOOKS_AHEAD : LOOKS_AHEAD / 2;
+    // A mean, so that a burst counts the same whether or not a look falls into it.
+    long bytesPerLook = (usedBytes + Math.max(0, before.usedBytes())) / 2;
     long scarceBytes = Math.min(space.totalBytes() / SCARCE_DIVISOR, before.peakBytes() / 2);
     return reserve.isReachedBy(space)
-        || bytes / looksAhead < usedBytes
+        || bytes / LOOKS_AHEAD < bytesPerLook
         || (usedBytes > 0 && bytes < scarceBytes);
   }
 
