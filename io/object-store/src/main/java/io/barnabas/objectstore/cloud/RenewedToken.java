@@ -5,7 +5,7 @@ import io.barnabas.environment.ObjectStoreException.Reason;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -28,9 +28,11 @@ final class RenewedToken<T> {
 
   private final Source<T> source;
   private final String remedy;
-  private final AtomicBoolean isRenewing = new AtomicBoolean();
+
+  /** Far ahead while a renewal runs. */
+  private final AtomicLong pausedUntilNs = new AtomicLong(System.nanoTime());
+
   private volatile @Nullable Grant<T> held;
-  private volatile long pausedUntilNs = System.nanoTime();
   private volatile boolean hasWarned;
 
   record Grant<T>(T value, Instant expiry) {
@@ -61,9 +63,10 @@ final class RenewedToken<T> {
     if (grant == null || !grant.outlasts(EXPIRY_MARGIN)) {
       return awaitToken();
     }
+    long dueNs = pausedUntilNs.get();
     if (!grant.outlasts(RENEWAL_MARGIN)
-        && System.nanoTime() - pausedUntilNs >= 0
-        && isRenewing.compareAndSet(false, true)) {
+        && System.nanoTime() - dueNs >= 0
+        && pausedUntilNs.compareAndSet(dueNs, dueNs + Long.MAX_VALUE / 2)) {
       Thread.ofPlatform().daemon().name("object-token").start(this::renew);
     }
     return grant.value();
@@ -94,8 +97,7 @@ final class RenewedToken<T> {
         LOG.warn("Renewing the object store's token failed, retrying: {}", e.getMessage());
       }
     } finally {
-      pausedUntilNs = System.nanoTime() + PAUSE.toNanos();
-      isRenewing.set(false);
+      pausedUntilNs.set(System.nanoTime() + PAUSE.toNanos());
     }
   }
 
