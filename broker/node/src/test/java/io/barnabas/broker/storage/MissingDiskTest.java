@@ -131,6 +131,7 @@ class MissingDiskTest {
 
     assertThat(offline()).isEmpty();
     assertThat(List.of(produce(0), produce(1))).containsOnly(1L);
+    broker.stop();
     assertThat(mounts.roster(A).lines()).isEqualTo(lines);
   }
 
