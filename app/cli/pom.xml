@@ -15,6 +15,8 @@
     <!-- Whose native libraries the assembly keeps. The Dockerfile may name another. -->
     <assembly.processor>${os.arch}</assembly.processor>
     <slow.tests.phase>integration-test</slow.tests.phase>
+    <!-- Its tests mostly wait, and other modules wait for them. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>

@@ -15,6 +15,8 @@
     <main.release>21</main.release>
     <maven.javadoc.skip>false</maven.javadoc.skip>
     <slow.tests.phase>integration-test</slow.tests.phase>
+    <!-- Its tests mostly wait, and other modules wait for them. -->
+    <forkCount>2</forkCount>
   </properties>
 
   <dependencies>
