@@ -188,7 +188,11 @@ final class RaftNode implements RaftThread.Pollable {
             Math.min(FETCH_MAX_WAIT_MS, settings.fetchTimeoutMs() / FETCHES_PER_TIMEOUT),
             configs(settings));
     guard =
-        new RepairGuard(member.nodeId(), repair, elections, id -> RaftAccess.isVoter(created, id));
+        new RepairGuard(
+            member.nodeId(),
+            repair,
+            elections,
+            id -> created.voterNode(id, listener()).isPresent());
     created.register(committed);
     Metrics metrics = new Metrics(time);
     created.initialize(settings.voters(), guard(), metrics, status::setIgnoresStaticVoters);

@@ -190,14 +190,6 @@ public final class RaftAccess {
     }
   }
 
-  /** By the node's own log. It works as soon as the library asks for the stored election. */
-  public static boolean isVoter(KafkaRaftClient<?> client, int nodeId) {
-    return ((KRaftControlRecordStateMachine) VOTERS.getVolatile(client))
-        .lastVoterSet()
-        .voterIds()
-        .contains(nodeId);
-  }
-
   /**
    * To be called before a vote request is handled. In release 4.4.0 an observer refuses pre-votes
    * for as long as it follows a dead leader. If it is a voter by a record that it has yet to fetch,
