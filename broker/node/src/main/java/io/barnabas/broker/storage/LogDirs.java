@@ -223,7 +223,8 @@ public final class LogDirs {
 
   static CompletionStage<Void> giveBack(List<LogDirectory> directories) {
     return Stages.all(
-        directories, it -> mark(it, it.restoreCleanShutdownMark()).thenCompose(_ -> it.close()));
+        directories,
+        it -> mark(it.path(), it.restoreCleanShutdownMark()).thenCompose(_ -> it.close()));
   }
 
   /**
@@ -242,7 +243,7 @@ public final class LogDirs {
     return journals
         .close(directory.path())
         .thenCompose(
-            _ -> isInOrder ? mark(directory, directory.markCleanShutdown()) : Stages.done())
+            _ -> isInOrder ? mark(directory.path(), directory.markCleanShutdown()) : Stages.done())
         .thenCompose(_ -> noteReleased(directory, isInOrder))
         .thenCompose(_ -> directory.close());
   }
@@ -253,19 +254,19 @@ public final class LogDirs {
     if (released.size() < owned.size()) {
       return Stages.done();
     }
-    return mark(
-        directory,
-        opening.recordClosed(
-            owned.stream().filter(it -> released.getOrDefault(it.path(), false)).toList()));
+    return opening.recordClosed(
+        owned.stream().filter(it -> released.getOrDefault(it.path(), false)).toList());
   }
 
-  private static CompletionStage<Void> mark(LogDirectory directory, CompletionStage<Void> marking) {
-    return marking.exceptionally(
-        recovery(
-            failure -> {
-              log.warn("{} is not marked as closed: {}", directory.path(), failure.toString());
-              return null;
-            }));
+  static CompletionStage<Void> mark(Path directory, CompletionStage<?> marking) {
+    return marking
+        .thenAccept(_ -> {})
+        .exceptionally(
+            recovery(
+                failure -> {
+                  log.warn("{} is not marked as closed: {}", directory, failure.toString());
+                  return null;
+                }));
   }
 
   /** From now on asks there how much room a directory has; empty for one that has failed. */

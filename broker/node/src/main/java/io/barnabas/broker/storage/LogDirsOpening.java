@@ -279,11 +279,14 @@ final class LogDirsOpening {
     return Stages.all(
         Stream.concat(clean.stream().map(OwnedDirectory::path), separate).toList(),
         folder ->
-            shard
-                .disk()
-                .laneOf(folder)
-                .submit(
-                    FileChange.work(volume -> DirectorySurvey.recordClosed(volume, folder, ids))));
+            LogDirs.mark(
+                folder,
+                shard
+                    .disk()
+                    .laneOf(folder)
+                    .submit(
+                        FileChange.work(
+                            volume -> DirectorySurvey.recordClosed(volume, folder, ids)))));
   }
 
   NodeFolders node() {

@@ -33,6 +33,12 @@ record DirectoryRoster(
   private static final Pattern LINE =
       Pattern.compile("(?m)^([\\w-]{21}[AQgw]) (given-up|closed|(at|on) (.+))$");
 
+  /**
+   * Release 0.4.0 ignores {@link #closed}, which its run would make untrue. It rewrites a roster
+   * that names the mount of an unknown directory, and thereby drops those lines.
+   */
+  private static final String REWRITE_ON_ROLLBACK = new Uuid(-1, -1) + " on shutdown\n";
+
   DirectoryRoster() {
     this(
         new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashSet<>(), new LinkedHashSet<>());
@@ -64,7 +70,7 @@ record DirectoryRoster(
 
   private static DirectoryRoster parse(String lines) {
     DirectoryRoster roster = new DirectoryRoster();
-    Matcher line = LINE.matcher(lines);
+    Matcher line = LINE.matcher(lines.replace(REWRITE_ON_ROLLBACK, ""));
     while (line.find()) {
       Uuid id = Uuid.parse(line.group(1));
       if (line.group(3) == null) {
@@ -101,6 +107,7 @@ record DirectoryRoster(
       mounts.forEach((id, point) -> text.append(id + " on " + point + "\n"));
       givenUp.forEach(id -> text.append(id + " given-up\n"));
       closed.forEach(id -> text.append(id + " closed\n"));
+      text.append(closed.isEmpty() ? "" : REWRITE_ON_ROLLBACK);
       volume.replace(file, UTF_8.encode(withChecksum(text.toString())));
     }
     if (stored.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.barnabas.log.directory;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.environment.Volume;
@@ -39,6 +40,19 @@ class DirectoryRosterTest {
     volume.replace(FILE, corrupt);
     assertThat(DirectoryRoster.read(volume, LogFixture.DATA)).isEqualTo(new DirectoryRoster());
     roster.write(volume, LogFixture.DATA);
+    assertThat(DirectoryRoster.read(volume, LogFixture.DATA)).isEqualTo(roster);
+  }
+
+  @Test
+  void closedDirectoriesComeWithALineThatMakesAnEarlierReleaseDropThem() throws IOException {
+    roster.paths().put(new Uuid(1, 2), "/mnt/a");
+    roster.closed().add(new Uuid(1, 2));
+    volume.createDirectories(LogFixture.DATA);
+
+    roster.write(volume, LogFixture.DATA);
+
+    assertThat(UTF_8.decode(volume.readFully(FILE)).toString())
+        .containsPattern("(?m)^_{21}w on .+$");
     assertThat(DirectoryRoster.read(volume, LogFixture.DATA)).isEqualTo(roster);
   }
 }
