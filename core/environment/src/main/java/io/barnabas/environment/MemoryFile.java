@@ -6,6 +6,7 @@ import java.nio.channels.NonWritableChannelException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Consumer;
 
 /**
  * A range of a file as it is or will be, in memory that is lent until every owner has closed it. So
@@ -15,9 +16,10 @@ public final class MemoryFile implements VolumeFile {
   private final Path path;
   private final long start;
   private final List<ByteBuffer> bytes;
-  private final Runnable onClosed;
+  private final Consumer<MemoryFile> onClosed;
   private final Owners owners;
   private final Source source;
+  private volatile boolean isPassedOver;
 
   private enum Source {
     LOCAL,
@@ -31,7 +33,7 @@ public final class MemoryFile implements VolumeFile {
    * @param onClosed gives the memory back; runs on the thread of the last owner
    */
   public MemoryFile(Path path, long start, List<ByteBuffer> bytes, Runnable onClosed) {
-    this(path, start, bytes, onClosed, Source.LOCAL);
+    this(path, start, bytes, _ -> onClosed.run(), Source.LOCAL);
   }
 
   /**
@@ -41,13 +43,13 @@ public final class MemoryFile implements VolumeFile {
    */
   @Internal
   public static MemoryFile ofCached(
-      Path path, ByteBuffer bytes, boolean isReused, Runnable onClosed) {
+      Path path, ByteBuffer bytes, boolean isReused, Consumer<MemoryFile> onClosed) {
     return new MemoryFile(
         path, 0, List.of(bytes), onClosed, isReused ? Source.CACHED_AND_REUSED : Source.CACHED);
   }
 
   private MemoryFile(
-      Path path, long start, List<ByteBuffer> bytes, Runnable onClosed, Source source) {
+      Path path, long start, List<ByteBuffer> bytes, Consumer<MemoryFile> onClosed, Source source) {
     this.source = source;
     this.path = path;
     owners = new Owners(path);
@@ -84,6 +86,17 @@ public final class MemoryFile implements VolumeFile {
         ? ByteBuffer.wrap(
             Arrays.copyOfRange(part.array(), part.arrayOffset(), part.arrayOffset() + sizeBytes))
         : ByteBuffer.allocate(sizeBytes).put(part).flip();
+  }
+
+  /** Tells the lender that the bytes are not sent this time, and will be asked for again. */
+  @Internal
+  public void passOver() {
+    isPassedOver = true;
+  }
+
+  @Internal
+  public boolean isPassedOver() {
+    return isPassedOver;
   }
 
   /** How much of the file is here. */
@@ -154,7 +167,7 @@ public final class MemoryFile implements VolumeFile {
   @Override
   public void close() {
     if (owners.remove()) {
-      onClosed.run();
+      onClosed.accept(this);
     }
   }
 }

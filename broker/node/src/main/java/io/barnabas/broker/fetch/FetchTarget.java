@@ -109,6 +109,12 @@ final class FetchTarget {
     return read == null ? 0 : read.data().sizeBytes();
   }
 
+  boolean hasOversizedBatch() {
+    return read != null
+        && !read.data().isEmpty()
+        && read.data().firstBatchBytes() > wanted.maxBytes();
+  }
+
   /** Whether there is something to tell that does not get better by waiting. */
   boolean isUrgent() {
     return (failure != null && !isLate())
@@ -210,6 +216,10 @@ final class FetchTarget {
   int cutTo(long allowedBytes) {
     Outbound.Piece all = data;
     if (read == null || all == null || allowedBytes < read.data().firstBatchBytes()) {
+      MemoryFile block = remoteBlock();
+      if (block != null) {
+        block.passOver();
+      }
       releaseData();
       return 0;
     }

@@ -10,6 +10,7 @@ import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -84,6 +85,55 @@ class FetchLimitsTest {
     List<PartitionData> told = fetch(1 << 20, from(0, 2).partitionMaxBytes(limit));
 
     assertThat(Fetching.offsets(told.getFirst())).containsExactly(2L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {0, 2, 3, 4, 12})
+  void onlyTheFirstBatchOfAResponseExceedsItsPartitionsLimit(int version) {
+    FetchResponse response =
+        client.ask(
+            version,
+            Fetching.of("orders", tooSmall(0, 0), tooSmall(1, 0), from(2, 0))
+                .maxBytes(Integer.MAX_VALUE));
+
+    assertThat(Fetching.partitions(response))
+        .extracting(it -> Fetching.sizeBytes(it) > 0)
+        .containsExactly(true, false, true);
+  }
+
+  private static FetchRequest.FetchPartition tooSmall(int partition, long offset) {
+    return from(partition, offset).partitionMaxBytes(BATCH_BYTES - 1);
+  }
+
+  @ParameterizedTest
+  @ValueSource(booleans = {false, true})
+  void noPartitionStarvesAmongOversizedBatches(boolean hasSession) {
+    int count = 40;
+    topics.create("wide", count);
+    IntStream.range(0, count).forEach(it -> topics.produce("wide", it, Topics.batch(100)));
+    FetchRequest request =
+        Fetching.of(
+            "wide",
+            IntStream.range(0, count)
+                .mapToObj(it -> it == 0 ? from(0, 0) : tooSmall(it, 0))
+                .toArray(FetchRequest.FetchPartition[]::new));
+    int[] served = new int[count];
+
+    for (int round = 0; round < 4 * count; round++) {
+      FetchResponse response = Fetching.ask(client, request.sessionEpoch(hasSession ? round : -1));
+      request.sessionId(response.sessionId());
+      List<Integer> withRecords =
+          Fetching.partitions(response).stream()
+              .filter(it -> Fetching.sizeBytes(it) > 0)
+              .map(PartitionData::partitionIndex)
+              .toList();
+      assertThat(withRecords.subList(1, withRecords.size())).isSubsetOf(0);
+      if (round >= 2 * count) {
+        withRecords.forEach(it -> served[it]++);
+      }
+    }
+
+    assertThat(served).doesNotContain(0);
   }
 
   @Test

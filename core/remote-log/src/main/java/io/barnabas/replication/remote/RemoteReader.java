@@ -198,7 +198,6 @@ final class RemoteReader {
 
   private CompletionStage<ReadResult> slice(
       Wanted wanted, Extent segment, Manifest manifest, BlockReader.Loaded block, int nextAhead) {
-    String key = block.key();
     ByteBuffer bytes = block.bytes();
     int position = block.position();
     int sizeBytes = 0;
@@ -218,15 +217,17 @@ final class RemoteReader {
       return readBehind(segment, wanted);
     }
     long endOffset = nextOffset;
-    boolean isSequential = noteRead(wanted.offset(), endOffset, nextAhead);
-    if (!isSequential || position + sizeBytes == bytes.limit()) {
-      remote.blocks().onRead(key);
-    }
-    log.count(RemoteShard.Event.FETCH_REQUESTS, 1);
-    log.count(RemoteShard.Event.FETCH_BYTES, sizeBytes);
-    MemoryFile held =
-        MemoryFile.ofCached(
-            log.local().identity().folder(), bytes, block.isReused(), remote.blocks().hold(key));
+    int sentBytes = sizeBytes;
+    boolean endsBlock = position + sizeBytes == bytes.limit();
+    Runnable onSent =
+        () -> {
+          if (!noteRead(wanted.offset(), endOffset, nextAhead) || endsBlock) {
+            remote.blocks().onRead(block.key());
+          }
+          log.count(RemoteShard.Event.FETCH_REQUESTS, 1);
+          log.count(RemoteShard.Event.FETCH_BYTES, sentBytes);
+        };
+    MemoryFile held = lend(block, sizeBytes > wanted.maxBytes(), onSent);
     return CompletableFuture.completedStage(
         new ReadResult(
             new Outbound.FileBytes(new FileSlice(held, position, sizeBytes)),
@@ -237,6 +238,24 @@ final class RemoteReader {
                     .filter(
                         it -> it.lastOffset() >= wanted.offset() && it.firstOffset() < endOffset)
                     .toList()));
+  }
+
+  /** A response takes one oversized batch. The blocks of the others stay for the next fetches. */
+  private MemoryFile lend(BlockReader.Loaded block, boolean isOversized, Runnable onSent) {
+    if (!isOversized) {
+      onSent.run();
+    }
+    Runnable release = remote.blocks().hold(block.key());
+    return MemoryFile.ofCached(
+        log.local().identity().folder(),
+        block.bytes(),
+        block.isReused(),
+        closed -> {
+          if (isOversized && !closed.isPassedOver()) {
+            remote.shard().execute(onSent);
+          }
+          release.run();
+        });
   }
 
   /** Whether the read has begun where another ended. A look at one record costs one block. */

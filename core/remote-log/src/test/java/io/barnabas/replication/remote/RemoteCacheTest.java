@@ -51,8 +51,9 @@ class RemoteCacheTest {
     load(1, Stages.done());
     byte[] first = buffers.getFirst();
     ByteBuffer response;
+    Runnable release = cache.hold("0");
     try (MemoryFile held =
-        MemoryFile.ofCached(Path.of("t-0"), ByteBuffer.wrap(first), true, cache.hold("0"))) {
+        MemoryFile.ofCached(Path.of("t-0"), ByteBuffer.wrap(first), true, _ -> release.run())) {
       load(40, Stages.done());
       response = held.detach(0, RANGE_BYTES);
     }

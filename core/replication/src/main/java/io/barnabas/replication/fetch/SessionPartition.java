@@ -26,6 +26,8 @@ public final class SessionPartition {
 
   long lastStableOffset;
 
+  private int timesPassedOver;
+
   SessionPartition(FetchPartition wanted) {
     this.wanted = wanted;
   }
@@ -36,6 +38,15 @@ public final class SessionPartition {
     copy.turn = turn;
     copy.isRemoved = true;
     return copy;
+  }
+
+  /** How many responses in a row have left out its records because another partition came first. */
+  public int timesPassedOver() {
+    return timesPassedOver;
+  }
+
+  public void notePassedOver(boolean isPassedOver) {
+    timesPassedOver = isPassedOver ? timesPassedOver + 1 : 0;
   }
 
   public FetchPartition wanted() {

@@ -151,7 +151,7 @@ class TieredClientsTest {
 
   /** The memory is that of a container of 256 MB, whose cache has room for a few blocks. */
   @ParameterizedTest
-  @CsvSource({"200, 16, 60000", "6, 3, 5000000"})
+  @CsvSource({"200, 16, 60000", "6, 3, 5000000", "60, 1, 900000"})
   @Tag("long")
   void aSmallBrokerServesManyReadersWithoutLoadingBlocksInVain(
       int partitions, int records, int bytes) throws Exception {
