@@ -17,6 +17,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -61,6 +62,24 @@ class OrdinaryDiskWorkTest {
         .filter(it -> it.errorCode() != 0)
         .map(it -> Path.of(it.logDir()))
         .toList();
+  }
+
+  @Test
+  void quietAndSlowPartitionsShowTheirRecordsInTheirSegmentsWithinSeconds() {
+    broker.start();
+    Topics topics = topics();
+    topics.create("orders", 300);
+    IntStream.range(0, 300).forEach(it -> topics.produce("orders", it, Topics.batch(10)));
+
+    for (int second = 0; second < 10; second++) {
+      topics.produce("orders", 0, Topics.batch(10));
+      broker.runForMs(1_000);
+    }
+
+    assertThat(broker.volume().fileSizes().entrySet())
+        .filteredOn(it -> it.getKey().toString().matches(".*/orders-.*\\.log"))
+        .hasSize(300)
+        .allMatch(it -> it.getValue() >= Topics.batch(10).remaining());
   }
 
   @ParameterizedTest

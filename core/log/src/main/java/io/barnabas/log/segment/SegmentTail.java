@@ -26,6 +26,7 @@ public final class SegmentTail {
   private final List<TailBlock> blocks = new ArrayList<>();
   private long start;
   private long end;
+  private long sweptEnd;
   private boolean freed;
   private @Nullable Path path;
 
@@ -167,6 +168,18 @@ public final class SegmentTail {
   int askToBeWritten() {
     writeBack.run();
     return blocks.size();
+  }
+
+  /**
+   * Has the committed bytes written, unless they are in the file or the last sweep asked for them.
+   */
+  boolean sweep() {
+    if (segment.pendingBytes() == 0 || segment.writtenBytes() == sweptEnd) {
+      return false;
+    }
+    sweptEnd = segment.writtenBytes();
+    writeBack.run();
+    return true;
   }
 
   /** Gives all memory back. */

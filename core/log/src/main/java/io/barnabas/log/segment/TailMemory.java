@@ -4,6 +4,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.log.LogException;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -159,6 +160,18 @@ public final class TailMemory {
       asked.put(oldest, blocks);
       missingBlocks -= blocks;
     }
+  }
+
+  /** Has up to so many tails written, the quietest first. Returns whether more may be waiting. */
+  @Internal
+  public boolean sweep(int maxTails) {
+    List<SegmentTail> all = new ArrayList<>(asked.keySet());
+    all.addAll(tails);
+    int swept = 0;
+    for (int i = 0; i < all.size() && swept < maxTails; i++) {
+      swept += all.get(i).sweep() ? 1 : 0;
+    }
+    return swept == maxTails;
   }
 
   /** How many blocks are in use beyond those that are kept. No write would free the lent ones. */

@@ -60,6 +60,7 @@ public final class JournalWriter implements LogWriter {
   private void onWritten(WriteStep.Group group) {
     group.segment().noteWritten(group.endPosition());
     tails.onWritten();
+    journaled.noteWrittenToTail();
   }
 
   /** The journal keeps the order; waiting for memory, or for the first sync, would not. */

@@ -87,6 +87,10 @@ public final class JournaledLog {
     return journal.terms().bypassBytes();
   }
 
+  void noteWrittenToTail() {
+    owner.sweepTailsSoon();
+  }
+
   void noteBypassed(long bytes) {
     owner.bypassed().add(this, bytes);
   }

@@ -32,6 +32,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ShardJournal {
   private static final int MAX_FLUSHES = 2;
+  private static final long SWEEP_MS = 3_000;
+
+  /** For all shards together. It bounds the cost on thousands of slowly written partitions. */
+  private static final int TAILS_PER_SWEEP = 256;
 
   private final Shard shard;
   private final Journal journal;
@@ -46,6 +50,7 @@ public final class ShardJournal {
 
   private long lastSequence;
   private int flushes;
+  private boolean isSweepDue;
 
   private ShardJournal(Shard shard, Journal journal, TailMemory memory) {
     this.shard = shard;
@@ -97,6 +102,21 @@ public final class ShardJournal {
   private void onFileBegun(long sequence) {
     lastSequence = Math.max(lastSequence, sequence);
     flushOldest();
+  }
+
+  /** Tools that read segment files are to find a slowly written partition's records there. */
+  void sweepTailsSoon() {
+    if (!isSweepDue) {
+      isSweepDue = true;
+      shard.timers().schedule(SWEEP_MS, this::sweepTails);
+    }
+  }
+
+  private void sweepTails() {
+    isSweepDue = false;
+    if (memory.sweep(Math.ceilDiv(TAILS_PER_SWEEP, shard.budget().shards()))) {
+      sweepTailsSoon();
+    }
   }
 
   void noteDirty(JournaledLog log) {
