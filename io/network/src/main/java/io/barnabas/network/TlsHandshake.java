@@ -32,6 +32,8 @@ final class TlsHandshake extends ChannelInboundHandlerAdapter {
       } else {
         fail(context, handshake.cause());
       }
+    } else {
+      context.fireUserEventTriggered(event);
     }
   }
 

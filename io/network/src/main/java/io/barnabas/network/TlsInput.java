@@ -2,16 +2,18 @@ package io.barnabas.network;
 
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
+import io.netty.channel.ChannelDuplexHandler;
 import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.ChannelInboundHandlerAdapter;
+import io.netty.handler.ssl.SslCloseCompletionEvent;
 
 /**
  * Brings what was decrypted into the memory of the {@link FrameReader}, and tells the connection
  * once for each turn of reading. One shard.
  */
-final class TlsInput extends ChannelInboundHandlerAdapter {
+final class TlsInput extends ChannelDuplexHandler {
   private final FrameReader reader;
   private boolean hasRead;
+  private boolean hasPeerClosed;
 
   TlsInput(FrameReader reader) {
     this.reader = reader;
@@ -48,5 +50,36 @@ final class TlsInput extends ChannelInboundHandlerAdapter {
       context.fireChannelRead(Unpooled.EMPTY_BUFFER);
     }
     context.fireChannelReadComplete();
+  }
+
+  /** A proxy may send close_notify and leave the socket open. */
+  @Override
+  public void userEventTriggered(ChannelHandlerContext context, Object event) {
+    if (event instanceof SslCloseCompletionEvent close && close.isSuccess()) {
+      hasPeerClosed = true;
+      closeOnceDispatched(context);
+    }
+  }
+
+  @Override
+  public void read(ChannelHandlerContext context) {
+    if (hasPeerClosed) {
+      closeOnceDispatched(context);
+    }
+    context.read();
+  }
+
+  /**
+   * A connection that has paused its reading may still hold requests, such as those with acks=0.
+   */
+  private static void closeOnceDispatched(ChannelHandlerContext context) {
+    context
+        .executor()
+        .execute(
+            () -> {
+              if (context.channel().config().isAutoRead()) {
+                var _ = context.channel().close();
+              }
+            });
   }
 }

@@ -31,12 +31,15 @@ import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.atomic.AtomicInteger;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class TlsTest {
@@ -301,6 +304,39 @@ class TlsTest {
                         .hasMessageStartingWith("No TLS")
                         .hasCauseInstanceOf(SSLException.class));
       }
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"TLSv1.2", "TLSv1.3"})
+  void closeNotifyEndsAConnectionAfterTheRequestsBeforeIt(String protocol) throws Exception {
+    TlsSettings own = authority.settings(server, Map.of());
+    AtomicInteger requests = new AtomicInteger();
+    try (TestNetwork network =
+            TestNetwork.openTls(
+                () -> own,
+                connection ->
+                    TestNetwork.handler(
+                        exchange -> {
+                          requests.incrementAndGet();
+                          connection.shard().timers().schedule(1, exchange::complete);
+                        }));
+        Socket plain = new Socket()) {
+      plain.connect(network.listening().address());
+      plain.setSoTimeout(20_000);
+      SSLSocket secured =
+          (SSLSocket)
+              authority
+                  .jdkClient(client)
+                  .getSocketFactory()
+                  .createSocket(plain, "localhost", plain.getPort(), false);
+      secured.setEnabledProtocols(new String[] {protocol});
+      secured.getOutputStream().write(new byte[3_000 * Integer.BYTES]);
+      secured.shutdownOutput();
+
+      plain.getInputStream().readAllBytes();
+
+      assertThat(requests).hasValue(3_000);
     }
   }
 }

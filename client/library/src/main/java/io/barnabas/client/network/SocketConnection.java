@@ -127,6 +127,9 @@ final class SocketConnection implements OutboundConnection {
       for (ByteBuffer frame = frames.poll(); frame != null && !isClosed; frame = frames.poll()) {
         handler.onAnswer(LentFrame.owned(frame));
       }
+      if (tls != null && tls.hasPeerClosed()) {
+        throw new EOFException("The other side closed the connection");
+      }
       if (count < transfer.capacity()) {
         return;
       }

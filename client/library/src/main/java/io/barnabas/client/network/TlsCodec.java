@@ -32,6 +32,11 @@ final class TlsCodec {
     return engine.getHandshakeStatus() != HandshakeStatus.NOT_HANDSHAKING;
   }
 
+  /** Whether close_notify has come. A proxy may send it and leave the socket open. */
+  boolean hasPeerClosed() {
+    return engine.isInboundDone();
+  }
+
   /** Takes the requests once the handshake is over, and returns all that is to be written. */
   ByteQueue encrypt(ByteQueue requests) throws IOException {
     while (advanceHandshake() && !requests.isEmpty()) {

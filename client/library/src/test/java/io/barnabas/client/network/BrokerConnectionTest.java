@@ -6,6 +6,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.client.ClientConfig;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.FakeBroker;
+import io.barnabas.network.tls.TlsCapableTransport;
+import io.barnabas.network.tls.TlsSettings;
+import io.barnabas.network.tls.issue.Authority;
+import io.barnabas.network.tls.issue.Identity;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.channel.ChannelSettings;
 import io.barnabas.protocol.message.ListGroupsRequest;
@@ -16,9 +20,18 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.Socket;
+import java.security.KeyStore;
+import java.security.cert.Certificate;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 class BrokerConnectionTest {
@@ -151,6 +164,48 @@ class BrokerConnectionTest {
               (short) 9);
       assertThat(first.await().controllerId()).isEqualTo(1);
       assertThat(second.await().controllerId()).isEqualTo(2);
+    }
+  }
+
+  @Test
+  @Tag("slow")
+  void close_notify_ends_a_request_though_the_socket_stays_open() throws Exception {
+    Duration days = Duration.ofDays(2);
+    Authority authority = Authority.create("CN=Test", Instant.now().minusSeconds(600), days);
+    Identity proxy =
+        authority.issue("CN=proxy", List.of("127.0.0.1"), Instant.now().minusSeconds(600), days);
+    KeyStore keys = KeyStore.getInstance("PKCS12");
+    keys.load(null, null);
+    keys.setKeyEntry("key", proxy.key(), new char[0], new Certificate[] {proxy.certificate()});
+    KeyManagerFactory managers = KeyManagerFactory.getInstance("PKIX");
+    managers.init(keys, new char[0]);
+    SSLContext context = SSLContext.getInstance("TLS");
+    context.init(managers.getKeyManagers(), null, null);
+    Map<String, String> trust =
+        Map.of(
+            "ssl.truststore.type",
+            "PEM",
+            "ssl.truststore.certificates",
+            authority.identity().certificatePem());
+    var transport =
+        ((TlsCapableTransport) loop.transport()).withTls(() -> TlsSettings.from(trust::get));
+    try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+        BrokerConnection connection =
+            new BrokerConnection(
+                loop,
+                new Connections(loop.shard(), transport, ChannelSettings.of("test")),
+                BrokerAddress.parse("127.0.0.1:" + listener.getLocalPort()),
+                20_000)) {
+      var response =
+          CompletableFuture.supplyAsync(
+              () -> connection.ask(new MetadataRequest(), MetadataResponse.class));
+      try (Socket plain = listener.accept()) {
+        Socket secured = context.getSocketFactory().createSocket(plain, null, false);
+        assertThat(secured.getInputStream().read()).isZero();
+        secured.shutdownOutput();
+
+        assertThatThrownBy(response::join).hasMessageContaining("closed the connection");
+      }
     }
   }
 }
