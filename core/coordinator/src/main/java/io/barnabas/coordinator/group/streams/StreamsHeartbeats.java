@@ -47,7 +47,7 @@ record StreamsHeartbeats(
     advance(change, putMetadata(change, before, updated), check, terms);
     noteSoftState(change, request, terms);
     assignments.assignOrWait(change, check.plan());
-    StreamsMember after = reconcile(change, updated, owned);
+    StreamsMember after = reconcile(change, before, updated, owned);
     sessions.heardOf(group.groupId(), after.memberId());
     StreamsResponse response = new StreamsResponse(change, check.plan(), terms, request, after);
     if (group.hasTopology() && response.changesEndpoints(before)) {
@@ -74,7 +74,7 @@ record StreamsHeartbeats(
     }
     if (sent != null
         && sent.epoch() >= group.topology().epoch()
-        && !sent.equals(group.topology())) {
+        && !sent.isEquivalentTo(group.topology())) {
       throw MemberErrors.invalid(
           "streams group "
               + group.groupId()
@@ -167,8 +167,10 @@ record StreamsHeartbeats(
   }
 
   private StreamsMember reconcile(
-      StreamsChange change, StreamsMember member, @Nullable Tasks owned) {
-    StreamsMember after = member.with(new TaskReconciliation(change, member, owned).next());
+      StreamsChange change, StreamsMember before, StreamsMember member, @Nullable Tasks owned) {
+    boolean hasMoved = !before.metadata().processId().equals(member.metadata().processId());
+    StreamsMember after =
+        member.with(new TaskReconciliation(change, member, owned, hasMoved).next());
     if (!after.current().equals(member.current())) {
       change.putCurrent(after);
       sessions.moved(change.group().groupId(), after);

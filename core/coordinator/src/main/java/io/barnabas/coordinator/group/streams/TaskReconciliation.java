@@ -22,12 +22,15 @@ import org.jspecify.annotations.Nullable;
  * directory. A task that changes its role within a member stays there, so its state stays open.
  *
  * @param owned what the member says it has; null when it does not say
+ * @param hasMoved whether it returns in another process, which may have its tasks (KAFKA-21306)
  */
-record TaskReconciliation(StreamsChange change, StreamsMember member, @Nullable Tasks owned) {
+record TaskReconciliation(
+    StreamsChange change, StreamsMember member, @Nullable Tasks owned, boolean hasMoved) {
   CurrentTasks next() {
     CurrentTasks now = member.current();
     return switch (now.state()) {
-      case STABLE -> now.epoch() == change.targetEpoch() ? now : towardsTarget(now.epoch());
+      case STABLE ->
+          now.epoch() == change.targetEpoch() && !hasMoved ? now : towardsTarget(now.epoch());
       case UNREVOKED_TASKS ->
           stillHas(now.pendingRevocation())
               ? now
@@ -56,7 +59,7 @@ record TaskReconciliation(StreamsChange change, StreamsMember member, @Nullable 
         .roles()
         .forEach(
             (task, role) -> {
-              TaskRole wanted = target.roleOf(task);
+              TaskRole wanted = hasMoved && !isFree(task, role) ? null : target.roleOf(task);
               if (wanted == null || (role == ACTIVE && wanted != ACTIVE)) {
                 revoked.put(task, role);
               }

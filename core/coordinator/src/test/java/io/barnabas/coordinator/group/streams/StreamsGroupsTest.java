@@ -24,6 +24,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Sessions last 45 s, and the first assignment waits for 3 s. Stateful tasks have one standby. */
 @Tag("slow")
@@ -276,5 +278,56 @@ final class StreamsGroupsTest {
                 .flatMap(it -> it.owned.ids().stream().map(task -> it.processId + task)))
         .as("seed " + seed)
         .doesNotHaveDuplicates();
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"a", "new"})
+  void aStaticMemberThatReturnsInAnotherProcessGetsNoTaskThatIsThere(String memberId) {
+    createTopics();
+    SimulatedThread moving = new SimulatedThread("a", "p");
+    SimulatedThread staying = new SimulatedThread("b", "q");
+    moving.hear(send(moving.request(topology).instanceId("i")).resultNow().response());
+    settle(List.of(moving, staying));
+    assertThat(errorOf(send(moving.request(topology).instanceId("i").memberEpoch(-2))))
+        .isEqualTo(ErrorCode.NONE);
+    // The next assignment is then not due when the member returns.
+    SimulatedThread third = new SimulatedThread("c", "r");
+    beat(third);
+    SimulatedThread back = new SimulatedThread(memberId, "q");
+
+    back.hear(send(back.request(topology).instanceId("i")).resultNow().response());
+    back.takeWhatItWasTold();
+
+    assertThat(back.owned.ids()).doesNotContainAnyElementsOf(staying.owned.ids());
+    settle(List.of(back, staying, third));
+    assertExclusive(List.of(back, staying, third), 0);
+  }
+
+  @Test
+  void theOrderWithinATopologyDoesNotMakeItAnother() {
+    List.of("w", "x", "y", "z").forEach(name -> world.topics.create(name, 2));
+
+    assertThat(joinWith("a", "wxyz", "wx", "yz")).isEqualTo(ErrorCode.NONE);
+    assertThat(joinWith("b", "wxyz", "zy", "xw")).isEqualTo(ErrorCode.NONE);
+    assertThat(joinWith("c", "zwyx", "wx", "yz")).isEqualTo(ErrorCode.NONE);
+    assertThat(joinWith("d", "wyxz", "wy", "xz")).isEqualTo(ErrorCode.INVALID_REQUEST);
+  }
+
+  /** Each letter names a topic. */
+  private ErrorCode joinWith(String memberId, String sources, String... copartitioned) {
+    List<String> names = sources.chars().mapToObj(Character::toString).toList();
+    Subtopology only =
+        new Subtopology()
+            .subtopologyId("0")
+            .sourceTopics(names)
+            .stateChangelogTopics(
+                names.stream().map(it -> new TopicInfo().name(it + "-log")).toList())
+            .copartitionGroups(
+                Stream.of(copartitioned)
+                    .map(it -> it.chars().mapToObj(name -> (short) sources.indexOf(name)).toList())
+                    .map(it -> new CopartitionGroup().sourceTopics(it))
+                    .toList());
+    return errorOf(
+        send(new SimulatedThread(memberId, "p").request(topology.subtopologies(List.of(only)))));
   }
 }

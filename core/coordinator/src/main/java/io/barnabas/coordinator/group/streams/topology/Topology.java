@@ -11,6 +11,8 @@ import io.barnabas.protocol.coordinator.StreamsGroupTopologyValue.TopicInfo;
 import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
@@ -119,6 +121,40 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
 
   static RefusedException invalid(String why) {
     return new RefusedException(ErrorCode.STREAMS_INVALID_TOPOLOGY, why);
+  }
+
+  /** Whether the two differ only in the order of their lists, which clients take from sets. */
+  public boolean isEquivalentTo(Topology other) {
+    return epoch == other.epoch && unordered().equals(other.unordered());
+  }
+
+  private List<List<?>> unordered() {
+    return subtopologies.stream()
+        .<List<?>>map(
+            it ->
+                List.of(
+                    it.subtopologyId(),
+                    Set.copyOf(it.sourceTopics()),
+                    Set.copyOf(it.sourceTopicRegex()),
+                    Set.copyOf(it.repartitionSinkTopics()),
+                    unordered(it.repartitionSourceTopics()),
+                    unordered(it.stateChangelogTopics()),
+                    it.copartitionGroups().stream()
+                        .map(group -> copartitioned(it, group))
+                        .collect(Collectors.toSet())))
+        .toList();
+  }
+
+  private static Set<List<?>> unordered(List<TopicInfo> topics) {
+    return topics.stream()
+        .<List<?>>map(
+            it ->
+                List.of(
+                    it.name(),
+                    it.partitions(),
+                    it.replicationFactor(),
+                    Set.copyOf(Objects.requireNonNullElse(it.topicConfigs(), List.of()))))
+        .collect(Collectors.toSet());
   }
 
   public StreamsGroupTopologyValue toRecord() {
