@@ -42,15 +42,9 @@ record TransactionEnds(
 
   private Decision<ProducerIdentity> endRaising(Registration current, EndRequest request) {
     return switch (current.state()) {
-      case Ongoing _ -> finish(current, request);
+      // The client can't know whether the broker has added any partition for it (KAFKA-21181).
+      case Idle _, Ongoing _, Ended _ -> finish(current, request);
       case Ending _ -> completions.afterEnd(current.transactionalId(), () -> end(request));
-      case Idle _, Ended _ -> {
-        if (request.commit()) {
-          throw notPossible(current, request);
-        }
-        // The client can't know whether the broker has added any partition for it.
-        yield finish(current, request);
-      }
     };
   }
 
