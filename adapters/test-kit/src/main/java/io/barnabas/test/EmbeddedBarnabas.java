@@ -6,6 +6,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.springframework.test.context.aot.DisabledInAotMode;
 
 /**
  * Replaces Spring's {@code @EmbeddedKafka}, whose attributes and defaults it has. It works as
@@ -14,10 +15,14 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
+@DisabledInAotMode
 @ExtendWith({BarnabasExtension.class, EmbeddedKafkaHabits.class})
 public @interface EmbeddedBarnabas {
   /** How many nodes; three survive the loss of one. */
   int count() default 1;
+
+  /** The id of the first node; the others follow. Spring's own brokers begin with 0. */
+  int firstNodeId() default 1;
 
   /** Topics that are there from the start. */
   String[] topics() default {};
@@ -25,7 +30,10 @@ public @interface EmbeddedBarnabas {
   /** Of each of those topics, and of those that are created on first use. */
   int partitions() default 2;
 
-  /** The port of each node, where 0 is any free one. The start fails if one is in use. */
+  /**
+   * The port of each node, where 0 is any free one. A port that another test cluster of this JVM
+   * has is replaced by a free one. The start fails if another program has it.
+   */
   int[] ports() default {0};
 
   /** Without effect: nodes always shut down cleanly. */

@@ -56,6 +56,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
           switch (name) {
             case REGISTRY_PORT -> "use schemaRegistry() or @EmbeddedBarnabas instead";
             case PROXY_PORT -> "ask for httpProxy instead";
+            case "node.id", "broker.id" -> "set firstNodeId instead";
             default -> "remove the setting";
           };
       throw new IllegalArgumentException(name + " is chosen by the test kit: " + remedy);
@@ -69,14 +70,15 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
    * @param httpPorts the names of the settings that get a port
    */
   static List<NodeSettings> forCluster(
-      int[] ports, Path root, Map<String, String> overrides, Set<String> httpPorts) {
+      int firstId, int[] ports, Path root, Map<String, String> overrides, Set<String> httpPorts) {
     int count = ports.length;
     int[] controllers = IntStream.generate(NodeSettings::freePort).limit(count).toArray();
     String clusterId = randomId();
     List<NodeSettings> nodes = new ArrayList<>();
-    for (int id = 1; id <= count; id++) {
+    for (int id = firstId; id < firstId + count; id++) {
       NodeSettings node =
-          new NodeSettings(id, portFor(ports[id - 1]), root.resolve("node-" + id), defaults(count));
+          new NodeSettings(
+              id, portFor(ports[id - firstId]), root.resolve("node-" + id), defaults(count));
       // A test gets the threads that it names, however many cores its machine has.
       node.values.put("num.worker.threads", overrides.getOrDefault("num.network.threads", "1"));
       node.values.putAll(overrides);
@@ -92,7 +94,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
       try {
         Files.createDirectories(node.data());
         if (count > 1) {
-          node.joinQuorum(clusterId, controllers);
+          node.joinQuorum(clusterId, firstId, controllers);
         }
       } catch (IOException e) {
         throw new UncheckedIOException(e);
@@ -119,14 +121,14 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     return values;
   }
 
-  private void joinQuorum(String clusterId, int[] ports) throws IOException {
+  private void joinQuorum(String clusterId, int firstId, int[] ports) throws IOException {
     values.put("process.roles", "broker,controller");
     values.put("controller.listener.names", "CONTROLLER");
-    values.merge("listeners", ",CONTROLLER://" + HOST + ":" + ports[id - 1], String::concat);
+    values.merge("listeners", ",CONTROLLER://" + HOST + ":" + ports[id - firstId], String::concat);
     values.put(
         "controller.quorum.voters",
         IntStream.range(0, ports.length)
-            .mapToObj(i -> (i + 1) + "@" + HOST + ":" + ports[i])
+            .mapToObj(i -> (firstId + i) + "@" + HOST + ":" + ports[i])
             .collect(Collectors.joining(",")));
     Files.write(
         data().resolve("meta.properties"),
@@ -163,7 +165,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
       throw new IllegalStateException(
           "port "
               + wanted
-              + " is in use, perhaps by a real broker or by the cached context of another test:"
+              + " is in use, perhaps by a real broker or by the tests of another JVM:"
               + " remove it from the annotation to get a free one");
     }
     return wanted == 0 ? freePort() : wanted;

@@ -103,6 +103,10 @@ final class SpringWiring implements ContextCustomizerFactory {
           parent != null && parent.containsBean(BEAN)
               ? parent.getBean(BEAN, DeclaredCluster.class)
               : startFor(context);
+      ((DefaultListableBeanFactory) context.getBeanFactory())
+          .registerDisposableBean(
+              "barnabasSystemProperties",
+              SystemProperties.untilFirstTest(declared.properties())::close);
       SpringProperties properties = new SpringProperties(context.getEnvironment(), declared);
       properties.apply();
       // By then @PropertySource has added its files.

@@ -12,6 +12,7 @@ final class SystemProperties implements AutoCloseable {
   private static final Map<String, @Nullable String> ORIGINALS = new HashMap<>();
 
   private final Map<String, String> values;
+  private boolean isProvisional;
 
   SystemProperties(Map<String, String> values) {
     this.values = values;
@@ -21,8 +22,18 @@ final class SystemProperties implements AutoCloseable {
           ORIGINALS.put(name, System.getProperty(name));
         }
       }
+      OPEN.removeIf(it -> it.isProvisional && it.values.equals(values));
       OPEN.add(this);
       values.forEach(System::setProperty);
+    }
+  }
+
+  /** For a context that is being loaded. Its first test takes them over, and restores them. */
+  static SystemProperties untilFirstTest(Map<String, String> values) {
+    synchronized (OPEN) {
+      SystemProperties properties = new SystemProperties(values);
+      properties.isProvisional = true;
+      return properties;
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -24,6 +25,9 @@ import java.util.stream.Collectors;
  * }</pre>
  */
 public final class TestCluster implements AutoCloseable {
+  /** Those of the open clusters in this JVM. */
+  private static final Set<Integer> CLIENT_PORTS = ConcurrentHashMap.newKeySet();
+
   private final Path folder;
   private final List<TestNode> nodes = new ArrayList<>();
   private final Thread closeAtExit;
@@ -58,6 +62,7 @@ public final class TestCluster implements AutoCloseable {
     private final Map<String, String> settings = new HashMap<>();
     private final Map<String, Integer> topics = new LinkedHashMap<>();
     private int nodeCount = 1;
+    private int firstNodeId = 1;
     private int[] ports = {};
     private final Set<String> httpPorts = new HashSet<>();
     private Supplier<Launcher> launchers = Launcher::ofThisMachine;
@@ -65,15 +70,22 @@ public final class TestCluster implements AutoCloseable {
 
     private Builder() {}
 
-    /**
-     * So many nodes, with ids from 1. Each is a broker and a controller: three survive the loss of
-     * one.
-     */
+    /** So many nodes. Each is a broker and a controller: three survive the loss of one. */
     public Builder nodes(int count) {
       if (count < 1 || count > 9) {
         throw new IllegalArgumentException("a test cluster has 1 to 9 nodes, not " + count);
       }
       nodeCount = count;
+      return this;
+    }
+
+    /** The id of the first node, by default 1; the others follow. */
+    public Builder firstNodeId(int id) {
+      if (id < 0 || id > Integer.MAX_VALUE - 9) {
+        throw new IllegalArgumentException(
+            "firstNodeId must be a node id such as 0 or 1, not " + id);
+      }
+      firstNodeId = id;
       return this;
     }
 
@@ -138,8 +150,15 @@ public final class TestCluster implements AutoCloseable {
       TestCluster cluster = new TestCluster(TempFolders.create("cluster"), closeClients);
       try {
         NodeSettings.forCluster(
-                Arrays.copyOf(ports, nodeCount), cluster.folder, settings, httpPorts)
+                firstNodeId,
+                Arrays.stream(Arrays.copyOf(ports, nodeCount))
+                    .map(TestCluster::unlessOfAnotherCluster)
+                    .toArray(),
+                cluster.folder,
+                settings,
+                httpPorts)
             .forEach(node -> cluster.nodes.add(new TestNode(node, launcher)));
+        cluster.nodes.forEach(node -> CLIENT_PORTS.add(node.settings().port()));
         cluster.startAll();
         topics.forEach(cluster::createTopic);
         return cluster;
@@ -152,6 +171,21 @@ public final class TestCluster implements AutoCloseable {
         throw e;
       }
     }
+  }
+
+  /**
+   * Spring's KRaft broker ignores fixed ports, so tests whose contexts are cached often name the
+   * same.
+   */
+  private static int unlessOfAnotherCluster(int port) {
+    if (!CLIENT_PORTS.contains(port)) {
+      return port;
+    }
+    System.err.println(
+        "barnabas-test: Warning: the cluster of another test has port "
+            + port
+            + ", so this one takes a free port. Read its address from spring.kafka.bootstrap-servers.");
+    return 0;
   }
 
   /** For {@code bootstrap.servers}. It stays the same when nodes stop and start. */
@@ -175,7 +209,7 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * The URL of the HTTP proxy of node 1.
+   * The URL of the HTTP proxy of the first node.
    *
    * @throws IllegalStateException if the cluster was started without the proxy
    */
@@ -279,10 +313,19 @@ public final class TestCluster implements AutoCloseable {
 
   private TestNode node(int id) {
     requireOpen();
-    if (id < 1 || id > nodes.size()) {
-      throw new IllegalArgumentException("the nodes are 1 to " + nodes.size() + ", not " + id);
+    int first = nodes.get(0).settings().id();
+    int last = first + nodes.size() - 1;
+    if (id < first || id > last) {
+      throw new IllegalArgumentException(
+          "the nodes are "
+              + first
+              + " to "
+              + last
+              + ", not "
+              + id
+              + (id == 0 ? "; set firstNodeId to 0 to count from there" : ""));
     }
-    return nodes.get(id - 1);
+    return nodes.get(id - first);
   }
 
   /**
@@ -309,6 +352,7 @@ public final class TestCluster implements AutoCloseable {
                     .toArray(CompletableFuture[]::new))
             .join();
       } finally {
+        nodes.forEach(node -> CLIENT_PORTS.remove(node.settings().port()));
         TempFolders.delete(folder);
       }
     }

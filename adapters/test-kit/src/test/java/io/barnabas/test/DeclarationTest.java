@@ -3,8 +3,14 @@ package io.barnabas.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.util.List;
 import java.util.Map;
+import org.apache.kafka.clients.admin.NewTopic;
 import org.junit.jupiter.api.Test;
+import org.springframework.kafka.test.EmbeddedKafkaBroker;
 
 class DeclarationTest {
   @EmbeddedBarnabas(brokerProperties = "listeners=SSL://localhost:1")
@@ -50,13 +56,20 @@ class DeclarationTest {
   }
 
   @Test
-  void a_fixed_port_is_taken_or_the_start_fails() {
+  void a_fixed_port_yields_to_another_test_but_not_to_another_program() throws IOException {
     String address;
     String port;
     try (DeclaredCluster any = startAt("0")) {
       address = any.cluster().bootstrapServers();
       port = address.split(":", 2)[1];
-      assertThatThrownBy(() -> startAt(port)).hasMessageContaining(port + " is in use");
+      try (DeclaredCluster second = startAt(port)) {
+        assertThat(second.cluster().bootstrapServers()).isNotEqualTo(address);
+      }
+    }
+    try (ServerSocket other =
+        new ServerSocket(Integer.parseInt(port), 1, InetAddress.getLoopbackAddress())) {
+      assertThatThrownBy(() -> startAt("" + other.getLocalPort()))
+          .hasMessageContaining(port + " is in use");
     }
     try (DeclaredCluster fixed = startAt(port)) {
       assertThat(fixed.cluster().bootstrapServers()).isEqualTo(address);
@@ -85,5 +98,27 @@ class DeclarationTest {
     assertThat(System.getProperty(name + 1)).isNull();
     second.close();
     assertThat(System.clearProperty(name)).isEqualTo("original");
+  }
+
+  @EmbeddedBarnabas(count = 2, firstNodeId = 0)
+  interface FromZero {}
+
+  @Test
+  void replicas_are_assigned_to_broker_0_or_the_error_names_the_setting() {
+    NewTopic topic = new NewTopic("orders", Map.of(0, List.of(0)));
+    try (DeclaredCluster usual = startAt("0")) {
+      assertThat(
+              ((EmbeddedKafkaBroker) SpringBroker.of(usual))
+                  .addTopicsWithResults(topic)
+                  .get("orders"))
+          .hasMessageContaining("firstNodeId");
+      assertThatThrownBy(() -> usual.cluster().stopNode(0)).hasMessageContaining("firstNodeId");
+    }
+    try (DeclaredCluster fromZero =
+        DeclaredCluster.start(
+            FromZero.class.getAnnotations()[0], TestCluster.builder(), it -> it)) {
+      ((EmbeddedKafkaBroker) SpringBroker.of(fromZero)).addTopics(topic);
+      assertThat(fromZero.cluster().leaderOf("orders", 0)).isZero();
+    }
   }
 }

@@ -61,7 +61,8 @@ class LifeCycleTest {
   @Test
   void a_node_that_awaits_its_quorum_stops(@TempDir Path folder) throws Exception {
     Set<Thread> before = Thread.getAllStackTraces().keySet();
-    NodeSettings first = NodeSettings.forCluster(new int[3], folder, Map.of(), Set.of()).getFirst();
+    NodeSettings first =
+        NodeSettings.forCluster(1, new int[3], folder, Map.of(), Set.of()).getFirst();
     TestNode node = new TestNode(first, new InProcess());
     node.launch();
     node.stop();
@@ -181,7 +182,7 @@ class LifeCycleTest {
     public static void main(String[] arguments) throws IOException {
       Mode.CHILD.builder().start();
       NodeSettings node =
-          NodeSettings.forCluster(new int[1], TempFolders.create("fake"), Map.of(), Set.of())
+          NodeSettings.forCluster(1, new int[1], TempFolders.create("fake"), Map.of(), Set.of())
               .get(0);
       ChildProcess.installedAt(Path.of(arguments[0])).launch(node).ready().join();
       System.out.println("running");
@@ -239,5 +240,28 @@ class LifeCycleTest {
 
   private static void pause() throws InterruptedException {
     TimeUnit.MILLISECONDS.sleep(20);
+  }
+
+  static final class Forgetful {
+    public static void main(String[] arguments) {
+      TestCluster.builder().nodes(2).schemaRegistry().httpProxy().topic("orders", 1).start();
+    }
+
+    private Forgetful() {}
+  }
+
+  @Test
+  void a_main_that_leaves_its_cluster_open_ends_and_leaves_no_files(@TempDir Path temp)
+      throws Exception {
+    Process main =
+        Clients.jvm(temp, Forgetful.class.getName())
+            .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+            .start();
+    try {
+      assertThat(main.waitFor()).isZero();
+      assertThat(temp).isDirectoryNotContaining("glob:**/barnabas-kit-*");
+    } finally {
+      main.destroyForcibly();
+    }
   }
 }

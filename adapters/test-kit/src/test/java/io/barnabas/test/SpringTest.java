@@ -28,6 +28,7 @@ import org.springframework.context.ConfigurableApplicationContext;
 import org.springframework.context.annotation.Bean;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.PropertySource;
+import org.springframework.core.annotation.MergedAnnotations;
 import org.springframework.core.env.Environment;
 import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
@@ -41,6 +42,7 @@ import org.springframework.test.context.NestedTestConfiguration;
 import org.springframework.test.context.TestContext;
 import org.springframework.test.context.TestContextManager;
 import org.springframework.test.context.TestPropertySource;
+import org.springframework.test.context.aot.DisabledInAotMode;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
 /** No bean here is a client, so a property that is left wrong reaches nothing. */
@@ -68,7 +70,9 @@ class SpringTest {
 
   @Configuration
   @PropertySource("classpath:application-of-a-developer.properties")
-  static class Shop {}
+  static class Shop {
+    final String brokersWhenMade = System.getProperty("spring.embedded.kafka.brokers");
+  }
 
   static class Variables implements ApplicationContextInitializer<ConfigurableApplicationContext> {
     @Override
@@ -270,5 +274,16 @@ class SpringTest {
         .hasMessageContaining("remove one");
     assertThatThrownBy(() -> wiring.createContextCustomizer(Twice.class, List.of()))
         .hasMessageContaining("remove one");
+  }
+
+  @Test
+  void a_bean_reads_the_system_property_while_it_is_made(@Autowired Shop shop) {
+    assertThat(shop.brokersWhenMade).isEqualTo(cluster.bootstrapServers());
+  }
+
+  @Test
+  void ahead_of_time_processing_skips_the_test_as_with_springs_annotation() {
+    assertThat(MergedAnnotations.from(SpringTest.class).isPresent(DisabledInAotMode.class))
+        .isTrue();
   }
 }

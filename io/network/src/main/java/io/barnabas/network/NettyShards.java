@@ -42,7 +42,7 @@ public final class NettyShards implements AutoCloseable {
     return start(ProcessResources.budget(count), clock, randomness, disks);
   }
 
-  /** Starts as many shards as a budget is for. */
+  /** Starts as many shards as a budget is for. Their threads are daemons if the caller is one. */
   public static NettyShards start(
       ResourceBudget budget,
       Clock clock,
@@ -53,7 +53,8 @@ public final class NettyShards implements AutoCloseable {
       ResourceLeakDetector.setLevel(ResourceLeakDetector.Level.DISABLED);
     }
     StateMemory memory = new StateMemory(budget);
-    ShardThreads threads = new ShardThreads(count, index -> "shard-" + index, false);
+    ShardThreads threads =
+        new ShardThreads(count, index -> "shard-" + index, Thread.currentThread().isDaemon());
     List<NettyShard> shards = new ArrayList<>(count);
     for (int index = 0; index < count; index++) {
       ShardLoop loop = threads.loop(index);

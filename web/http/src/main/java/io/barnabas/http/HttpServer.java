@@ -101,7 +101,9 @@ public final class HttpServer implements AutoCloseable {
         new Service(handler, site, limits, new ConnectionTable(limits, site, probes), threads);
     EventLoopGroup group =
         new GuardedLoop(
-            new DefaultThreadFactory("http-" + address.getPort()), NioIoHandler.newFactory());
+            new DefaultThreadFactory(
+                "http-" + address.getPort(), Thread.currentThread().isDaemon()),
+            NioIoHandler.newFactory());
     loop = group;
     // Small chunks, and no cache for each thread: an idle server holds next to nothing.
     ByteBufAllocator allocator = new PooledByteBufAllocator(true, 1, 1, 8192, 4, 0, 0, false);

@@ -96,12 +96,21 @@ record ReplicaPlacer(Randomness randomness) {
         throw invalid(
             "The manual partition assignment includes broker "
                 + broker
-                + ", but no such broker is registered.");
+                + ", but no such broker is registered."
+                + (broker == 0 && isOnLoopback(image)
+                    ? " In the test kit, ids begin at 1 unless firstNodeId is 0."
+                    : ""));
       }
     }
     if (new HashSet<>(replicas).size() < replicas.size()) {
       throw invalid("The manual partition assignment includes a broker more than once.");
     }
+  }
+
+  private static boolean isOnLoopback(ClusterImage image) {
+    return image.brokers().values().stream()
+        .flatMap(it -> it.endpoints().stream())
+        .allMatch(it -> it.host().equals("127.0.0.1"));
   }
 
   static RefusedException invalid(String message) {
