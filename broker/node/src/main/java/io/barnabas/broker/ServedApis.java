@@ -25,6 +25,7 @@ import io.barnabas.broker.handler.DescribeLogDirsHandler;
 import io.barnabas.broker.handler.DescribeProducersHandler;
 import io.barnabas.broker.handler.DescribeTopicPartitionsHandler;
 import io.barnabas.broker.handler.DescribeUserScramCredentialsHandler;
+import io.barnabas.broker.handler.ElectLeadersHandler;
 import io.barnabas.broker.handler.FindCoordinatorHandler;
 import io.barnabas.broker.handler.IncrementalAlterConfigsHandler;
 import io.barnabas.broker.handler.ListConfigResourcesHandler;
@@ -74,7 +75,6 @@ import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.AddRaftVoterResponse;
 import io.barnabas.protocol.message.AlterPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.DescribeQuorumResponse;
-import io.barnabas.protocol.message.ElectLeadersResponse;
 import io.barnabas.protocol.message.ListPartitionReassignmentsResponse;
 import io.barnabas.protocol.message.RemoveRaftVoterResponse;
 import io.barnabas.protocol.message.UnregisterBrokerResponse;
@@ -93,7 +93,9 @@ public final class ServedApis {
           // Records
           broker(
               ApiKey.PRODUCE,
-              it -> Produce.handler(it.image(), it.partitions(), it.coordination().enrollment())),
+              it ->
+                  Produce.handler(
+                      it.image(), it.partitions(), it.coordination().enrollment(), it.listeners())),
           broker(
               ApiKey.FETCH,
               it ->
@@ -101,7 +103,8 @@ public final class ServedApis {
                       it.image(),
                       it.partitions(),
                       it.fetchSessions(),
-                      it.config().fetchMaxBytes())),
+                      it.config().fetchMaxBytes(),
+                      it.listeners())),
           broker(ApiKey.LIST_OFFSETS, it -> new ListOffsetsHandler(it.leaders())),
           broker(
               ApiKey.OFFSET_FOR_LEADER_EPOCH, it -> new OffsetForLeaderEpochHandler(it.leaders())),
@@ -155,10 +158,7 @@ public final class ServedApis {
           both(
               ApiKey.ALTER_CONFIGS,
               it -> new AlterConfigsHandler(it.controller(), it.securityValidator(), it.image())),
-          command(
-              ApiKey.ELECT_LEADERS,
-              Command.ElectLeaders::new,
-              e -> new ElectLeadersResponse().errorCode(e)),
+          both(ApiKey.ELECT_LEADERS, it -> new ElectLeadersHandler(it.controller())),
           command(
               ApiKey.ALTER_PARTITION_REASSIGNMENTS,
               Command.AlterReassignments::new,

@@ -33,7 +33,7 @@ public final class MemoryFile implements VolumeFile {
    * @param onClosed gives the memory back; runs on the thread of the last owner
    */
   public MemoryFile(Path path, long start, List<ByteBuffer> bytes, Runnable onClosed) {
-    this(path, start, bytes, _ -> onClosed.run(), Source.LOCAL);
+    this(path, start, bytes, closed -> onClosed.run(), Source.LOCAL);
   }
 
   /**

@@ -5,10 +5,13 @@ import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
 import io.barnabas.broker.access.Rights;
+import io.barnabas.broker.handler.LeaderHints;
+import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.environment.Connection;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.acl.Operation;
@@ -32,6 +35,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +62,11 @@ public final class Fetch {
   }
 
   private record ShardState(
-      FetchSessions sessions, FetchQueue queue, ConversionQueue conversions, LateReads lateReads) {}
+      FetchSessions sessions,
+      FetchQueue queue,
+      ConversionQueue conversions,
+      LateReads lateReads,
+      Function<Connection, LeaderHints> hints) {}
 
   /**
    * What results depend on, but no replica signals. When it changes, a session reads everything.
@@ -71,16 +79,33 @@ public final class Fetch {
       boolean isReplaced) {}
 
   /**
-   * Answers fetch requests.
+   * Answers fetch requests without naming other leaders.
    *
-   * @param sessionsByShard the sessions of each shard, by its index
-   * @param maxBytes the most that the broker answers, whatever the client asks for
+   * @deprecated the broker also gives its listeners
    */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static ApiHandler<FetchRequest> handler(
       Supplier<ClusterImage> image,
       Partitions partitions,
       List<FetchSessions> sessionsByShard,
       int maxBytes) {
+    return handler(image, partitions, sessionsByShard, maxBytes, _ -> "");
+  }
+
+  /**
+   * Answers fetch requests.
+   *
+   * @param sessionsByShard the sessions of each shard, by its index
+   * @param maxBytes the most that the broker answers, whatever the client asks for
+   */
+  @Internal
+  public static ApiHandler<FetchRequest> handler(
+      Supplier<ClusterImage> image,
+      Partitions partitions,
+      List<FetchSessions> sessionsByShard,
+      int maxBytes,
+      ListenerNames listeners) {
     List<ShardState> states =
         partitions.shards().stream()
             .map(
@@ -89,7 +114,8 @@ public final class Fetch {
                         sessionsByShard.get(it.index()),
                         new FetchQueue(it),
                         new ConversionQueue(it),
-                        new LateReads(it)))
+                        new LateReads(it),
+                        LeaderHints.of(image, listeners)))
             .toList();
     return call ->
         new Fetch(call, image.get(), partitions, states.get(call.shard().index()), maxBytes)
@@ -219,7 +245,13 @@ public final class Fetch {
     FetchAnswer answer =
         new FetchAnswer(context, format, readCommitted, call.metrics(), reader, image);
     return Stages.attempt(() -> FetchData.prepare(targets, limits.maxBytes(), format, call.shard()))
-        .thenApply(_ -> answer.of(targets))
+        .thenApply(
+            _ -> {
+              FetchResponse response = answer.of(targets);
+              return answer.hasErrors()
+                  ? state.hints().apply(call.connection()).addTo(response, call.version())
+                  : response;
+            })
         .whenComplete(
             (_, failure) -> {
               context.end(failure == null);

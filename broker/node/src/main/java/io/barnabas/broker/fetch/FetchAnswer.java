@@ -39,6 +39,7 @@ final class FetchAnswer {
   private final ShardMetrics metrics;
   private final Reader reader;
   private final ClusterImage image;
+  private boolean hasErrors;
 
   FetchAnswer(
       FetchContext context,
@@ -72,6 +73,10 @@ final class FetchAnswer {
       }
     }
     return new FetchResponse().sessionId(context.sessionId()).responses(topics);
+  }
+
+  boolean hasErrors() {
+    return hasErrors;
   }
 
   private void add(List<FetchableTopicResponse> topics, FetchTarget target) {
@@ -132,8 +137,9 @@ final class FetchAnswer {
 
   private static PartitionNews news(FetchTarget target, boolean hasRecords) {
     ReplicaRead read = target.read();
+    // Records that took room and then proved late or corrupt have had their turn.
     return read == null
-        ? new PartitionNews(true, false, false, UNKNOWN_OFFSET, UNKNOWN_OFFSET)
+        ? new PartitionNews(true, target.hasTakenRoom(), false, UNKNOWN_OFFSET, UNKNOWN_OFFSET)
         : new PartitionNews(
             false, hasRecords, read.isUrgent(), read.highWatermark(), read.logStartOffset());
   }
@@ -159,6 +165,7 @@ final class FetchAnswer {
         new PartitionData().partitionIndex(target.wanted().key().partition()).records(records);
     ReplicaRead read = target.read();
     if (read == null) {
+      hasErrors = true;
       return answer
           .errorCode(format.told(errorOf(target.failure())).code())
           .highWatermark(UNKNOWN_OFFSET)
@@ -169,7 +176,7 @@ final class FetchAnswer {
         .lastStableOffset(read.lastStableOffset())
         .logStartOffset(read.logStartOffset())
         .preferredReadReplica(read.nearerReplica())
-        .abortedTransactions(readCommitted ? aborted(read.data()) : null);
+        .abortedTransactions(readCommitted ? aborted(read.data(), records) : null);
     EpochEnd diverging = read.diverging();
     if (diverging != null) {
       answer.divergingEpoch(
@@ -178,7 +185,10 @@ final class FetchAnswer {
     return answer;
   }
 
-  private static List<AbortedTransaction> aborted(ReadResult data) {
+  private static List<AbortedTransaction> aborted(ReadResult data, Outbound sent) {
+    if (sent.sizeBytes() == 0) {
+      return List.of();
+    }
     return data.aborted().stream()
         .map(
             transaction ->

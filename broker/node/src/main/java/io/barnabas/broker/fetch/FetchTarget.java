@@ -47,6 +47,7 @@ final class FetchTarget {
   private @Nullable LateReads lateReads;
   private Advice advice = Advice.POLL;
   private boolean isBeingRead;
+  private boolean hasTakenRoom;
 
   /** What of the data read is to be sent; a file in it is to be closed. */
   private Outbound.@Nullable Piece data;
@@ -107,6 +108,10 @@ final class FetchTarget {
 
   long readBytes() {
     return read == null ? 0 : read.data().sizeBytes();
+  }
+
+  boolean hasTakenRoom() {
+    return hasTakenRoom;
   }
 
   boolean hasOversizedBatch() {
@@ -225,6 +230,7 @@ final class FetchTarget {
     }
     Outbound.Piece cut = allowedBytes < all.sizeBytes() ? cut(all, (int) allowedBytes) : all;
     data = cut;
+    hasTakenRoom = true;
     return cut.sizeBytes();
   }
 

@@ -6,6 +6,8 @@ import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
 import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.broker.handler.LeaderHints;
+import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.partition.PartitionBatch;
 import io.barnabas.broker.partition.PartitionQuestion;
@@ -15,6 +17,8 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.transaction.Enrollment;
 import io.barnabas.broker.transaction.TransactionalProducer;
+import io.barnabas.environment.Connection;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
@@ -45,6 +49,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +66,7 @@ public final class Produce {
   private final ClusterImage image;
   private final Partitions partitions;
   private final PartitionBatch appends;
+  private final Function<Connection, LeaderHints> hints;
 
   /** By the index of their shard. */
   private final List<ShardQueues> queues;
@@ -85,9 +91,26 @@ public final class Produce {
 
   private record ShardQueues(RecompressionQueue recompression, VerificationQueues verification) {}
 
-  /** Answers produce requests. */
+  /**
+   * Answers produce requests without naming other leaders.
+   *
+   * @deprecated the broker also gives its listeners
+   */
+  @Deprecated
+  @SuppressWarnings("InlineMeSuggester")
   public static ApiHandler<ProduceRequest> handler(
       Supplier<ClusterImage> image, Partitions partitions, Enrollment enrollment) {
+    return handler(image, partitions, enrollment, _ -> "");
+  }
+
+  /** Answers produce requests. */
+  @Internal
+  public static ApiHandler<ProduceRequest> handler(
+      Supplier<ClusterImage> image,
+      Partitions partitions,
+      Enrollment enrollment,
+      ListenerNames listeners) {
+    Function<Connection, LeaderHints> hints = LeaderHints.of(image, listeners);
     List<ShardQueues> queues =
         partitions.shards().stream()
             .map(
@@ -96,14 +119,16 @@ public final class Produce {
                         new RecompressionQueue(shard, partitions),
                         new VerificationQueues(shard, partitions, enrollment)))
             .toList();
-    return call -> new Produce(call, image.get(), partitions, queues).start();
+    return call -> new Produce(call, image.get(), partitions, queues, hints).start();
   }
 
   private Produce(
       Call<ProduceRequest> call,
       ClusterImage image,
       Partitions partitions,
-      List<ShardQueues> queues) {
+      List<ShardQueues> queues,
+      Function<Connection, LeaderHints> hints) {
+    this.hints = hints;
     this.call = call;
     this.image = image;
     this.partitions = partitions;
@@ -353,7 +378,9 @@ public final class Produce {
       return;
     }
     if (call.request().acks() != 0) {
-      call.answer(new ProduceResponse().responses(answers));
+      ProduceResponse response = new ProduceResponse().responses(answers);
+      call.answer(
+          anyFailed ? hints.apply(call.connection()).addTo(response, call.version()) : response);
     } else if (anyFailed) {
       // There is no answer to tell it by; a closed connection makes the producer look (Kafka does
       // the same).

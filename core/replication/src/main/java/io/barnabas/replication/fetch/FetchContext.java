@@ -133,8 +133,8 @@ public final class FetchContext {
 
   /**
    * Notes what is being answered for a partition; true when the answer must name it. One that had
-   * records goes to the end, so that those behind it get their turn (KIP-74). So does one that
-   * failed: its records may have taken the response's room before they proved late or corrupt.
+   * records goes to the end, so that those behind it get their turn (KIP-74). A full fetch leaves
+   * the client's order.
    *
    * @param isIdle whether it need not be read again before its subscription fires
    */
@@ -145,7 +145,7 @@ public final class FetchContext {
         news.isNewsAfter(partition.lastTold) || lastStableOffset != partition.lastStableOffset;
     partition.lastTold = news.isError() ? null : news;
     partition.lastStableOffset = lastStableOffset;
-    if (news.hasRecords() || news.isError()) {
+    if (news.hasRecords() && named == null) {
       session.moveToEnd(partition);
     }
     if (!isIdle || !isCurrent()) {

@@ -132,12 +132,13 @@ class FetchSessionsTest {
   }
 
   @Test
-  void a_partition_that_fails_goes_behind_the_others() {
-    FetchContext full = begin(0, 0, at(0, 5), at(1, 5));
-    tells(full, 0, new PartitionNews(true, false, false, -1, -1));
-    tells(full, 1, NOTHING_NEW);
+  void a_partition_whose_records_fail_goes_behind_the_others() {
+    int id = begin(0, 0, at(0, 5), at(1, 5)).sessionId();
+    FetchContext next = begin(id, 1);
+    tells(next, 0, new PartitionNews(true, true, false, -1, -1));
+    tells(next, 1, ERROR);
 
-    begin(full.sessionId(), 1);
+    begin(id, 2);
 
     assertThat(served()).containsExactly(at(1, 5), at(0, 5));
   }
@@ -169,7 +170,11 @@ class FetchSessionsTest {
     tells(full, 0, RECORDS);
     tells(full, 1, NOTHING_NEW);
 
-    begin(full.sessionId(), 1);
+    FetchContext next = begin(full.sessionId(), 1);
+    assertThat(served()).as("after a full fetch").containsExactly(at(0, 5), at(1, 5));
+    tells(next, 0, RECORDS);
+
+    begin(full.sessionId(), 2);
 
     assertThat(served()).containsExactly(at(1, 5), at(0, 5));
   }

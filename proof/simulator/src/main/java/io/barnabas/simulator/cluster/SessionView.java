@@ -30,12 +30,16 @@ final class SessionView {
       long nextOffset,
       long bytes,
       List<AbortedTransaction> aborted) {
-    static Told of(PartitionData data) {
+    /** Of the first batch, and of those behind it that fit the limit. */
+    static Told of(PartitionData data, int maxBytes) {
       long first = -1;
       long next = -1;
       long bytes = 0;
       if (data.records() != null) {
         for (RecordBatch batch : RecordBatches.withPartialTail(WireClient.bytes(data.records()))) {
+          if (first >= 0 && bytes + batch.sizeBytes() > maxBytes) {
+            break;
+          }
           first = first < 0 ? batch.baseOffset() : first;
           next = batch.nextOffset();
           bytes += batch.sizeBytes();

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.ToIntFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -38,6 +39,10 @@ final class SessionWitness {
   private static final Logger LOG = LoggerFactory.getLogger(SessionWitness.class);
   private static final long MS = 1_000_000;
   private static final int NO_LIMIT = 1 << 20;
+
+  /** Above any batch, so that a scan gets the records of every partition. */
+  private static final int SCAN_BYTES = 16 << 10;
+
   private static final long SCAN_PAUSE_NS = 250 * MS;
 
   /** A broker with several log directories refuses a partition whose read takes so long. */
@@ -209,24 +214,35 @@ final class SessionWitness {
                 new FetchTopic()
                     .topic(key.topic())
                     .topicId(key.topicId())
-                    .partitions(List.of(copy(position).logStartOffset(-scans)))));
+                    .partitions(
+                        List.of(
+                            copy(position).logStartOffset(-scans).partitionMaxBytes(SCAN_BYTES)))));
     scanner.ask(
         version,
         newRequest().sessionEpoch(-1).topics(topics),
         FetchResponse.class,
         it -> {
           wasScanSlow |= clients.nowNs() - startNs >= LATE_READ_NS;
-          then.accept(read(it));
+          then.accept(read(it, this::limitOf));
         },
         onLost);
   }
 
-  private static Map<FetchKey, Told> read(FetchResponse response) {
+  private int limitOf(FetchKey key) {
+    FetchPartition position = positions.get(key);
+    return position == null ? NO_LIMIT : position.partitionMaxBytes();
+  }
+
+  private boolean exceedsLimit(FetchKey key, Map<FetchKey, Told> response) {
+    return Objects.requireNonNull(response.get(key)).bytes() > limitOf(key);
+  }
+
+  private static Map<FetchKey, Told> read(FetchResponse response, ToIntFunction<FetchKey> limits) {
     Map<FetchKey, Told> told = new LinkedHashMap<>();
     for (var topic : response.responses()) {
       for (var data : topic.partitions()) {
-        told.put(
-            new FetchKey(topic.topicId(), topic.topic(), data.partitionIndex()), Told.of(data));
+        FetchKey key = new FetchKey(topic.topicId(), topic.topic(), data.partitionIndex());
+        told.put(key, Told.of(data, limits.applyAsInt(key)));
       }
     }
     return told;
@@ -332,7 +348,15 @@ final class SessionWitness {
       }
       outlastedRemoteWait = clients.nowNs() - beganNs >= Tiering.FETCH_MAX_WAIT_MS * MS;
       session.answered(response.sessionId());
-      Map<FetchKey, Told> told = read(response);
+      Map<FetchKey, Told> told = read(response, _ -> NO_LIMIT);
+      if (told.keySet().stream()
+          .filter(it -> Objects.requireNonNull(told.get(it)).bytes() > 0)
+          .skip(1)
+          .anyMatch(it -> exceedsLimit(it, told))) {
+        throw new Violation(
+            "More than the first batch exceeds its limit: %s has %s"
+                .formatted(SessionWitness.this, told));
+      }
       LOG.debug("{} asks {} and is told {}", SessionWitness.this, request, told);
       scan(after -> compare(told, after, response.throttleTimeMs()), retry);
     }
@@ -342,7 +366,9 @@ final class SessionWitness {
       boolean hasTakenRoom =
           bytesOf(told) > 0
               || (hasSeveralDirectories() && told.values().stream().anyMatch(Told::isNotLeader));
-      boolean mayBeFull = hasTakenRoom && (mayHaveQuota || request.maxBytes() < NO_LIMIT);
+      boolean hasOversized = after.keySet().stream().anyMatch(it -> exceedsLimit(it, after));
+      boolean mayBeFull =
+          hasTakenRoom && (hasOversized || mayHaveQuota || request.maxBytes() < NO_LIMIT);
       // In a full fetch, the order is the client's.
       int rivals = request.sessionEpoch() > 0 ? positions.size() : NO_LIMIT;
       for (FetchKey key : positions.keySet()) {

@@ -3,6 +3,7 @@ package io.barnabas.broker.handler.share;
 import static io.barnabas.environment.task.Stages.outcome;
 
 import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.handler.LeaderHints;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.handler.ListenerView;
 import io.barnabas.broker.partition.Failure;
@@ -101,8 +102,11 @@ public record ShareAcknowledgeHandler(
             .errorCode(outcome.error().code())
             .errorMessage(outcome.message());
     if (outcome.error() == ErrorCode.NOT_LEADER_OR_FOLLOWER) {
-      LeaderHints.Leader leader = hints.leaderOf(partition);
-      result.currentLeader().leaderId(leader.id()).leaderEpoch(leader.epoch());
+      LeaderHints.Leader leader = hints.leaderOf(partition.topicId(), partition.index());
+      result.currentLeader(
+          new ShareAcknowledgeResponse.LeaderIdAndEpoch()
+              .leaderId(leader.id())
+              .leaderEpoch(leader.epoch()));
     }
     return result;
   }

@@ -1,5 +1,6 @@
 package io.barnabas.broker.handler.share;
 
+import io.barnabas.broker.handler.LeaderHints;
 import io.barnabas.broker.handler.ListenerView;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.share.ShareFetchExecution;
@@ -85,8 +86,12 @@ final class ShareFetchAnswer {
 
   ShareFetchResponse response(LeaderHints hints) {
     for (Partition partition : misdirected) {
-      LeaderHints.Leader leader = hints.leaderOf(partition);
-      mention(partition).currentLeader().leaderId(leader.id()).leaderEpoch(leader.epoch());
+      LeaderHints.Leader leader = hints.leaderOf(partition.topicId(), partition.index());
+      mention(partition)
+          .currentLeader(
+              new ShareFetchResponse.LeaderIdAndEpoch()
+                  .leaderId(leader.id())
+                  .leaderEpoch(leader.epoch()));
     }
     return new ShareFetchResponse()
         .acquisitionLockTimeoutMs(share.lockDurationMs())

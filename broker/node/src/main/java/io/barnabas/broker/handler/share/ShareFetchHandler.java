@@ -3,6 +3,7 @@ package io.barnabas.broker.handler.share;
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
 import io.barnabas.broker.group.ProtocolGate;
+import io.barnabas.broker.handler.LeaderHints;
 import io.barnabas.broker.handler.ListenerNames;
 import io.barnabas.broker.handler.ListenerView;
 import io.barnabas.broker.partition.Failure;
