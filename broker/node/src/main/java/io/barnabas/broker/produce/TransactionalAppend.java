@@ -28,22 +28,26 @@ record TransactionalAppend(
 
   /**
    * @param verification what the coordinator has confirmed, null if it was not asked
+   * @param lowestRefused the lowest sequence of the batches that failed their verification
    */
-  CompletionStage<AppendResult> to(PartitionLeader leader, @Nullable Verification verification) {
+  CompletionStage<AppendResult> to(
+      PartitionLeader leader, @Nullable Verification verification, int lowestRefused) {
     if (verification == null) {
       return leader.append(batch, acks);
     }
-    // Under KIP-890 each transaction begins with sequence 0. A log that does not know the producer
-    // would take any, and then refuse the retry of the first batch for ever.
-    int sequence = RecordBatch.at(batch, batch.position()).baseSequence();
-    if (terms == Enrollment.Terms.ADD
-        && sequence != 0
-        && leader.log().activeProducer(producer.producerId()).isEmpty()) {
+    // A log that does not know the producer would take any sequence, and then refuse the retry of
+    // an earlier batch for ever. Under KIP-890 each transaction begins with sequence 0.
+    int expected = terms == Enrollment.Terms.ADD ? 0 : lowestRefused;
+    if (sequence() > expected && leader.log().activeProducer(producer.producerId()).isEmpty()) {
       return CompletableFuture.failedStage(
           new LogException.OutOfOrderSequence(
-              "Producer %d begins a transaction with sequence number %d where 0 is expected"
-                  .formatted(producer.producerId(), sequence)));
+              "Producer %d begins a transaction with sequence number %d where %d is expected"
+                  .formatted(producer.producerId(), sequence(), expected)));
     }
     return leader.appendVerified(batch, acks, verification);
+  }
+
+  int sequence() {
+    return RecordBatch.at(batch, batch.position()).baseSequence();
   }
 }

@@ -13,9 +13,11 @@ import io.barnabas.log.producer.Verification;
 import io.barnabas.replication.PartitionLeader;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
@@ -28,11 +30,20 @@ import org.jspecify.annotations.Nullable;
  * shard of the partitions.
  */
 final class VerificationQueues {
+  private static final int MAX_REFUSED = 1_000;
+
+  private record Refused(TopicPartition partition, long producerId, short epoch) {}
+
   private record Key(TopicPartition partition, TransactionalProducer producer) {}
 
   private record Waiting(TransactionalAppend append, CompletableFuture<AppendResult> result) {
     Key key() {
       return new Key(append.partition(), append.producer());
+    }
+
+    Refused refused() {
+      return new Refused(
+          append.partition(), append.producer().producerId(), append.producer().producerEpoch());
     }
   }
 
@@ -40,6 +51,9 @@ final class VerificationQueues {
   private final Partitions partitions;
   private final GatheredEnrollment enrollment;
   private final Map<Key, List<Waiting>> queues = new HashMap<>();
+
+  /** The lowest sequence that a producer has to retry after a failed verification. The newest. */
+  private final SequencedMap<Refused, Integer> lowestRefused = new LinkedHashMap<>();
 
   VerificationQueues(Shard shard, Partitions partitions, Enrollment enrollment) {
     this.shard = shard;
@@ -58,11 +72,16 @@ final class VerificationQueues {
     if (joinQueue(waiting)) {
       return;
     }
-    PartitionQuestion<AppendResult> append = it -> waiting.append().to(it, verification);
+    int lowest =
+        verification == null ? 0 : lowestRefused.getOrDefault(waiting.refused(), Integer.MAX_VALUE);
+    PartitionQuestion<AppendResult> append = it -> waiting.append().to(it, verification, lowest);
     Stages.whenDone(
         append.attempt(leader),
         (result, failure) -> {
           if (failure == null) {
+            if (verification != null) {
+              lowestRefused.remove(waiting.refused());
+            }
             waiting.result().complete(result);
           } else if (!(failure instanceof UnverifiedTransaction unverified)) {
             waiting.result().completeExceptionally(failure);
@@ -87,7 +106,15 @@ final class VerificationQueues {
                 _ ->
                     partitions.ask(
                         shard, key.partition(), leader -> release(leader, key, verification))),
-        failure -> take(key).forEach(waiting -> waiting.result().completeExceptionally(failure)));
+        failure -> take(key).forEach(waiting -> refuse(waiting, failure)));
+  }
+
+  private void refuse(Waiting waiting, Throwable failure) {
+    lowestRefused.merge(waiting.refused(), waiting.append().sequence(), Math::min);
+    if (lowestRefused.size() > MAX_REFUSED) {
+      lowestRefused.pollFirstEntry();
+    }
+    waiting.result().completeExceptionally(failure);
   }
 
   /**

@@ -81,7 +81,9 @@ record Initializations(
   private Decision<ProducerIdentity> raise(Registration current, InitializationRequest request) {
     ProducerIdentity known = request.known();
     if (known != null && !known.equals(current.producer())) {
-      if (known.equals(registrations.raisedFrom(current.transactionalId()))) {
+      // The producer may have missed the epoch that its transaction's end or time-out has raised.
+      if (known.equals(registrations.raisedFrom(current.transactionalId()))
+          || TransactionEnds.isRepeated(current, known)) {
         return decide(request, current.producer(), current);
       }
       throw current.fenced(known);

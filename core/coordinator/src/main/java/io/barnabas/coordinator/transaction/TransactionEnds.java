@@ -57,7 +57,7 @@ record TransactionEnds(
   }
 
   /** Whether a client whose epoch each end raises has asked for the last end before. */
-  private static boolean isRepeated(Registration current, ProducerIdentity asker) {
+  static boolean isRepeated(Registration current, ProducerIdentity asker) {
     if (current.generation() != Registration.BY_BROKER) {
       return false;
     }
