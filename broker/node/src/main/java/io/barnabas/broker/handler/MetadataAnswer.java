@@ -58,7 +58,7 @@ record MetadataAnswer(
 
   private void addAuthorizedOperations(MetadataResponseTopic topic) {
     String name = topic.name();
-    if (name != null && topic.errorCode() == ErrorCode.NONE.code()) {
+    if (name != null && topic.errorCode() != ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
       topic.topicAuthorizedOperations(rights.operationsOn(TOPIC, name));
     }
   }

@@ -41,7 +41,7 @@ public final class ConfigDescription {
 
   private ConfigEntry topicEntry(ConfigKey key, Map<String, String> overrides) {
     List<Synonym> synonyms = new ArrayList<>();
-    String own = overrides.get(key.name());
+    String own = key.canonical(overrides.get(key.name()));
     if (own != null) {
       synonyms.add(new Synonym(key.name(), own, ConfigSource.DYNAMIC_TOPIC_CONFIG));
     }
@@ -50,7 +50,7 @@ public final class ConfigDescription {
       synonyms.addAll(brokerSynonyms(names.getFirst().name()));
     }
     String text = TopicConfig.text(broker.layers(), overrides, key.name());
-    String value = text != null ? text : key.defaultValue();
+    String value = text != null ? key.canonical(text) : key.defaultValue();
     return new ConfigEntry(key, value, sourceOf(synonyms), false, List.copyOf(synonyms));
   }
 
@@ -69,7 +69,7 @@ public final class ConfigDescription {
     }
     ConfigEntry inherited = brokerEntry(brokerKey);
     List<Synonym> synonyms = new ArrayList<>();
-    String own = overrides.get(key.name());
+    String own = key.canonical(overrides.get(key.name()));
     if (own != null) {
       synonyms.add(new Synonym(key.name(), own, ConfigSource.DYNAMIC_GROUP_CONFIG));
     }
@@ -80,7 +80,7 @@ public final class ConfigDescription {
 
   /** Of a config that inherits nothing from the broker. */
   static ConfigEntry ownEntry(ConfigKey key, Map<String, String> values, ConfigSource source) {
-    String own = values.get(key.name());
+    String own = key.canonical(values.get(key.name()));
     List<Synonym> synonyms =
         own == null ? List.of() : List.of(new Synonym(key.name(), own, source));
     return new ConfigEntry(

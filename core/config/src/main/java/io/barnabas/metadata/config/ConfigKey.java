@@ -58,6 +58,16 @@ public record ConfigKey(
     return isDefault ? Support.State.WORKS : support.state();
   }
 
+  /** A value as Kafka reports it: {@code FALSE} as {@code false}, and a list without blanks. */
+  @Nullable String canonical(@Nullable String text) {
+    if (text == null || !allows(text)) {
+      return text;
+    }
+    return type == ConfigType.LIST
+        ? String.join(",", ConfigType.parseList(text.trim()).stream().distinct().toList())
+        : type.parse(text).toString();
+  }
+
   /** The same definition under the prefix of a listener. */
   ConfigKey named(String fullName) {
     return new ConfigKey(fullName, type, defaultValue, allowed, updateMode, support, documentation);

@@ -1,5 +1,6 @@
 package io.barnabas.coordinator.group;
 
+import io.barnabas.coordinator.group.classic.ClassicConfig;
 import io.barnabas.coordinator.group.classic.ClassicGroups;
 import io.barnabas.coordinator.group.consumer.ConsumerGroup;
 import io.barnabas.coordinator.group.consumer.ConsumerGroups;
@@ -43,6 +44,7 @@ public final class GroupCoordinator implements StateMachine {
 
   private final Groups groups;
   private final ClassicGroups classic;
+  private final ClassicConfig classicConfig;
   private final Offsets offsets;
   private final ConsumerGroups consumer;
   private final List<GroupProtocol> protocols;
@@ -73,6 +75,7 @@ public final class GroupCoordinator implements StateMachine {
       Function<GroupProtocol.Host, List<GroupProtocol>> protocols) {
     this.groups = new Groups(context.undoLog(), context.heap());
     this.classic = new ClassicGroups(context, groups, config.classic(), metrics);
+    this.classicConfig = config.classic();
     this.offsets = new Offsets(context, groups, topics, config.offsets(), metrics);
     PatternResolver patterns = new RegexResolver(context.timers());
     Conversions conversions =
@@ -114,7 +117,7 @@ public final class GroupCoordinator implements StateMachine {
   /** See {@link ClassicGroups#join}. */
   public Decision<JoinGroupResponse> joinGroup(Requester requester, JoinGroupRequest request) {
     ConsumerGroup mixed = mixedGroup(request.groupId());
-    return mixed == null
+    return mixed == null || !classicConfig.allowsSessionTimeout(request.sessionTimeoutMs())
         ? classic.join(requester, request)
         : consumer.classicMembers().join(mixed, request, requester);
   }

@@ -1,5 +1,7 @@
 package io.barnabas.coordinator.group.classic;
 
+import io.barnabas.environment.Internal;
+
 /**
  * Holds the operator's settings of classic groups.
  *
@@ -14,7 +16,8 @@ public record ClassicConfig(
   public static final ClassicConfig DEFAULT =
       new ClassicConfig(3_000, 6_000, 1_800_000, Integer.MAX_VALUE);
 
-  boolean allowsSessionTimeout(int sessionTimeoutMs) {
+  @Internal
+  public boolean allowsSessionTimeout(int sessionTimeoutMs) {
     return sessionTimeoutMs >= minSessionTimeoutMs && sessionTimeoutMs <= maxSessionTimeoutMs;
   }
 }

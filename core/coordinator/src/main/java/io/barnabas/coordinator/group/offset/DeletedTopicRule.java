@@ -4,7 +4,11 @@ import io.barnabas.protocol.primitive.Uuid;
 
 /** Removes what groups committed for a topic that has been deleted, also in open transactions. */
 record DeletedTopicRule(
-    CommittedOffsets offsets, PendingOffsets pending, String topic, Uuid topicId)
+    CommittedOffsets offsets,
+    PendingOffsets pending,
+    KnownGroups groups,
+    String topic,
+    Uuid topicId)
     implements Sweeps.Rule {
 
   @Override
@@ -28,6 +32,7 @@ record DeletedTopicRule(
     CommittedOffset committed = offsets.find(place);
     if ((committed == null || committed.mayBeOf(topicId))
         && pending.at(place).stream().allMatch(it -> it.mayBeOf(topicId))) {
+      groups.linger(place.groupId());
       piece.add(place.groupId(), topic, place.partition());
     }
   }

@@ -20,6 +20,7 @@ record ExpiryRule(
     implements Sweeps.Rule {
   @Override
   public void collect(String groupId, TombstoneBatch piece) {
+    groups.lingering().remove(groupId);
     Group group = groups.find(groupId);
     piece.examined(1);
     if (group != null

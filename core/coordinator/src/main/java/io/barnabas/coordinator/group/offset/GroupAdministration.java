@@ -75,6 +75,7 @@ public final class GroupAdministration {
   public Decision<Boolean> delete(String groupId) {
     Group group = groups.require(groupId);
     group.validateDelete();
+    groups.lingering().remove(groupId);
     TombstoneBatch piece = new TombstoneBatch();
     boolean complete = collectAll(groupId, piece) && collectPending(groupId, piece);
     if (complete) {

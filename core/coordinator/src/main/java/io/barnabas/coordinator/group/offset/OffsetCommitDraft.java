@@ -104,11 +104,11 @@ final class OffsetCommitDraft {
 
   private ErrorCode commit(
       PartitionCommitCheck check, Topic topic, OffsetCommitRequestPartition partition) {
-    check.check(topic.name(), partition.partitionIndex());
     String metadata = partition.committedMetadata();
     if (metadata != null && metadata.length() > metadataMaxChars) {
       return ErrorCode.OFFSET_METADATA_TOO_LARGE;
     }
+    check.check(topic.name(), partition.partitionIndex());
     records.add(record(topic, partition));
     return ErrorCode.NONE;
   }

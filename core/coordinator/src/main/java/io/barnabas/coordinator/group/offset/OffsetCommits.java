@@ -39,6 +39,9 @@ record OffsetCommits(
       Decision<OffsetCommitResponse> decision =
           draft.decide(check(request, apiVersion, transactional));
       requireHeap(request.groupId(), decision.records(), transactional);
+      if (transactional && !decision.records().isEmpty()) {
+        groups.linger(request.groupId()); // the transaction may abort
+      }
       return decision;
     } catch (RefusedException refused) {
       return draft.refuse(refused.error());

@@ -35,6 +35,7 @@ record OffsetDeletions(
     }
     Group group = groups.require(request.groupId());
     group.validateOffsetDelete();
+    groups.linger(group.groupId());
     List<CoordinatorRecord> records = new ArrayList<>();
     List<OffsetDeleteResponseTopic> answers =
         request.topics().stream().map(topic -> delete(group, topic, records)).toList();

@@ -26,6 +26,7 @@ import io.barnabas.protocol.mirror.MirrorAnswer;
 import io.barnabas.protocol.mirror.OffsetSpan;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -59,7 +60,7 @@ public final class Offsets {
     this.offsets = new CommittedOffsets(context.undoLog(), context.heap());
     this.pending = new PendingOffsets(context.undoLog(), context.heap());
     this.replay = new OffsetReplay(offsets, pending);
-    this.groups = new KnownGroups(protocolGroups, offsets, pending);
+    this.groups = new KnownGroups(protocolGroups, offsets, pending, new LinkedHashSet<>());
     this.commits = new OffsetCommits(context, offsets, groups, topics, config);
     this.copies = link -> new OffsetCopies(offsets, groups, commits, topics.get(), link);
     this.clock = context.clock();

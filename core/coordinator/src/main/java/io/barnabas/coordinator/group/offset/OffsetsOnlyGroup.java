@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A group that is known only by its offsets: its consumers assign partitions themselves, or an
  * administrator set the offsets. To clients it is an empty classic group, Kafka's simple group. It
- * begins with the first offset and ends with the last, and no record speaks of it.
+ * begins with the first offset and ends soon after the last, and no record speaks of it.
  */
 record OffsetsOnlyGroup(String groupId) implements Group {
 

@@ -2,6 +2,7 @@ package io.barnabas.coordinator.group.streams;
 
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.consumer.CurrentAssignment;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.group.streams.StreamsSoftState.TaskOffsets;
 import io.barnabas.coordinator.group.streams.task.TaskId;
@@ -132,8 +133,12 @@ record StreamsHeartbeats(
     if (request.taskOffsets() != null || request.taskEndOffsets() != null) {
       noteOffsets(group.soft(), request);
     }
-    if (group.isEmpty()) {
+    // Static members keep their places while their application is down.
+    if (group.members().values().stream()
+        .allMatch(it -> it.epoch() == CurrentAssignment.STATIC_LEFT)) {
       group.soft().onEmpty();
+    }
+    if (group.isEmpty()) {
       assignments.delayFirst(group.groupId(), terms.initialDelayMs());
     }
     if (request.shutdownApplication()) {

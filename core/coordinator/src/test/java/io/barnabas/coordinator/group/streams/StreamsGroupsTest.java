@@ -330,4 +330,19 @@ final class StreamsGroupsTest {
     return errorOf(
         send(new SimulatedThread(memberId, "p").request(topology.subtopologies(List.of(only)))));
   }
+
+  @Test
+  void anApplicationOfStaticMembersStartsAgainAfterItHasShutItselfDown() {
+    createTopics();
+    SimulatedThread failing = new SimulatedThread("a", "p");
+    failing.hear(send(failing.request(topology).instanceId("i")).resultNow().response());
+    settle(List.of(failing));
+    var goodbye =
+        failing.request(topology).instanceId("i").memberEpoch(-2).shutdownApplication(true);
+    assertThat(errorOf(send(goodbye))).isEqualTo(ErrorCode.NONE);
+
+    var restart = new SimulatedThread("b", "p").request(topology).instanceId("i");
+
+    assertThat(status(send(restart).resultNow())).isEmpty();
+  }
 }
