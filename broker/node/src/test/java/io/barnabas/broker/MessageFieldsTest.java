@@ -8,6 +8,7 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.plugin.Plugins;
+import io.barnabas.protocol.Throttled;
 import io.barnabas.protocol.message.ProduceRequest;
 import io.barnabas.quorum.QuorumStore;
 import io.barnabas.replication.Brokers;
@@ -32,8 +33,11 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** An advertised version promises its fields: some class of the server has to call each getter. */
-class RequestFieldsTest {
+/**
+ * An advertised version promises its fields: some class of the server has to call each getter of a
+ * request, and each setter of a response.
+ */
+class MessageFieldsTest {
   private static final String MESSAGES = ProduceRequest.class.getPackageName() + ".";
 
   /** One class of each module that handles requests. */
@@ -50,24 +54,36 @@ class RequestFieldsTest {
 
   @Test
   void everyFieldOfAServedRequestIsReadOrListedWithAReason() throws Exception {
+    assertThat(unusedFieldsOf("Request", 0))
+        .containsExactlyInAnyOrderElementsOf(listedIn("unread-fields.txt"));
+  }
+
+  @Test
+  void everyFieldOfAServedResponseIsSetOrListedWithAReason() throws Exception {
+    assertThat(unusedFieldsOf("Response", 1))
+        .containsExactlyInAnyOrderElementsOf(listedIn("unset-fields.txt"));
+  }
+
+  private static Set<String> unusedFieldsOf(String kind, int parameters) throws Exception {
     Set<String> called = new HashSet<>();
     for (Class<?> member : SERVER) {
-      addGettersCalledInModuleOf(member, called);
+      addCallsInModuleOf(member, parameters, called);
     }
-    Set<String> unread = new TreeSet<>();
+    Set<String> unused = new TreeSet<>();
     for (ApiRow<?> row :
         Stream.concat(ServedApis.ofBrokers().stream(), ServedApis.ofControllers().stream())
             .toList()) {
-      addUnread(Class.forName(MESSAGES + row.key().apiName() + "Request"), called, unread);
+      addUnused(Class.forName(MESSAGES + row.key().apiName() + kind), called, unused);
     }
-
-    assertThat(unread).as("see unread-fields.txt").containsExactlyInAnyOrderElementsOf(listed());
+    return unused;
   }
 
-  /** The fields within an unread field are not named again. */
-  private static void addUnread(Class<?> message, Set<String> called, Set<String> unread) {
+  /** The fields within an unused field are not named again. */
+  private static void addUnused(Class<?> message, Set<String> called, Set<String> unused) {
     for (Field field : message.getDeclaredFields()) {
+      // The dispatcher sets the throttle time through an interface.
       if (Modifier.isStatic(field.getModifiers())
+          || (field.getName().equals("throttleTimeMs") && Throttled.class.isAssignableFrom(message))
           || field.getName().equals("unknownTaggedFields")) {
         continue;
       }
@@ -77,21 +93,22 @@ class RequestFieldsTest {
               ? list.getActualTypeArguments()[0]
               : field.getType();
       if (!called.contains(name)) {
-        unread.add(name.substring(MESSAGES.length()).replace('$', '.'));
+        unused.add(name.substring(MESSAGES.length()).replace('$', '.'));
       } else if (type instanceof Class<?> part && part.getName().startsWith(MESSAGES)) {
-        addUnread(part, called, unread);
+        addUnused(part, called, unused);
       }
     }
   }
 
-  private static void addGettersCalledInModuleOf(Class<?> member, Set<String> called)
+  private static void addCallsInModuleOf(Class<?> member, int parameters, Set<String> called)
       throws IOException, URISyntaxException {
     Path module = Path.of(member.getProtectionDomain().getCodeSource().getLocation().toURI());
     try (FileSystem jar = Files.isDirectory(module) ? null : FileSystems.newFileSystem(module);
         Stream<Path> files = Files.walk(jar == null ? module : jar.getPath("/"))) {
       for (Path file : files.filter(it -> it.toString().endsWith(".class")).toList()) {
         for (PoolEntry entry : ClassFile.of().parse(file).constantPool()) {
-          if (entry instanceof MethodRefEntry call && call.type().stringValue().startsWith("()")) {
+          if (entry instanceof MethodRefEntry call
+              && call.typeSymbol().parameterCount() == parameters) {
             called.add(call.owner().asInternalName().replace('/', '.') + "." + call.name());
           }
         }
@@ -100,8 +117,8 @@ class RequestFieldsTest {
   }
 
   /** Each paragraph is a reason, in lines that begin with #, and then its fields. */
-  private static Set<String> listed() throws IOException {
-    try (var file = RequestFieldsTest.class.getResourceAsStream("/unread-fields.txt")) {
+  private static Set<String> listedIn(String name) throws IOException {
+    try (var file = MessageFieldsTest.class.getResourceAsStream("/" + name)) {
       String text = new String(file.readAllBytes(), UTF_8);
       assertThat(text.split("\\R\\R", -1)).allMatch(it -> it.startsWith("# "), "has a reason");
       return text.lines()
