@@ -63,7 +63,7 @@
 
     <kafka.version>4.4.0</kafka.version>
     <kafka.older.version>3.9.1</kafka.older.version>
-    <kafka.tools.version>4.3.1</kafka.tools.version>
+    <kafka.previous.version>4.3.1</kafka.previous.version>
 
     <!-- The newest release whose native jars (epoll for x86-64 and Arm) are published too. -->
     <netty.version>4.2.22.Final</netty.version>

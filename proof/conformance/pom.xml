@@ -102,15 +102,15 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.tools.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.previous.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${kafka.previous.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>jakarta.ws.rs</groupId><artifactId>jakarta.ws.rs-api</artifactId><version>3.1.0</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.tools.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.tools.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.previous.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.previous.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId><version>2.21.2</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-core</artifactId><version>2.21.2</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.module</groupId><artifactId>jackson-module-blackbird</artifactId><version>2.21.2</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-transforms</artifactId><version>${kafka.tools.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-transforms</artifactId><version>${kafka.previous.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.slf4j</groupId><artifactId>slf4j-api</artifactId><version>1.7.36</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.jakarta.rs</groupId><artifactId>jackson-jakarta-rs-json-provider</artifactId><version>2.21.2</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
@@ -141,7 +141,7 @@
                 <artifactItem><groupId>org.eclipse.jetty</groupId><artifactId>jetty-client</artifactId><version>12.0.34</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.maven</groupId><artifactId>maven-artifact</artifactId><version>3.9.15</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>io.swagger.core.v3</groupId><artifactId>swagger-annotations</artifactId><version>2.2.39</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>${kafka.tools.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-file</artifactId><version>${kafka.previous.version}</version><outputDirectory>${connect.folder}</outputDirectory></artifactItem>
               </artifactItems>
             </configuration>
           </execution>
@@ -232,17 +232,17 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${kafka.tools.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${kafka.version}</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.sf.jopt-simple</groupId><artifactId>jopt-simple</artifactId><version>5.0.4</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>net.sourceforge.argparse4j</groupId><artifactId>argparse4j</artifactId><version>0.7.0</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version><outputDirectory>${tools.folder}</outputDirectory></artifactItem>
@@ -338,20 +338,20 @@
                 <artifactItem><groupId>org.lz4</groupId><artifactId>lz4-java</artifactId><version>1.8.0</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.xerial.snappy</groupId><artifactId>snappy-java</artifactId><version>1.1.10.5</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.6-4</version><outputDirectory>${servers.folder}/3.9</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka_2.13</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-clients</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-coordinator-common</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-group-coordinator-api</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-metadata</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-raft</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-server-common</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-share-coordinator</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage-api</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.github.ben-manes.caffeine</groupId><artifactId>caffeine</artifactId><version>3.2.0</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.tools.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-transaction-coordinator</artifactId><version>${kafka.previous.version}</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.scala-lang</groupId><artifactId>scala-library</artifactId><version>2.13.18</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.typesafe.scala-logging</groupId><artifactId>scala-logging_2.13</artifactId><version>3.9.6</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-annotations</artifactId><version>2.21</version><outputDirectory>${servers.folder}/4.3</outputDirectory></artifactItem>
@@ -416,12 +416,12 @@
             <goals><goal>copy</goal></goals>
             <configuration>
               <artifactItems>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-shell</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.tools.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.previous.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.previous.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-shell</artifactId><version>${kafka.previous.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-runtime</artifactId><version>${kafka.previous.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-api</artifactId><version>${kafka.previous.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>connect-json</artifactId><version>${kafka.previous.version}</version><outputDirectory>${programs.folder}/4.3</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-tools-api</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
                 <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-shell</artifactId><version>${kafka.version}</version><outputDirectory>${programs.folder}/4.4</outputDirectory></artifactItem>
@@ -441,7 +441,7 @@
             <configuration>
               <artifactItems>
                 <artifactItem><groupId>org.gaul</groupId><artifactId>s3proxy</artifactId><version>4.1.0</version><classifier>jar-with-dependencies</classifier><outputDirectory>${project.build.directory}</outputDirectory><destFileName>s3proxy.jar</destFileName></artifactItem>
-                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.tools.version}</version><classifier>test</classifier><outputDirectory>${project.build.directory}</outputDirectory><destFileName>kafka-storage-test.jar</destFileName></artifactItem>
+                <artifactItem><groupId>org.apache.kafka</groupId><artifactId>kafka-storage</artifactId><version>${kafka.previous.version}</version><classifier>test</classifier><outputDirectory>${project.build.directory}</outputDirectory><destFileName>kafka-storage-test.jar</destFileName></artifactItem>
               </artifactItems>
             </configuration>
           </execution>

@@ -115,7 +115,7 @@ class AclsToolTest {
   void ourToolPrintsWhatKafkasPrints() throws Exception {
     List<String> kafkas =
         transcript(
-            "target/kafka-tools/*:target/kafka-servers/4.3/*", "org.apache.kafka.tools.AclCommand");
+            "target/kafka-tools/*:target/kafka-servers/4.4/*", "org.apache.kafka.tools.AclCommand");
     List<String> ours = transcript(ClassPath.ofBroker(), "io.barnabas.cli.acls.AclsCommand");
     assertThat(kafkas).anyMatch(line -> line.contains("Current ACLs"));
     assertThat(ours).containsExactlyElementsOf(kafkas);

@@ -121,7 +121,7 @@ class ApacheProgramsTest {
   void classesOfTheUserReadAndPrintRecords() throws IOException {
     Path source = Files.writeString(installation.home().resolve("Mine.java"), USERS_CLASS);
     String jars =
-        "target/kafka-tools/kafka-tools-api-4.3.1.jar:" + System.getProperty("java.class.path");
+        "target/kafka-tools/kafka-tools-api-4.4.0.jar:" + System.getProperty("java.class.path");
     assertThat(
             ToolProvider.getSystemJavaCompiler()
                 .run(null, null, null, "-proc:none", "-cp", jars, source.toString()))
