@@ -6,7 +6,9 @@ import io.barnabas.conformance.broker.Broker;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.KafkaServer;
+import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.broker.SharedBroker;
+import io.barnabas.conformance.wire.Wire;
 import io.barnabas.protocol.ApiKey;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -16,6 +18,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -33,7 +36,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ExtendWith(SharedBroker.class)
 class AnswersTest {
   private static final Path FOLDER = Path.of("src", "test", "resources", "answers");
-  private static final Path DIFFERENCES = FOLDER.resolve("differences.txt");
+  private static final Path DIFFERENCES = ListedDifferences.FILE;
   private static final Path KAFKAS_VERSIONS = FOLDER.resolve("versions");
 
   private static final Pattern READY = Pattern.compile("is ready at");
@@ -55,11 +58,16 @@ class AnswersTest {
       record(file, folder.resolve("kafka"));
     }
     Script script = Script.read(file);
+    if (script.sweepNodes() > 0) {
+      assertThat(unlistedIn(script, folder.resolve("ours"))).isEmpty();
+      return;
+    }
     Script differences = Script.read(DIFFERENCES);
     Map<String, Script.Entry> listed = byText(differences);
     StringBuilder unlisted = new StringBuilder();
     try (BrokerProcess barnabas = BrokerProcess.start(settings(script, folder.resolve("ours")));
-        Interview interview = new Interview(barnabas.broker(), differences.without())) {
+        Interview interview =
+            new Interview(_ -> Wire.to(barnabas.broker()), "", differences.without())) {
       // It listens a moment before it is a part of its cluster.
       barnabas.awaitOutput(READY);
       for (Script.Entry kafkas : script.questions()) {
@@ -70,6 +78,45 @@ class AnswersTest {
       }
     }
     assertThat(unlisted).isEmpty();
+  }
+
+  private static List<String> unlistedIn(Script script, Path folder) throws Exception {
+    ListedDifferences listed = new ListedDifferences();
+    List<Script.Entry> ours = replayed(script, Make.barnabas(), folder, 0).questions();
+    List<Script.Entry> kafkas = script.questions();
+    List<Difference> found = new ArrayList<>();
+    for (int i = 0; i < ours.size(); i++) {
+      for (var answer : kafkas.get(i).answers().entrySet()) {
+        found.addAll(
+            listed.unlisted(
+                Difference.between(
+                    ours.get(i).question(),
+                    answer.getValue(),
+                    ours.get(i).answers().get(answer.getKey()))));
+      }
+    }
+    return found.stream().map(it -> it + " for " + it.question() + "\n").toList();
+  }
+
+  /** A script of {@link Sweep}'s with the answers of a make. */
+  private static Script replayed(Script script, Make make, Path folder, long pauseMs)
+      throws Exception {
+    Set<String> without = new ListedDifferences().without();
+    List<Script.Entry> entries = new ArrayList<>();
+    try (SweepCluster cluster = SweepCluster.start(make, script.sweepNodes(), folder)) {
+      for (List<Script.Entry> sequence : script.sequences()) {
+        try (Interview interview = new Interview(cluster, Aliases.newPrefix(), without)) {
+          for (Script.Entry entry : sequence) {
+            entries.add(
+                entry.isQuestion()
+                    ? answered(entry, interview, entry.question().versions())
+                    : entry);
+            Interview.pause(pauseMs);
+          }
+        }
+      }
+    }
+    return new Script(entries);
   }
 
   private static Map<String, Script.Entry> byText(Script script) {
@@ -85,6 +132,17 @@ class AnswersTest {
     }
     assertThat(Script.read(DIFFERENCES).questions())
         .allSatisfy(ours -> assertThat(kafkas.get(ours.text())).isNotNull().isNotEqualTo(ours));
+  }
+
+  @Test
+  void eachDifferenceHasAReasonAndARowInTheManual() throws IOException {
+    String manual = Files.readString(Path.of("../../docs/compatibility.md"));
+    assertThat(Script.read(DIFFERENCES).lines("row "))
+        .allMatch(it -> manual.contains("\n| " + it + " |"));
+    // A paragraph that begins with a question continues the one before it.
+    assertThat(Files.readString(DIFFERENCES).split("\n\n(?!>)", -1))
+        .filteredOn(it -> !it.lines().allMatch(line -> line.startsWith("#")))
+        .allMatch(it -> it.startsWith("# ") && it.contains("\nrow "));
   }
 
   /** Who adds an API asks Kafka first. */
@@ -112,18 +170,19 @@ class AnswersTest {
   }
 
   private static BrokerSettings settings(Script script, Path folder) {
-    BrokerSettings settings = BrokerSettings.in(folder).forGroups();
-    for (Map.Entry<String, String> config : script.configs().entrySet()) {
-      settings = settings.with(config.getKey(), config.getValue());
-    }
-    return settings;
+    return script.configure(BrokerSettings.in(folder).forGroups());
   }
 
   private static void record(Path file, Path folder) throws Exception {
     Script script = Script.read(file);
+    if (script.sweepNodes() > 0) {
+      Files.writeString(file, replayed(script, script.kafka().make(), folder, 50).toString());
+      return;
+    }
     List<Script.Entry> entries = new ArrayList<>();
     try (BrokerProcess kafka = script.kafka().start(settings(script, folder));
-        Interview interview = new Interview(kafka.broker(), Script.read(DIFFERENCES).without())) {
+        Interview interview =
+            new Interview(_ -> Wire.to(kafka.broker()), "", Script.read(DIFFERENCES).without())) {
       ServedVersions served = ServedVersions.of(kafka.broker());
       if (script.kafka() == KafkaServer.V4_3) {
         Files.writeString(KAFKAS_VERSIONS, served.toString());
@@ -151,7 +210,8 @@ class AnswersTest {
       Script.Entry entry, Interview interview, Iterable<Short> versions) throws Exception {
     Map<Short, String> answers = new LinkedHashMap<>();
     for (short version : versions) {
-      answers.put(version, interview.ask(entry.question(), version));
+      long patienceMs = entry.answers().getOrDefault(version, "").startsWith("{") ? 30_000 : 500;
+      answers.put(version, interview.ask(entry.question(), version, patienceMs));
     }
     return entry.answered(answers);
   }

@@ -1,6 +1,6 @@
 package io.barnabas.conformance.answers;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.conformance.wire.Batches;
@@ -71,23 +71,25 @@ final class RequestText {
       case "String" -> text;
       case "Uuid" -> Uuid.parse(text);
       case "ByteBuffer" -> bytes(node);
-      case "Outbound" -> Outbound.of(Batches.of(node.intValue()));
+      case "Outbound" ->
+          Outbound.of(
+              node.isInt() ? Batches.of(node.intValue()) : RecordsText.batch(node, aliases));
       default -> struct((Class<?>) type, node);
     };
   }
 
   /** What members of classic groups bring and get: a text, or what consumers make of topics. */
-  private static ByteBuffer bytes(JsonNode node) {
+  private ByteBuffer bytes(JsonNode node) {
     if (node.isTextual()) {
-      return UTF_8.encode(node.textValue());
+      return ISO_8859_1.encode(aliases.valueOf(node.textValue()));
     }
     if (node.has("topics")) {
       List<String> topics = new ArrayList<>();
-      node.get("topics").forEach(topic -> topics.add(topic.textValue()));
+      node.get("topics").forEach(topic -> topics.add(aliases.valueOf(topic.textValue())));
       return ConsumerProtocol.serializeSubscription(new Subscription(topics));
     }
     List<TopicPartition> partitions = new ArrayList<>();
-    String topic = node.get("topic").textValue();
+    String topic = aliases.valueOf(node.get("topic").textValue());
     node.get("partitions").forEach(p -> partitions.add(new TopicPartition(topic, p.intValue())));
     return ConsumerProtocol.serializeAssignment(new Assignment(partitions));
   }

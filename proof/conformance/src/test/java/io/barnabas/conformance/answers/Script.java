@@ -1,5 +1,6 @@
 package io.barnabas.conformance.answers;
 
+import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.protocol.ApiKey;
 import java.io.IOException;
@@ -30,7 +31,10 @@ import java.util.stream.Stream;
  * @param entries the file's, in order
  */
 record Script(List<Entry> entries) {
-  private static final String QUESTION = "> ";
+  /** A line that begins a sequence with names and connections of its own. */
+  static final String SEQUENCE = "sequence";
+
+  static final String QUESTION = "> ";
   private static final String CONFIG = "with ";
   private static final String WITHOUT = "without ";
   private static final Pattern ANSWER = Pattern.compile("^([\\d,]+): ", Pattern.MULTILINE);
@@ -110,11 +114,30 @@ record Script(List<Entry> entries) {
     return entries.stream().filter(Entry::isQuestion).toList();
   }
 
-  /** What brokers are to be started with for this script. */
-  Map<String, String> configs() {
-    return lines(CONFIG)
-        .map(config -> config.split("=", 2))
-        .collect(Collectors.toMap(config -> config[0], config -> config[1]));
+  /** All entries, divided before each {@link #SEQUENCE}. */
+  List<List<Entry>> sequences() {
+    List<List<Entry>> sequences = new ArrayList<>();
+    for (Entry entry : entries) {
+      if (sequences.isEmpty() || entry.text().equals(SEQUENCE)) {
+        sequences.add(new ArrayList<>());
+      }
+      sequences.getLast().add(entry);
+    }
+    return sequences;
+  }
+
+  /** Adds what brokers are to be started with for this script. */
+  BrokerSettings configure(BrokerSettings base) {
+    BrokerSettings settings = base;
+    for (String[] config : lines(CONFIG).map(it -> it.split("=", 2)).toList()) {
+      settings = settings.with(config[0], config[1]);
+    }
+    return settings;
+  }
+
+  /** The size of the {@link SweepCluster} that a line {@code nodes 3} asks for; otherwise 0. */
+  int sweepNodes() {
+    return lines("nodes ").mapToInt(Integer::parseInt).findFirst().orElse(0);
   }
 
   /** Whose answers are recorded: a line {@code kafka 4.4} names a later release than the usual. */
@@ -137,7 +160,7 @@ record Script(List<Entry> entries) {
         .flatMap(entry -> entry.answers().keySet().stream());
   }
 
-  private Stream<String> lines(String keyword) {
+  Stream<String> lines(String keyword) {
     return entries.stream()
         .map(Entry::text)
         .filter(text -> text.startsWith(keyword))

@@ -9,8 +9,10 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The APIs that a broker serves; as a file, a line for each: {@code Fetch 4 18}. */
 record ServedVersions(Map<ApiKey, Range> ranges) {
@@ -44,6 +46,14 @@ record ServedVersions(Map<ApiKey, Range> ranges) {
           new Range(Short.parseShort(parts[1]), Short.parseShort(parts[2])));
     }
     return new ServedVersions(ranges);
+  }
+
+  /** Kafka advertises versions 0 to 2 of Produce without serving them. */
+  List<Short> of(ApiKey api) {
+    Range range = ranges.get(api);
+    return IntStream.rangeClosed(api == ApiKey.PRODUCE ? 3 : range.lowest(), range.highest())
+        .mapToObj(it -> (short) it)
+        .toList();
   }
 
   @Override

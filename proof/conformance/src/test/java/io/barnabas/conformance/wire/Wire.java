@@ -77,6 +77,11 @@ public final class Wire implements AutoCloseable {
     return ByteBuffer.wrap(frame);
   }
 
+  /** Whether an answer has begun to arrive. */
+  public boolean hasInput() throws IOException {
+    return in.available() > 0;
+  }
+
   /** Reads, and drops, answers until the broker closes the connection; false if it does not. */
   public boolean isClosedByBroker() throws IOException {
     try {

@@ -1,0 +1,111 @@
+package io.barnabas.conformance.answers;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * One field in which two answers differ.
+ *
+ * @param answer all of Kafka's
+ * @param path such as {@code topics.partitions.errorCode}
+ * @param kafkas its value; {@code -} for the schema's default
+ * @param error Kafka's error code in the nearest struct around the field that has one
+ */
+record Difference(
+    Question question, String answer, String path, String kafkas, String ours, String error) {
+  private static final Pattern IDENTIFIES =
+      Pattern.compile("name|key|topic|index|partition|.*(Name|Index|Id|Type)");
+
+  static List<Difference> between(Question question, String kafkas, String ours)
+      throws IOException {
+    List<Difference> found = new ArrayList<>();
+    if (!kafkas.equals(ours)) {
+      new Walk(question, kafkas, found)
+          .compare("", AnswerText.parse(kafkas), AnswerText.parse(ours), "NONE");
+    }
+    return found;
+  }
+
+  private record Walk(Question question, String answer, List<Difference> found) {
+    void compare(String path, JsonNode kafkas, JsonNode ours, String error) {
+      if (kafkas.equals(ours)) {
+        return;
+      }
+      int before = found.size();
+      if (kafkas.isObject() && ours.isObject()) {
+        Set<String> names = new TreeSet<>(Set.of("errorCode"));
+        // Beside different errors, the other fields differ as a consequence.
+        if (kafkas.path("errorCode").equals(ours.path("errorCode"))) {
+          Stream.of(kafkas, ours).forEach(it -> it.fieldNames().forEachRemaining(names::add));
+        }
+        for (String name : names) {
+          compare(
+              path.isEmpty() ? name : path + "." + name,
+              kafkas.path(name),
+              ours.path(name),
+              kafkas.path("errorCode").asText(error));
+        }
+      } else if (kafkas.path(0).isObject() && ours.isArray() && kafkas.size() == ours.size()) {
+        List<JsonNode> left = unmatched(kafkas, ours);
+        List<JsonNode> right = unmatched(ours, kafkas);
+        IntStream.range(0, left.size())
+            .forEach(i -> compare(path, left.get(i), right.get(i), error));
+      }
+      if (found.size() == before) {
+        boolean areLists = kafkas.isArray() && ours.isArray() && kafkas.size() != ours.size();
+        found.add(
+            new Difference(
+                question,
+                answer,
+                path.isEmpty() ? "response" : path,
+                show(areLists ? unmatched(kafkas, ours) : kafkas),
+                show(areLists ? unmatched(ours, kafkas) : ours),
+                error));
+      }
+    }
+  }
+
+  /** The elements that the other list lacks, in an order that pairs those about the same thing. */
+  private static List<JsonNode> unmatched(JsonNode list, JsonNode other) {
+    List<JsonNode> elements = new ArrayList<>();
+    list.forEach(elements::add);
+    other.forEach(elements::remove);
+    elements.sort(
+        Comparator.comparing(
+            it ->
+                it.properties().stream()
+                    .filter(field -> IDENTIFIES.matcher(field.getKey()).matches())
+                    .toList()
+                    .toString()));
+    return elements;
+  }
+
+  private static String show(Object value) {
+    return value instanceof MissingNode ? "-" : value.toString().replace("\"", "");
+  }
+
+  /** Equal for differences that probably have one cause. */
+  String kind() {
+    return "%s %s in %s%s"
+        .formatted(
+            question.api().apiName(),
+            path,
+            error,
+            path.endsWith("rrorCode") ? " " + kafkas + " " + ours : "");
+  }
+
+  /** The text that the patterns of {@link ListedDifferences} match. */
+  @Override
+  public String toString() {
+    return "%s %s in %s: %s / %s".formatted(question.api().apiName(), path, error, kafkas, ours);
+  }
+}

@@ -1,0 +1,120 @@
+package io.barnabas.conformance.answers;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.protocol.message.FetchResponse;
+import io.barnabas.protocol.message.ShareFetchResponse;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Random;
+import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
+import java.util.zip.CRC32C;
+import org.apache.kafka.common.compress.Compression;
+import org.apache.kafka.common.record.TimestampType;
+import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
+import org.apache.kafka.common.record.internal.Record;
+import org.apache.kafka.common.record.internal.RecordBatch;
+
+/** Makes the batches that a script describes, and describes those that a broker returns. */
+final class RecordsText {
+  private RecordsText() {}
+
+  /**
+   * Of {@code {count: 3, bytes: 10, codec: 'lz4', producer: 'producer-1', epoch: 0, sequence: 0}}.
+   */
+  static ByteBuffer batch(JsonNode wanted, Aliases aliases) {
+    try (MemoryRecordsBuilder builder =
+        MemoryRecords.builder(
+            ByteBuffer.allocate(1024),
+            RecordBatch.CURRENT_MAGIC_VALUE,
+            Compression.of(wanted.path("codec").asText("none")).build(),
+            TimestampType.CREATE_TIME,
+            0,
+            RecordBatch.NO_TIMESTAMP,
+            Long.parseLong(aliases.valueOf(wanted.path("producer").asText("-1"))),
+            (short) wanted.path("epoch").asInt(-1),
+            wanted.path("sequence").asInt(-1),
+            wanted.path("transactional").asBoolean(),
+            RecordBatch.NO_PARTITION_LEADER_EPOCH)) {
+      long firstMs = wanted.path("time").asLong(1_000);
+      for (int i = 0; i < wanted.path("count").asInt(1); i++) {
+        byte[] value = new byte[wanted.path("bytes").asInt(10)];
+        new Random(firstMs + i).nextBytes(value);
+        byte[] key = wanted.path("keyless").asBoolean() ? null : new byte[] {(byte) i};
+        builder.append(firstMs < 0 ? firstMs : firstMs + i % 3, key, value);
+      }
+      return builder.build().buffer();
+    }
+  }
+
+  /** Each whole batch's header, and a checksum of its records without the broker's own times. */
+  static List<String> describe(ByteBuffer records, BinaryOperator<String> aliases) {
+    List<String> batches = new ArrayList<>();
+    for (RecordBatch batch : MemoryRecords.readableRecords(records).batches()) {
+      batch.ensureValid();
+      boolean hasOwnTimes =
+          batch.isControlBatch() || batch.timestampType() == TimestampType.LOG_APPEND_TIME;
+      CRC32C content = new CRC32C();
+      for (Record record : batch) {
+        content.update(
+            UTF_8.encode(
+                record.offset()
+                    + " "
+                    + (hasOwnTimes ? "now" : record.timestamp() + " " + batch.maxTimestamp())));
+        Stream.of(record.key(), record.value()).filter(Objects::nonNull).forEach(content::update);
+      }
+      String producer =
+          batch.hasProducerId()
+              ? " %s/%d/%d"
+                  .formatted(
+                      aliases.apply("producer", "" + batch.producerId()),
+                      batch.producerEpoch(),
+                      batch.baseSequence())
+              : "";
+      batches.add(
+          "%d-%d in epoch %d %s%s%s %08x"
+              .formatted(
+                  batch.baseOffset(),
+                  batch.lastOffset(),
+                  batch.partitionLeaderEpoch(),
+                  batch.isControlBatch() ? "marker" : batch.compressionType(),
+                  batch.isTransactional() ? " transactional" : "",
+                  producer,
+                  content.getValue()));
+    }
+    return batches;
+  }
+
+  /** A broker may also name aborted transactions that begin behind the records which it sends. */
+  static void dropLaterAborts(FetchResponse.PartitionData partition) {
+    if (partition.abortedTransactions() != null && partition.records() != null) {
+      long end =
+          MemoryRecords.readableRecords(partition.records().bytes())
+              .lastBatch()
+              .map(RecordBatch::nextOffset)
+              .orElse(0L);
+      partition.abortedTransactions(
+          partition.abortedTransactions().stream().filter(it -> it.firstOffset() < end).toList());
+    }
+  }
+
+  /** A client gets the same records however the acquired ones are divided into ranges. */
+  static void joinRanges(ShareFetchResponse.PartitionData partition) {
+    List<ShareFetchResponse.AcquiredRecords> ranges = new ArrayList<>();
+    for (var next : partition.acquiredRecords()) {
+      if (!ranges.isEmpty()
+          && ranges.getLast().lastOffset() + 1 == next.firstOffset()
+          && ranges.getLast().deliveryCount() == next.deliveryCount()) {
+        ranges.getLast().lastOffset(next.lastOffset());
+      } else {
+        ranges.add(next);
+      }
+    }
+    partition.acquiredRecords(ranges);
+  }
+}

@@ -1,0 +1,110 @@
+package io.barnabas.conformance.answers;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import io.barnabas.protocol.ApiKey;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.regex.Pattern;
+
+/** Puts questions to Kafka and to Barnabas under names of its own, and compares the answers. */
+final class Sequence implements AutoCloseable {
+  private static final Pattern READS =
+      Pattern.compile(".*(Describe|List|Find|ApiVersions|OffsetFetch|OffsetFor).*");
+  private static final long PATIENCE_MS = 40;
+
+  /** What was asked, and what each has answered. */
+  record Step(Question question, String kafkas, String ours) {
+    Script.Entry entry() {
+      return new Script.Entry(
+          Script.QUESTION + question, Map.of(question.versions().getFirst(), kafkas));
+    }
+  }
+
+  private final Interview kafka;
+  private final Interview barnabas;
+  private final ListedDifferences listed;
+  private final long pauseMs;
+  private final List<Step> steps = new ArrayList<>();
+  private final List<Difference> unlisted = new ArrayList<>();
+  private Optional<String> divergence = Optional.empty();
+
+  /**
+   * @param pauseMs after each request that may change something
+   */
+  Sequence(SweepCluster kafkas, SweepCluster ours, ListedDifferences listed, long pauseMs) {
+    String prefix = Aliases.newPrefix();
+    kafka = new Interview(kafkas, prefix, listed.without());
+    barnabas = new Interview(ours, prefix, listed.without());
+    this.listed = listed;
+    this.pauseMs = pauseMs;
+  }
+
+  /** Returns Kafka's answer. Once the states have diverged, nothing is asked or answered. */
+  JsonNode ask(Question question) throws IOException {
+    if (divergence.isPresent()) {
+      return MissingNode.getInstance();
+    }
+    short version = question.versions().getFirst();
+    String kafkas = kafka.ask(question, version, PATIENCE_MS + pauseMs);
+    String ours =
+        barnabas.ask(
+            question,
+            version,
+            kafkas.equals(Interview.WAITS) || question.api() == ApiKey.PRODUCE
+                ? PATIENCE_MS + pauseMs
+                : 1_000);
+    if (kafkas.equals(Interview.WAITS) && !ours.equals(kafkas)) {
+      kafkas = kafka.ask(question, version, 1_000);
+    }
+    steps.add(new Step(question, kafkas, ours));
+    List<Difference> found = Difference.between(question, kafkas, ours);
+    List<Difference> news = listed.unlisted(found);
+    unlisted.addAll(news);
+    boolean areBothRefused =
+        kafkas.contains("rrorCode")
+            && ours.contains("rrorCode")
+            && news.stream().noneMatch(it -> it.kafkas().equals("-") || it.ours().equals("-"));
+    boolean isRead = isRead(question);
+    if (listed.diverge(found) || (!news.isEmpty() && !isRead && !areBothRefused)) {
+      divergence = Optional.of(found.getFirst().kind());
+    } else if (listed.endsAt(question, kafkas)) {
+      divergence = Optional.of(question.api().apiName());
+    }
+    Interview.pause(isRead ? 0 : pauseMs);
+    return AnswerText.parse(kafkas);
+  }
+
+  static boolean isRead(Question question) {
+    return READS.matcher(question.api().apiName()).matches()
+        || (question.api() == ApiKey.FETCH && !question.fields().has("sessionEpoch"))
+        || !question.fields().path("allowAutoTopicCreation").asBoolean(true)
+        || question.fields().path("validateOnly").asBoolean();
+  }
+
+  List<Step> steps() {
+    return steps;
+  }
+
+  List<Difference> unlisted() {
+    return unlisted;
+  }
+
+  /** What has ended the comparison early. */
+  Optional<String> divergence() {
+    return divergence;
+  }
+
+  @Override
+  public void close() throws IOException {
+    try (kafka;
+        barnabas) {
+      for (Interview side : List.of(kafka, barnabas)) {
+        side.ask("DeleteTopics 5 {topicNames: ['~a', '~b', '~c', '~d', '~log'], timeoutMs: 30000}");
+      }
+    }
+  }
+}
