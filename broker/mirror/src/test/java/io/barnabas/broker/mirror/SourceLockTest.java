@@ -52,6 +52,7 @@ class SourceLockTest {
     assertThat(refused.errorMessage()).contains("--delete-config read.only");
     assertThat(writeAtSource("other")).isEqualTo(ErrorCode.NONE);
     both.commit(both.source, "g", "other", 1);
+    both.settle(); // the offsets topic is being created, during which the tool would retry
     assertThat(both.verified())
         .containsExactly(
             "REMARK source: it refuses writes to orders. To undo that, delete the topics' setting read.only there");

@@ -224,7 +224,11 @@ class OffsetHandlersTest {
     commit(9, "g", 0, 1);
     new Topics(client).delete("orders");
     broker.runForMs(LOAD_MS);
+    assertThat(groups()).as("until the next check for expiry").hasSize(1);
 
+    broker.runForMs(300_000);
+    assertThat(groups()).hasSize(1);
+    broker.runForMs(300_000);
     assertThat(groups()).isEmpty();
   }
 }

@@ -187,7 +187,7 @@ class TransactionOffsetsTest {
     end(true);
 
     assertThat(offset(0)).isEqualTo(-1);
-    assertThat(stage.machine().offsets().hasOffsets("g")).isFalse();
+    assertThat(stage.machine().offsets().administration().offsetCount()).isZero();
     assertThat(stage.records()).as("for the next load").hasSize(1);
   }
 
