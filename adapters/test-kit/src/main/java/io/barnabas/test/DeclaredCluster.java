@@ -56,7 +56,7 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
       partitions = embedded.partitions();
       builder.nodes(embedded.count()).schemaRegistry().setting("num.partitions", "" + partitions);
       Properties settings = settings(embedded, placeholders);
-      builder.firstNodeId(embedded.firstNodeId()).ports(takePorts(embedded, settings));
+      builder.ports(takePorts(embedded, settings));
       settings.keySet().removeAll(Set.of("log.dir", "log.dirs"));
       settings.forEach((name, value) -> builder.setting((String) name, ((String) value).strip()));
       if (embedded.httpProxy()) {
@@ -66,7 +66,7 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
       WithBarnabas with = (WithBarnabas) wanted;
       names = with.topics();
       partitions = with.partitions();
-      builder.nodes(with.nodes()).firstNodeId(with.firstNodeId());
+      builder.nodes(with.nodes());
       for (String setting : with.settings()) {
         String[] parts = placeholders.apply(setting).split("=", 2);
         if (parts.length < 2) {

@@ -21,9 +21,6 @@ public @interface EmbeddedBarnabas {
   /** How many nodes; three survive the loss of one. */
   int count() default 1;
 
-  /** The id of the first node; the others follow. Spring's own brokers begin with 0. */
-  int firstNodeId() default 1;
-
   /** Topics that are there from the start. */
   String[] topics() default {};
 

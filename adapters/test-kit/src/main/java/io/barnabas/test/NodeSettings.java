@@ -32,8 +32,6 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
       Set.of(
           "listeners",
           "advertised.listeners",
-          "node.id",
-          "broker.id",
           "log.dir",
           "log.dirs",
           "process.roles",
@@ -56,7 +54,6 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
           switch (name) {
             case REGISTRY_PORT -> "use schemaRegistry() or @EmbeddedBarnabas instead";
             case PROXY_PORT -> "ask for httpProxy instead";
-            case "node.id", "broker.id" -> "set firstNodeId instead";
             default -> "remove the setting";
           };
       throw new IllegalArgumentException(name + " is chosen by the test kit: " + remedy);

@@ -79,16 +79,6 @@ public final class TestCluster implements AutoCloseable {
       return this;
     }
 
-    /** The id of the first node, by default 1; the others follow. */
-    public Builder firstNodeId(int id) {
-      if (id < 0 || id > Integer.MAX_VALUE - 9) {
-        throw new IllegalArgumentException(
-            "firstNodeId must be a node id such as 0 or 1, not " + id);
-      }
-      firstNodeId = id;
-      return this;
-    }
-
     /** A topic that is there from the start. */
     public Builder topic(String name, int partitions) {
       topics.put(name, partitions);
@@ -96,11 +86,19 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * A broker setting for all nodes, by Kafka's name. Listeners, ids and folders are the kit's.
+     * A broker setting for all nodes, by Kafka's name. Listeners and folders are the kit's. {@code
+     * node.id} is the id of the first node, by default 1; the others follow.
      */
     public Builder setting(String name, String value) {
       NodeSettings.requireFree(name);
-      settings.put(name, value);
+      if (!name.equals("node.id") && !name.equals("broker.id")) {
+        settings.put(name, value);
+      } else if (value.strip().matches("\\d{1,9}")) {
+        firstNodeId = Integer.parseInt(value.strip());
+      } else {
+        throw new IllegalArgumentException(
+            name + " is the id of the first node, such as 0 or 1, not '" + value + "'");
+      }
       return this;
     }
 
@@ -323,7 +321,7 @@ public final class TestCluster implements AutoCloseable {
               + last
               + ", not "
               + id
-              + (id == 0 ? "; set firstNodeId to 0 to count from there" : ""));
+              + (id == 0 ? "; the setting node.id=0 numbers them from 0" : ""));
     }
     return nodes.get(id - first);
   }

@@ -23,9 +23,6 @@ public @interface WithBarnabas {
   /** How many nodes; three survive the loss of one. */
   int nodes() default 1;
 
-  /** The id of the first node; the others follow. Spring's own brokers begin with 0. */
-  int firstNodeId() default 1;
-
   /** Topics that are there from the start. */
   String[] topics() default {};
 

@@ -100,7 +100,7 @@ class DeclarationTest {
     assertThat(System.clearProperty(name)).isEqualTo("original");
   }
 
-  @EmbeddedBarnabas(count = 2, firstNodeId = 0)
+  @EmbeddedBarnabas(count = 2, brokerProperties = "node.id=0")
   interface FromZero {}
 
   @Test
@@ -111,8 +111,8 @@ class DeclarationTest {
               ((EmbeddedKafkaBroker) SpringBroker.of(usual))
                   .addTopicsWithResults(topic)
                   .get("orders"))
-          .hasMessageContaining("firstNodeId");
-      assertThatThrownBy(() -> usual.cluster().stopNode(0)).hasMessageContaining("firstNodeId");
+          .hasMessageContaining("node.id=0");
+      assertThatThrownBy(() -> usual.cluster().stopNode(0)).hasMessageContaining("node.id=0");
     }
     try (DeclaredCluster fromZero =
         DeclaredCluster.start(

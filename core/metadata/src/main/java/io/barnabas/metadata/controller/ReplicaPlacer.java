@@ -98,7 +98,7 @@ record ReplicaPlacer(Randomness randomness) {
                 + broker
                 + ", but no such broker is registered."
                 + (broker == 0 && isOnLoopback(image)
-                    ? " In the test kit, ids begin at 1 unless firstNodeId is 0."
+                    ? " In the test kit, ids begin at 1 unless the broker setting node.id=0 is given."
                     : ""));
       }
     }

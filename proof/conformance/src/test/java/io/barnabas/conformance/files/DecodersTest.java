@@ -100,7 +100,12 @@ class DecodersTest {
             .add(0, key.duplicate(), prefixed(0, value, 0))
             .add(1, key.duplicate(), prefixed(1, value.previousProducerId(8), 1))
             .add(2, key, null);
-    assertBothPrintTheSame(written(batch), "--transaction-log-decoder");
+    List<Path> files = written(batch);
+    // Kafka 4.4 prints the state's name. We keep the number, which scripts may parse.
+    assertThat(Dumps.byBarnabas(files, "--transaction-log-decoder").output())
+        .contains("\"transactionStatus\":1,")
+        .isEqualTo(
+            Dumps.byKafka(files, "--transaction-log-decoder").output().replace("\"Ongoing\"", "1"));
   }
 
   @Test
