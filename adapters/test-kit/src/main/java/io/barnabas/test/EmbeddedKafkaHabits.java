@@ -1,5 +1,6 @@
 package io.barnabas.test;
 
+import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
 import org.junit.jupiter.api.extension.BeforeTestExecutionCallback;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 final class EmbeddedKafkaHabits
     implements ParameterResolver,
         BeforeAllCallback,
+        AfterAllCallback,
         BeforeEachCallback,
         BeforeTestExecutionCallback {
   @Override
@@ -44,6 +46,11 @@ final class EmbeddedKafkaHabits
   @Override
   public void beforeTestExecution(ExtensionContext context) {
     publish(context);
+  }
+
+  @Override
+  public void afterAll(ExtensionContext context) {
+    SystemProperties.closeProvisional();
   }
 
   private static void publish(ExtensionContext context) {

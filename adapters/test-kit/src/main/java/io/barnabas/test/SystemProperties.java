@@ -12,7 +12,9 @@ final class SystemProperties implements AutoCloseable {
   private static final Map<String, @Nullable String> ORIGINALS = new HashMap<>();
 
   private final Map<String, String> values;
-  private boolean isProvisional;
+
+  /** Set while they only await a test. */
+  private @Nullable Thread loadingThread;
 
   SystemProperties(Map<String, String> values) {
     this.values = values;
@@ -22,7 +24,7 @@ final class SystemProperties implements AutoCloseable {
           ORIGINALS.put(name, System.getProperty(name));
         }
       }
-      OPEN.removeIf(it -> it.isProvisional && it.values.equals(values));
+      OPEN.removeIf(it -> it.loadingThread != null && it.values.equals(values));
       OPEN.add(this);
       values.forEach(System::setProperty);
     }
@@ -32,8 +34,18 @@ final class SystemProperties implements AutoCloseable {
   static SystemProperties untilFirstTest(Map<String, String> values) {
     synchronized (OPEN) {
       SystemProperties properties = new SystemProperties(values);
-      properties.isProvisional = true;
+      properties.loadingThread = Thread.currentThread();
       return properties;
+    }
+  }
+
+  /** For a class whose context was loaded, but whose tests were all skipped. */
+  static void closeProvisional() {
+    synchronized (OPEN) {
+      OPEN.stream()
+          .filter(it -> Thread.currentThread().equals(it.loadingThread))
+          .toList()
+          .forEach(SystemProperties::close);
     }
   }
 

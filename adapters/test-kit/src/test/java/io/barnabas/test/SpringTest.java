@@ -286,4 +286,18 @@ class SpringTest {
     assertThat(MergedAnnotations.from(SpringTest.class).isPresent(DisabledInAotMode.class))
         .isTrue();
   }
+
+  @Test
+  void a_class_whose_tests_are_all_skipped_leaves_no_system_properties() {
+    TestContext skipped = of(Layered.class);
+    TestCluster its = skipped.getApplicationContext().getBean(TestCluster.class);
+    assertThat(System.getProperty("spring.embedded.kafka.brokers"))
+        .isEqualTo(its.bootstrapServers());
+
+    new EmbeddedKafkaHabits().afterAll(null);
+
+    assertThat(System.getProperty("spring.embedded.kafka.brokers"))
+        .isEqualTo(cluster.bootstrapServers());
+    skipped.markApplicationContextDirty(HierarchyMode.EXHAUSTIVE);
+  }
 }
