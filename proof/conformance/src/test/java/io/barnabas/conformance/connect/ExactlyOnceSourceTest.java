@@ -98,7 +98,7 @@ class ExactlyOnceSourceTest {
    * refuses it too. The refusal is right only if the log has none of the transaction's records.
    */
   private boolean hasCommittedEarly(Broker broker, Worker worker) throws Exception {
-    if (!worker.status().contains("InvalidTxnStateException")) {
+    if (!worker.status().contains("TransactionAbortableException")) {
       return false;
     }
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", broker.bootstrapServers()))) {
