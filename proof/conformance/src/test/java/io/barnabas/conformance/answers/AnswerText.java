@@ -113,7 +113,7 @@ final class AnswerText {
     if (sequence.hasPrefix() && answer instanceof FetchResponse fetch) {
       joinTopics(fetch);
     } else if (sequence.hasPrefix() && answer instanceof ShareFetchResponse fetch) {
-      fetch.responses().forEach(it -> it.partitions().forEach(RecordsText::joinRanges));
+      fetch.responses().forEach(it -> it.partitions().forEach(RecordsText::keepAcquired));
     }
     return struct(answer, "");
   }

@@ -41,6 +41,14 @@ final class HeartbeatClient implements Workload.Client {
             epoch == 0
                 ? "(" + join + "!Step|Leave)"
                 : "(Step|Step|Step|(Step|Leave)!" + join + ")");
+    if (epoch > 0
+        && instance.equals("'" + name + "'")
+        && !kind.equals("share")
+        && Boolean.parseBoolean(load.draw("(false!true)"))) {
+      load.set("member", "~twin")
+          .ask("$" + kind + "Join"); // a second process with the same instance id
+      return;
+    }
     JsonNode answer = load.ask("$" + kind + action);
     if (answer.has("memberEpoch")
         || answer.path("errorCode").asText().equals("UNKNOWN_MEMBER_ID")) {

@@ -57,6 +57,24 @@ class PlantedDifferencesTest {
         "epoch == member.epoch()",
         "epoch >= member.epoch()",
         "FENCED_MEMBER_EPOCH"),
+    A_PENDING_OFFSET_COUNTS_AS_STABLE(
+        "core/coordinator",
+        "coordinator/group/offset/OffsetFetches",
+        "requireStable && !pending.isEmpty()",
+        "false",
+        "UNSTABLE_OFFSET_COMMIT"),
+    A_SECOND_PROCESS_TAKES_AN_INSTANCE_ID(
+        "core/coordinator",
+        "coordinator/group/consumer/MemberAdmission",
+        "before.memberId().equals(memberId)",
+        "true",
+        "UNRELEASED_INSTANCE_ID"),
+    ACQUIRED_RECORDS_ARE_NOT_SENT(
+        "core/coordinator",
+        "coordinator/share/delivery/Acquisition",
+        "batches.forEach(joined::put)",
+        "batches.stream().limit(1).forEach(joined::put)",
+        "ShareFetch responses.partitions.records"),
     A_REJECTED_RECORD_IS_DELIVERED_AGAIN(
         "core/coordinator",
         "coordinator/share/delivery/Settlement",

@@ -3,6 +3,7 @@ package io.barnabas.conformance.answers;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.barnabas.environment.Outbound;
 import io.barnabas.protocol.message.FetchResponse;
 import io.barnabas.protocol.message.ShareFetchResponse;
 import java.nio.ByteBuffer;
@@ -103,8 +104,11 @@ final class RecordsText {
     }
   }
 
-  /** A client gets the same records however the acquired ones are divided into ranges. */
-  static void joinRanges(ShareFetchResponse.PartitionData partition) {
+  /**
+   * A client gets the same records however the acquired ones are divided into ranges, and skips all
+   * other batches.
+   */
+  static void keepAcquired(ShareFetchResponse.PartitionData partition) {
     List<ShareFetchResponse.AcquiredRecords> ranges = new ArrayList<>();
     for (var next : partition.acquiredRecords()) {
       if (!ranges.isEmpty()
@@ -116,5 +120,19 @@ final class RecordsText {
       }
     }
     partition.acquiredRecords(ranges);
+    if (partition.records() != null) {
+      ByteBuffer all = partition.records().bytes();
+      ByteBuffer kept = ByteBuffer.allocate(all.remaining());
+      for (RecordBatch batch : MemoryRecords.readableRecords(all).batches()) {
+        if (ranges.stream()
+            .anyMatch(
+                it ->
+                    it.firstOffset() <= batch.lastOffset()
+                        && it.lastOffset() >= batch.baseOffset())) {
+          batch.writeTo(kept);
+        }
+      }
+      partition.records(Outbound.of(kept.flip()));
+    }
   }
 }

@@ -68,7 +68,7 @@ final class Sweep {
           && !report.has(difference)) {
         // Kafka does some work after it has responded, so a difference must survive pauses.
         Optional<Sequence> confirmed =
-            MAX_REPLAYS == 0 ? Optional.of(sequence) : replay(sequence.steps(), difference, 30);
+            MAX_REPLAYS == 0 ? Optional.of(sequence) : replay(sequence.steps(), difference, 50);
         if (confirmed.isPresent()) {
           report.add(seed, kafka.size(), difference, confirmed.get());
           report.add(seed, kafka.size(), difference, shrink(confirmed.get(), difference));
