@@ -9,6 +9,7 @@ import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.BrokerRegistration.Endpoint;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerHeartbeatResponse;
@@ -194,6 +195,10 @@ public final class BrokerSessions {
 
   private CompletionStage<BrokerRegistrationResponse> register(
       BrokerRegistrationRequest request, boolean isOwn) {
+    if (!controller.isLeading()) {
+      // If it were queued, it could be decided after an election, with no session checked.
+      return CompletableFuture.failedStage(new NotLeaderException(NONE, controller.epoch()));
+    }
     BrokerRegistration known = controller.image().brokers().get(request.brokerId());
     BrokerSession session = sessions.get(request.brokerId());
     if (known != null && session != null && isTaken(known, session, request, isOwn)) {

@@ -12,6 +12,8 @@ import io.barnabas.metadata.config.HostDefaults;
 import io.barnabas.metadata.controller.Controller;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.store.LocalMetadataStore;
+import io.barnabas.metadata.store.MetadataStore;
+import io.barnabas.metadata.store.NotLeaderException;
 import io.barnabas.protocol.message.BrokerHeartbeatRequest;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import io.barnabas.protocol.primitive.Uuid;
@@ -33,7 +35,8 @@ class BrokerSessionsTest {
   private final Controller controller =
       new Controller(
           simulation.shard(),
-          new LocalMetadataStore(simulation.shard(), simulation.root, config.nodeId()),
+          withElections(
+              new LocalMetadataStore(simulation.shard(), simulation.root, config.nodeId())),
           config,
           "cluster",
           Optional.empty());
@@ -44,6 +47,21 @@ class BrokerSessionsTest {
           TIMEOUT_MS,
           new BrokerProbe(simulation.shard(), simulation.transport()),
           false);
+
+  private MetadataStore.Listener elections;
+
+  private MetadataStore withElections(MetadataStore store) {
+    return (MetadataStore)
+        Proxy.newProxyInstance(
+            MetadataStore.class.getClassLoader(),
+            new Class<?>[] {MetadataStore.class},
+            (_, method, arguments) -> {
+              if (method.getName().equals("open")) {
+                elections = (MetadataStore.Listener) arguments[0];
+              }
+              return method.invoke(store, arguments);
+            });
+  }
 
   /** Throws the planted exceptions when {@link BrokerSessions} itself reads the time. */
   private Shard withFailingClock(Shard shard) {
@@ -74,18 +92,20 @@ class BrokerSessionsTest {
   @BeforeEach
   void registerBroker() {
     simulation.await(controller::open);
+    simulation.await(() -> sessions.register(registration(2)));
+    heartbeat();
+  }
+
+  private static BrokerRegistrationRequest registration(int process) {
     var listener =
         new BrokerRegistrationRequest.Listener().name("PLAINTEXT").host("127.0.0.1").port(9092);
-    var registration =
-        new BrokerRegistrationRequest()
-            .brokerId(2)
-            .clusterId("cluster")
-            .incarnationId(new Uuid(5, 2))
-            .logDirs(List.of(new Uuid(9, 2)))
-            .rack(null)
-            .listeners(List.of(listener));
-    simulation.await(() -> sessions.register(registration));
-    heartbeat();
+    return new BrokerRegistrationRequest()
+        .brokerId(2)
+        .clusterId("cluster")
+        .incarnationId(new Uuid(5, process))
+        .logDirs(List.of(new Uuid(9, process)))
+        .rack(null)
+        .listeners(List.of(listener));
   }
 
   private void heartbeat() {
@@ -117,6 +137,24 @@ class BrokerSessionsTest {
     assertThat(isFencedAfter(TIMEOUT_MS - 200)).isFalse();
     assertThat(Defects.drain()).containsExactly(defect);
     assertThat(isFencedAfter(500)).isTrue();
+  }
+
+  @Test
+  void aRegistrationThatComesJustBeforeTheElectionDoesNotTakeALiveBrokersId() {
+    BrokerRegistration live = broker();
+    int epoch = controller.epoch();
+    Throwable refusal =
+        simulation.await(
+            () -> {
+              elections.onLeaderChanged(BrokerSessions.NONE, epoch);
+              sessions.end();
+              var response = sessions.register(registration(3));
+              elections.onLeaderChanged(config.nodeId(), epoch);
+              sessions.begin(BrokerSessions.NONE);
+              return response.handle((_, failure) -> failure);
+            });
+    assertThat(broker()).isEqualTo(live);
+    assertThat(refusal).isInstanceOf(NotLeaderException.class);
   }
 
   @Test
