@@ -176,7 +176,8 @@ final class FetchAnswer {
         .lastStableOffset(read.lastStableOffset())
         .logStartOffset(read.logStartOffset())
         .preferredReadReplica(read.nearerReplica())
-        .abortedTransactions(readCommitted ? aborted(read.data(), records) : null);
+        .abortedTransactions(
+            readCommitted && !read.isUrgent() ? aborted(read.data(), records) : null);
     EpochEnd diverging = read.diverging();
     if (diverging != null) {
       answer.divergingEpoch(

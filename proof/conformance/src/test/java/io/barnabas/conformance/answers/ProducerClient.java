@@ -71,7 +71,9 @@ final class ProducerClient implements Workload.Client {
         isTransactional && !written.contains(partition)
             ? first(partition)
             : Integer.parseInt(load.draw(Workload.near(sequences.getOrDefault(partition, 0))));
-    load.set("producerEpoch", isNew ? Workload.near(epoch) : "(%d!%d)".formatted(epoch, epoch + 1));
+    // Only an idempotent producer raises its epoch by itself.
+    int raised = isTransactional ? epoch : epoch + 1;
+    load.set("producerEpoch", isNew ? Workload.near(epoch) : "(%d!%d)".formatted(epoch, raised));
     load.set("version", isNew ? "12,13" : "3,4,5,6,7,8,9,10,11")
         .set("count", count)
         .set("sequence", sequence);
