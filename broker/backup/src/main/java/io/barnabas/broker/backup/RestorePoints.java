@@ -222,14 +222,16 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
         .toList();
   }
 
-  /** Two brokers may have written the same number, and only one was compared with the next. */
+  /**
+   * Two brokers may have written the same number, and only one was compared with the next. The
+   * first point may be the other of two, whose twin has expired.
+   */
   private boolean beginsRun(int index) {
-    if (index == 0 || index == names.size() || names.get(index).isBreak()) {
+    if (index <= 1 || index == names.size() || names.get(index).isBreak()) {
       return true;
     }
     long before = names.get(index - 1).number();
-    return names.get(index).number() != before + 1
-        || (index > 1 && names.get(index - 2).number() == before);
+    return names.get(index).number() != before + 1 || names.get(index - 2).number() == before;
   }
 
   /** The last point that has a topic. One may expire since the listing. */

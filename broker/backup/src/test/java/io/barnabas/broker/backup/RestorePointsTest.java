@@ -53,6 +53,15 @@ class RestorePointsTest {
         .timeMs();
   }
 
+  /** Point 3 may build on another point 2, which has expired, and so need older objects. */
+  @Test
+  void expiryReadsTheSuccessorOfTheFirstKeptPoint() {
+    var names = Stream.of(2, 3, 4, 5).map(it -> point(it, 6).name()).toList();
+    assertThat(new RestorePoints(node.store(), names).landmarks())
+        .extracting(RestorePoint.Name::number)
+        .containsExactly(2L, 3L, 5L);
+  }
+
   @Test
   void aPointKeepsItsKeyAndBytes() {
     RestorePoint point = point(20, 6, "gap");

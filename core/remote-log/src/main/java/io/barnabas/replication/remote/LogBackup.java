@@ -192,10 +192,11 @@ final class LogBackup {
   }
 
   private SavedLog result(LogCut at) {
+    // An empty catalog may know of a deletion that this leader missed as a follower.
     long first =
         !head().extents().isEmpty()
             ? head().startOffset()
-            : tail.isEmpty() ? local.logStartOffset() : tailStart;
+            : tail.isEmpty() ? Math.max(savedEnd(), local.logStartOffset()) : tailStart;
     long start = Math.min(Math.max(first, at.startOffset), at.endOffset);
     return new SavedLog(
         0, start, at.endOffset, SavedLog.Merged.of(head()), List.copyOf(tail), List.of());
