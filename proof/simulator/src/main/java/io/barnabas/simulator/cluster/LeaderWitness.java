@@ -124,9 +124,15 @@ final class LeaderWitness {
             node ->
                 node.imageAtEnd()
                     .map(this::stateIn)
-                    .filter(
-                        it -> it.leader() == node.id() && it.leaderEpoch() > known.leaderEpoch())
+                    .filter(it -> ledLast(node.id(), it) && it.leaderEpoch() > known.leaderEpoch())
                     .isPresent());
+  }
+
+  /** A controlled shutdown of the last in-sync replica leaves no leader. */
+  private static boolean ledLast(int broker, PartitionImage state) {
+    return state.leader() == broker
+        || (state.leader() == PartitionImage.NO_LEADER
+            && state.replicaSet().eligibleLeaders().contains(broker));
   }
 
   private boolean wereAllFollowersDown(PartitionImage known) {

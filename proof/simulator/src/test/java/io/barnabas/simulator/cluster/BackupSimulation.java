@@ -23,14 +23,18 @@ public final class BackupSimulation extends MixedSimulation {
     List<Troubles.Kind> troubles = new ArrayList<>(usual.troubles());
     troubles.addAll(
         List.of(Troubles.Kind.SLOW_LINK, Troubles.Kind.PAUSE, Troubles.Kind.CLOCK_JUMP));
-    List<Accident.Kind> accidents = new ArrayList<>(List.of(Accident.Kind.CLOCK_JUMP));
+    List<Accident.Kind> accidents = new ArrayList<>();
+    // Only a seed without accidents and disk faults has the topic whose tombstones expire.
+    if (seed % 4 != 0) {
+      accidents.add(Accident.Kind.CLOCK_JUMP);
+    }
     if (seed % 4 == 1) {
       accidents.add(Accident.Kind.WIPED_DISK);
     }
     Tiering tiering = usual.tiering();
     Set<Tiering.Option> options = EnumSet.of(Tiering.Option.BACKUP);
     options.addAll(tiering.options());
-    // Even seeds have two storms and good disks, so tombstones expire there.
+    // Even seeds have two storms and good disks.
     return Plan.of(
         new Mix(
             usual.shape(),
