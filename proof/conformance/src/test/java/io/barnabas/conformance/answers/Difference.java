@@ -2,6 +2,7 @@ package io.barnabas.conformance.answers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.barnabas.protocol.ApiKey;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -59,6 +60,11 @@ record Difference(
         List<JsonNode> right = unmatched(ours, kafkas);
         IntStream.range(0, left.size())
             .forEach(i -> compare(path, left.get(i), right.get(i), error));
+      } else if (question.api() == ApiKey.FETCH
+          && path.matches("responses(.partitions)?")
+          && kafkas.isArray()
+          && ours.isArray()) {
+        compareFetched(path, unmatched(kafkas, ours), unmatched(ours, kafkas), error);
       }
       if (found.size() == before) {
         boolean areLists = kafkas.isArray() && ours.isArray() && kafkas.size() != ours.size();
@@ -72,6 +78,23 @@ record Difference(
                 error));
       }
     }
+
+    /** A partition that only one session repeats is a difference apart from those in the others. */
+    private void compareFetched(
+        String path, List<JsonNode> kafkas, List<JsonNode> ours, String error) {
+      for (JsonNode left : List.copyOf(kafkas)) {
+        ours.stream()
+            .filter(it -> identity(it).equals(identity(left)))
+            .findFirst()
+            .ifPresent(
+                right -> {
+                  compare(path, left, right, error);
+                  kafkas.remove(left);
+                  ours.remove(right);
+                });
+      }
+      found.add(new Difference(question, answer, path, show(kafkas), show(ours), error));
+    }
   }
 
   /** The elements that the other list lacks, in an order that pairs those about the same thing. */
@@ -79,14 +102,15 @@ record Difference(
     List<JsonNode> elements = new ArrayList<>();
     list.forEach(elements::add);
     other.forEach(elements::remove);
-    elements.sort(
-        Comparator.comparing(
-            it ->
-                it.properties().stream()
-                    .filter(field -> IDENTIFIES.matcher(field.getKey()).matches())
-                    .toList()
-                    .toString()));
+    elements.sort(Comparator.comparing(Difference::identity));
     return elements;
+  }
+
+  private static String identity(JsonNode element) {
+    return element.properties().stream()
+        .filter(field -> IDENTIFIES.matcher(field.getKey()).matches())
+        .toList()
+        .toString();
   }
 
   private static String show(Object value) {

@@ -10,6 +10,7 @@ final class HeartbeatClient implements Workload.Client {
   private final String name;
   private final String instance;
   private boolean isMember;
+  private int twins;
   private int starts;
   private int epoch;
   private String owned = "[]";
@@ -45,7 +46,7 @@ final class HeartbeatClient implements Workload.Client {
         && instance.equals("'" + name + "'")
         && !kind.equals("share")
         && Boolean.parseBoolean(load.draw("(false!true)"))) {
-      load.set("member", "~twin")
+      load.set("member", "~twin" + name + twins++)
           .ask("$" + kind + "Join"); // a second process with the same instance id
       return;
     }

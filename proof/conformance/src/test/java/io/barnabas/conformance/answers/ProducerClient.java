@@ -54,6 +54,7 @@ final class ProducerClient implements Workload.Client {
         enroll("$addOffsets");
         load.set("version", isNew ? "5,6" : "0,1,2,3,4");
         hasWritten |= Workload.isSuccess(ask("$commitInTransaction"));
+        load.ask("$pendingOffsets");
       }
       default -> write(isTransactional);
     }
