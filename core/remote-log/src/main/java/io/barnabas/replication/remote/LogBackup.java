@@ -46,6 +46,10 @@ final class LogBackup {
   /** It outlasts a cut that is given up, so a backlog keeps its progress. */
   private long mergeEnd;
 
+  // When the copy of a compacted log began, by either clock.
+  private long copyWallMs = Long.MIN_VALUE;
+  private long copyMonotonicMs;
+
   LogBackup(TieredLog log, RemoteTask task) {
     this.log = log;
     this.local = log.local();
@@ -140,17 +144,22 @@ final class LogBackup {
    */
   boolean mayMissTombstone(Catalog.Copy copy, long offset) {
     return !log.isTiered()
+        && ageMs(copy) >= local.config().compaction().deleteRetentionMs() / 2
         && isCleanedSince(copy)
-        && local.cleanedOffset() > offset
-        && ageMs(copy) >= local.config().compaction().deleteRetentionMs() / 2;
+        && local.cleanedOffset() > offset;
   }
 
   private boolean isCleanedSince(Catalog.Copy copy) {
     return local.cleanedOffset() > 0 && local.cleanedOffset() != copy.cleanedOffset();
   }
 
+  /** A copy never gets younger: a clock that is set back brings no expired tombstone back. */
   private long ageMs(Catalog.Copy copy) {
-    return Math.abs(log.remote().shard().clock().wallMs() - copy.beganMs());
+    long nowMs = log.remote().nowNs() / 1_000_000;
+    long sinceMs = nowMs - Math.abs(log.remote().shard().clock().wallMs() - copy.beganMs());
+    copyMonotonicMs = copy.beganMs() == copyWallMs ? Math.min(copyMonotonicMs, sinceMs) : sinceMs;
+    copyWallMs = copy.beganMs();
+    return nowMs - copyMonotonicMs;
   }
 
   /** Packs one more piece, or completes the cut. Completes with whether more is to be done. */
