@@ -2,6 +2,7 @@ package io.barnabas.conformance.answers;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.protocol.ApiKey;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -49,16 +50,17 @@ final class Sequence implements AutoCloseable {
       return MissingNode.getInstance();
     }
     short version = question.versions().getFirst();
-    String kafkas = kafka.ask(question, version, PATIENCE_MS + pauseMs);
+    Question sent = withLongerWait(question);
+    String kafkas = kafka.ask(sent, version, PATIENCE_MS + pauseMs);
     String ours =
         barnabas.ask(
-            question,
+            sent,
             version,
             kafkas.equals(Interview.WAITS) || question.api() == ApiKey.PRODUCE
                 ? PATIENCE_MS + pauseMs
                 : 1_000);
     if (kafkas.equals(Interview.WAITS) && !ours.equals(kafkas)) {
-      kafkas = kafka.ask(question, version, 1_000);
+      kafkas = kafka.ask(sent, version, 1_000);
     }
     steps.add(new Step(question, kafkas, ours));
     List<Difference> found = Difference.between(question, kafkas, ours);
@@ -76,6 +78,17 @@ final class Sequence implements AutoCloseable {
     }
     Interview.pause(isRead ? 0 : pauseMs);
     return AnswerText.parse(kafkas);
+  }
+
+  /** A new share session waits for the coordinator, on a busy machine beyond a short fetch. */
+  private Question withLongerWait(Question question) {
+    if (question.api() != ApiKey.SHARE_FETCH
+        || question.fields().path("shareSessionEpoch").asInt() != 0) {
+      return question;
+    }
+    ObjectNode fields = question.fields().deepCopy();
+    fields.put("maxWaitMs", fields.path("maxWaitMs").asInt() + 20 * (int) pauseMs);
+    return new Question(question.api(), question.versions(), question.route(), fields);
   }
 
   static boolean isRead(Question question) {
