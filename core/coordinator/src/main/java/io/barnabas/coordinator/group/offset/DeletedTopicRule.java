@@ -3,24 +3,18 @@ package io.barnabas.coordinator.group.offset;
 import io.barnabas.protocol.primitive.Uuid;
 
 /** Removes what groups committed for a topic that has been deleted, also in open transactions. */
-record DeletedTopicRule(
-    CommittedOffsets offsets,
-    PendingOffsets pending,
-    KnownGroups groups,
-    String topic,
-    Uuid topicId)
-    implements Sweeps.Rule {
+record DeletedTopicRule(KnownGroups groups, String topic, Uuid topicId) implements Sweeps.Rule {
 
   @Override
   public void collect(String groupId, TombstoneBatch piece) {
     piece.examined(1);
-    GroupOffsets found = offsets.find(groupId);
+    GroupOffsets found = groups.offsets().find(groupId);
     PartitionOffsets partitions = found == null ? null : found.find(topic);
     for (int at = 0; partitions != null && at < partitions.size() && !piece.isFull(); at++) {
       collect(new OffsetPlace(groupId, topic, partitions.partitionAt(at)), piece);
     }
-    for (OffsetPlace place : pending.ofGroup(groupId)) {
-      if (place.topic().equals(topic) && offsets.find(place) == null && !piece.isFull()) {
+    for (OffsetPlace place : groups.pending().ofGroup(groupId)) {
+      if (place.topic().equals(topic) && groups.offsets().find(place) == null && !piece.isFull()) {
         collect(place, piece);
       }
     }
@@ -29,9 +23,9 @@ record DeletedTopicRule(
   /** A tombstone removes all offsets of its place, so it spares one with a new topic's. */
   private void collect(OffsetPlace place, TombstoneBatch piece) {
     piece.examined(1);
-    CommittedOffset committed = offsets.find(place);
+    CommittedOffset committed = groups.offsets().find(place);
     if ((committed == null || committed.mayBeOf(topicId))
-        && pending.at(place).stream().allMatch(it -> it.mayBeOf(topicId))) {
+        && groups.pending().at(place).stream().allMatch(it -> it.mayBeOf(topicId))) {
       groups.linger(place.groupId());
       piece.add(place.groupId(), topic, place.partition());
     }

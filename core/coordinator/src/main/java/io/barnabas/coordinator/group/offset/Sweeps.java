@@ -55,7 +55,7 @@ final class Sweeps {
 
   /** A topic is gone, and with it what was committed for it. */
   void onTopicDeleted(String topic, Uuid topicId) {
-    Rule rule = new DeletedTopicRule(groups.offsets(), groups.pending(), groups, topic, topicId);
+    Rule rule = new DeletedTopicRule(groups, topic, topicId);
     Sweep sweep = new Sweep(groups::idsWithOffsets, rule);
     tasks.loop("offsets of deleted topics", RETRY, () -> sweep.step(Task.IDLE)).runNow();
   }
