@@ -1,19 +1,25 @@
 package io.barnabas.console;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.access.Sight;
+import io.barnabas.console.alert.Alert;
+import io.barnabas.console.alert.FoldedAlerts;
 import io.barnabas.console.alert.LagThreshold;
 import io.barnabas.console.alert.Silence;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import java.io.IOException;
+import java.util.List;
+import java.util.Map;
 
 /** The routes of the page Alerts. */
 record AlertRoutes(Watch watch) {
   void addTo(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/alerts", request -> Answer.json(Sight.of(request).alerts(watch.state())));
+    routes.get("/api/alerts", this::alerts);
     changes.change(
         "POST",
         "/api/alerts/silence",
@@ -44,6 +50,38 @@ record AlertRoutes(Watch watch) {
         "/api/alerts/channels/{id}",
         "remove an alert channel",
         done(request -> watch.removeChannel(request.numberIn("id"))));
+  }
+
+  record Page(@JsonUnwrapped Watch.State state, List<FoldedAlerts.Fold> folded) {}
+
+  private Answer alerts(Request request) throws IOException {
+    Watch.State all = Sight.of(request).alerts(watch.state());
+    if (!request.text("kind").isEmpty()) {
+      return Answer.json(
+          new Paging(request)
+              .page(
+                  all.alerts().stream()
+                      .filter(
+                          it ->
+                              FoldedAlerts.kindOf(it, watch::trendOf).equals(request.text("kind"))),
+                  Alert::text,
+                  Map.of()));
+    }
+    if (!request.flag("fold")) {
+      return Answer.json(all);
+    }
+    FoldedAlerts alerts = FoldedAlerts.of(all.alerts(), watch::trendOf);
+    return Answer.json(
+        new Page(
+            new Watch.State(
+                alerts.single(),
+                all.channels(),
+                all.deliveries(),
+                all.silences(),
+                all.thresholds(),
+                all.recent(),
+                all.isCurrent()),
+            alerts.folded()));
   }
 
   private void silence(Request request) {

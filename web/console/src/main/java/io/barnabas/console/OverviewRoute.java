@@ -2,6 +2,8 @@ package io.barnabas.console;
 
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.access.Sight;
+import io.barnabas.console.alert.Alert;
+import io.barnabas.console.alert.FoldedAlerts;
 import io.barnabas.console.alert.Watch;
 import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.Timely;
@@ -44,7 +46,10 @@ final class OverviewRoute implements Routes.Handler {
   /**
    * @param inTooFewRacks null where brokers have racks, and the goal could not be read
    */
-  record Page(@JsonUnwrapped Overview overview, @Nullable Misplaced inTooFewRacks) {}
+  record Page(
+      @JsonUnwrapped Overview overview,
+      @Nullable Misplaced inTooFewRacks,
+      List<FoldedAlerts.Fold> folded) {}
 
   OverviewRoute(
       Supplier<ClusterState> cluster,
@@ -69,14 +74,20 @@ final class OverviewRoute implements Routes.Handler {
     Optional<ClusterState> state = cluster.within(timeoutMs).join().map(sight::cluster);
     Optional<List<GroupLag>> lags = reading.join().map(sight::groups);
     Optional<ClusterHealth> health = watch.health();
+    List<Alert> problems = sight.alerts(watch.problems());
+    FoldedAlerts alerts =
+        request.flag("fold")
+            ? FoldedAlerts.of(problems, watch::trendOf)
+            : new FoldedAlerts(problems, List.of());
     Overview overview =
         Overview.of(
             state.orElse(NOTHING),
             lags.orElse(List.of()),
-            sight.alerts(watch.problems()),
+            alerts.single(),
             traffic,
             Status.of(health, state, lags));
-    return Answer.json(new Page(overview, misplaced(state.orElse(NOTHING), goal.join())));
+    return Answer.json(
+        new Page(overview, misplaced(state.orElse(NOTHING), goal.join()), alerts.folded()));
   }
 
   static @Nullable Misplaced misplaced(ClusterState cluster, Optional<RackGoal> goal) {

@@ -1,9 +1,7 @@
 package io.barnabas.console;
 
-import io.barnabas.client.Cluster;
-import io.barnabas.client.admin.ConfigAdmin;
-import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.client.admin.GroupAdmin;
+import io.barnabas.client.admin.ListedGroup;
 import io.barnabas.console.access.Permissions;
 import io.barnabas.console.access.Sight;
 import io.barnabas.console.access.UserRoutes;
@@ -19,13 +17,10 @@ import io.barnabas.console.cluster.Racks;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.connect.ConnectRoutes;
-import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedCluster;
-import io.barnabas.console.group.GroupLag;
-import io.barnabas.console.group.LagCsv;
-import io.barnabas.console.group.OffsetReset;
 import io.barnabas.console.message.MessageRoutes;
 import io.barnabas.console.operations.MirrorsRoute;
 import io.barnabas.console.operations.OperationRoutes;
@@ -36,20 +31,20 @@ import io.barnabas.console.registry.SubjectRoutes;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.sql.QueryCsv;
 import io.barnabas.console.sql.QueryRun;
-import io.barnabas.console.topic.TieredTopicPage;
-import io.barnabas.console.topic.TopicChanges;
-import io.barnabas.console.topic.TopicPage;
-import io.barnabas.console.topic.TopicTable;
+import io.barnabas.console.topic.FaultyPartition;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Csv;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourcePattern;
+import io.barnabas.metadata.acl.ResourceType;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Answers what the pages ask for. */
 final class Pages {
@@ -63,9 +58,8 @@ final class Pages {
   private final Watch watch;
   private final Schemas schemas;
   private final Recent<ClusterState> cluster;
-  private final Recent<List<GroupLag>> groups;
+  private final GroupRoutes groups;
   private final BrokerAddresses addresses;
-  private volatile @Nullable Map<String, String> meanings;
 
   Pages(
       ConsoleHost host,
@@ -82,9 +76,14 @@ final class Pages {
     this.traffic = traffic;
     this.watch = watch;
     this.schemas = schemas;
-    this.cluster = new Recent<>(KEPT_MS, () -> clients.ask(ClusterReading::of));
+    this.cluster =
+        new Recent<>(
+            KEPT_MS,
+            state -> state.topics().values().stream().mapToInt(it -> it.partitions().size()).sum(),
+            () -> List.of(observed.cluster(), watch.lastHealth()),
+            () -> clients.ask(ClusterReading::of));
     this.addresses = new BrokerAddresses(clients);
-    this.groups = new Recent<>(KEPT_MS, watch::currentGroups);
+    this.groups = new GroupRoutes(clients, watch);
   }
 
   Routes routes(Optional<ConnectAddress> connect, Optional<ShownRegistry> registry) {
@@ -95,14 +94,17 @@ final class Pages {
         "/api/overview",
         new OverviewRoute(
             cluster::get,
-            groups::get,
+            groups::all,
             () -> clients.ask(it -> new Racks(it).goal()),
             watch,
             traffic));
     var features = new FeaturesRoute(clients, observed, registry.isPresent(), connect.isPresent());
     routes.get("/api/features", features);
     routes.get("/api/brokers", _ -> Answer.json(brokers(cluster.get())));
-    addTopics(routes, changes);
+    new TopicRoutes(clients, cluster, traffic, groups).addTo(routes, changes);
+    new ConsumerRoutes(clients, groups).addTo(routes);
+    routes.get("/api/partitions", this::faultyPartitions);
+    routes.get("/api/matches", this::matches);
     new MessageRoutes(clients, schemas).addTo(routes, changes);
     routes.get("/api/sql", this::sql);
     new OperationRoutes(clients, cluster).addTo(routes, changes);
@@ -112,8 +114,8 @@ final class Pages {
     var subjects = new SubjectRoutes(registry, topic -> cluster.get().topics().containsKey(topic));
     subjects.addTo(routes);
     subjects.addChangesTo(changes);
-    routes.get("/api/audit", _ -> Answer.json(host.audit()));
-    addGroups(routes, changes);
+    routes.get("/api/audit", this::audit);
+    groups.addTo(routes, changes);
     new AlertRoutes(watch).addTo(routes, changes);
     new UserRoutes(
             clients,
@@ -135,8 +137,46 @@ final class Pages {
     return Sight.of(request).cluster(cluster.get());
   }
 
-  private List<GroupLag> seenGroups(Request request) {
-    return Sight.of(request).groups(groups.get());
+  private Answer faultyPartitions(Request request) {
+    List<Integer> down = watch.health().map(ClusterHealth::brokersDown).orElse(List.of());
+    ClusterState seen = seenCluster(request);
+    return Answer.json(clients.ask(it -> FaultyPartition.page(it, seen, down, request)));
+  }
+
+  /**
+   * The existing topics or groups that a name or a prefix covers; forms show them before a change.
+   */
+  private Answer matches(Request request) {
+    boolean isOfGroups = request.text("type").equals("GROUP");
+    ResourcePattern pattern =
+        new ResourcePattern(
+            isOfGroups ? ResourceType.GROUP : ResourceType.TOPIC,
+            request.text("name"),
+            request.flag("prefixed"));
+    Stream<String> names =
+        isOfGroups
+            ? clients.ask(it -> new GroupAdmin(it).list(List.of(), List.of())).stream()
+                .map(ListedGroup::id)
+            : cluster.get().topics().keySet().stream();
+    return Answer.json(
+        new Paging(request)
+            .page(
+                names.filter(
+                    it ->
+                        pattern.covers(it)
+                            && request.permit().allows(Operation.DESCRIBE, pattern.type(), it))));
+  }
+
+  private Answer audit(Request request) {
+    Paging paging = new Paging(request);
+    String kind = request.text("kind");
+    return Answer.json(
+        paging.isWanted()
+            ? paging.page(
+                host.audit().stream().filter(it -> kind.isEmpty() || it.kind().name().equals(kind)),
+                it -> it.principal() + " " + it.host() + " " + it.what(),
+                Map.of())
+            : host.audit());
   }
 
   private Answer sql(Request request) {
@@ -145,134 +185,5 @@ final class Pages {
     }
     return new Answer.Events(
         events -> clients.run(client -> QueryRun.run(client, request, schemas, events)));
-  }
-
-  private void addTopics(Routes routes, AuditedRoutes changes) {
-    routes.get(
-        "/api/topics",
-        request ->
-            Csv.isWanted(request)
-                ? TopicTable.csv(seenCluster(request), traffic::messagesPerSecond, request)
-                : Answer.json(
-                    TopicTable.of(seenCluster(request), traffic::messagesPerSecond, request)));
-    routes.get("/api/topics/{topic}", this::topic);
-    changes.change(
-        "POST",
-        "/api/topics",
-        request -> "create topic " + request.body(TopicChanges.Wish.class).name(),
-        request ->
-            change(client -> TopicChanges.create(client, request.body(TopicChanges.Wish.class))));
-    changes.change(
-        "DELETE",
-        "/api/topics/{topic}",
-        "delete topic {topic}",
-        request -> change(client -> TopicChanges.delete(client, request.name("topic"))));
-    changes.change(
-        "POST",
-        "/api/topics/{topic}/partitions",
-        "add partitions to topic {topic}",
-        request ->
-            change(
-                client ->
-                    TopicChanges.widen(
-                        client, request.name("topic"), request.body(Integer.class))));
-    changes.change(
-        "POST",
-        "/api/topics/{topic}/settings",
-        request ->
-            "set "
-                + String.join(", ", request.body(Settings.class).values().keySet())
-                + " of topic "
-                + request.name("topic"),
-        request ->
-            change(
-                client ->
-                    TopicChanges.configure(
-                        client, request.name("topic"), request.body(Settings.class).values())));
-    changes.change(
-        "POST",
-        "/api/topics/{topic}/empty",
-        "delete all messages of topic {topic}",
-        request -> change(client -> TopicChanges.empty(client, request.name("topic"))));
-  }
-
-  /** New values of settings; null is for the default. */
-  record Settings(Map<String, @Nullable String> values) {}
-
-  private Answer topic(Request request) {
-    String topic = request.name("topic");
-    TopicPage page =
-        clients.ask(
-            client ->
-                TopicPage.of(
-                    client,
-                    cluster.get(),
-                    topic,
-                    traffic.messagesPerSecond(topic),
-                    meanings(topic)));
-    TopicPage seen = Sight.of(request).topic(page);
-    return Answer.json(
-        TieredTopicPage.isTiered(page)
-            ? clients.ask(client -> TieredTopicPage.of(client, seen))
-            : seen);
-  }
-
-  /** They are the same for all topics, and do not change. */
-  private Map<String, String> meanings(String topic) {
-    Map<String, String> known = meanings;
-    if (known == null) {
-      known = clients.ask(client -> new ConfigAdmin(client).meanings(ConfigResource.topic(topic)));
-      meanings = known;
-    }
-    return known;
-  }
-
-  private void addGroups(Routes routes, AuditedRoutes changes) {
-    routes.get(
-        "/api/groups",
-        request ->
-            Csv.isWanted(request)
-                ? LagCsv.of(seenGroups(request))
-                : Answer.json(seenGroups(request)));
-    routes.get(
-        "/api/groups/{group}/history",
-        request ->
-            Answer.json(
-                watch.historyOf(
-                    request.name("group"),
-                    request.number("since", 0),
-                    Sight.of(request)::seesTopic)));
-    routes.add("POST", "/api/groups/{group}/offsets", this::reset);
-    changes.change(
-        "DELETE",
-        "/api/groups/{group}",
-        "delete group {group}",
-        request -> change(client -> new GroupAdmin(client).delete(request.name("group"))));
-  }
-
-  private Answer reset(Request request) {
-    OffsetReset.Wish wish = request.body(OffsetReset.Wish.class);
-    List<OffsetReset.Change> changes =
-        clients.ask(client -> new OffsetReset(client).of(request.name("group"), wish));
-    groups.forget();
-    if (wish.apply()) {
-      audit.note(
-          AuditEvent.Kind.CHANGED,
-          request.user(),
-          request.visitor().address(),
-          "reset the offsets of group %s in %s%s"
-              .formatted(
-                  request.name("group"),
-                  wish.topic(),
-                  wish.partition() == null ? "" : "-" + wish.partition()));
-    }
-    return Answer.json(changes);
-  }
-
-  private Answer change(Consumer<Cluster> change) {
-    clients.run(change::accept);
-    cluster.forget();
-    groups.forget();
-    return Answer.done();
   }
 }

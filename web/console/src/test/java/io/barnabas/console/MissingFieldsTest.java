@@ -25,7 +25,9 @@ class MissingFieldsTest {
       lacks("name", () -> TopicChanges.create(cluster, read("{}", TopicChanges.Wish.class)));
       lacks(
           "values",
-          () -> TopicChanges.configure(cluster, "t", read("{}", Pages.Settings.class).values()));
+          () ->
+              TopicChanges.configure(
+                  cluster, "t", read("{}", TopicRoutes.Settings.class).values()));
       lacks("topic", () -> reset.of("g", read("{}", OffsetReset.Wish.class)));
       lacks("to", () -> reset.of("g", read("{\"topic\": \"t\"}", OffsetReset.Wish.class)));
       lacks("base64", () -> read("{}", Schemas.TopicSchema.class));

@@ -14,9 +14,11 @@ import io.barnabas.registry.store.RegistryState;
 import io.barnabas.registry.store.SchemaLog;
 import io.barnabas.registry.store.Settings;
 import io.barnabas.registry.store.StoreConfig;
+import io.barnabas.registry.store.StoredJson;
 import io.barnabas.registry.store.StoredVersion;
 import io.barnabas.registry.store.SubjectNames;
 import io.barnabas.registry.store.Submission;
+import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaCatalog;
@@ -25,6 +27,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.UUID;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -149,12 +152,43 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     }
   }
 
+  @Internal
+  @Override
+  public void delete(String subject, OptionalInt version, boolean isPermanent) throws IOException {
+    try {
+      String name = requireNoAlias(log.current(), SubjectNames.checked(subject));
+      if (version.isPresent()) {
+        deletions().deleteVersion(name, version.getAsInt(), isPermanent);
+      } else if (isPermanent) {
+        deletions().hardDeleteSubject(name);
+      } else {
+        deletions().softDeleteSubject(name);
+      }
+    } catch (RegistryException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
+  @Internal
+  @Override
+  public void setCompatibility(String subject, Optional<CompatibilityLevel> level)
+      throws IOException {
+    try {
+      settings()
+          .updateConfig(
+              subject.isEmpty() ? null : SubjectNames.checked(subject),
+              StoredJson.object().put(Settings.LEVEL, level.map(Enum::name).orElse(null)));
+    } catch (RegistryException e) {
+      throw new IOException(e.getMessage(), e);
+    }
+  }
+
   /** The caller has checked the right to this name, which gives none to an alias's target. */
   private static String requireNoAlias(RegistryState state, String subject) {
     String target = Settings.target(state, subject);
     if (!target.equals(subject)) {
       throw RegistryError.NOT_PERMITTED.because(
-          "'%s' is an alias of '%s'; register the schema there".formatted(subject, target));
+          "'%s' is an alias of '%s'; use that subject".formatted(subject, target));
     }
     return subject;
   }
@@ -259,7 +293,9 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
 
   @Override
   public String compatibility(String subject) throws IOException {
-    return Settings.config(current(), subject).path(Settings.LEVEL).asText();
+    return Settings.config(current(), subject.isEmpty() ? null : subject)
+        .path(Settings.LEVEL)
+        .asText();
   }
 
   @Override

@@ -1,9 +1,11 @@
 package io.barnabas.schema;
 
+import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalInt;
 
 /**
  * A schema registry: the one in this process, or another over HTTP. It checks no permission. Calls
@@ -82,7 +84,10 @@ public interface SchemaCatalog {
     return subject;
   }
 
-  /** The compatibility level in effect, such as {@code BACKWARD}. */
+  /**
+   * The compatibility level in effect, such as {@code BACKWARD}. An empty name asks for the
+   * default.
+   */
   String compatibility(String subject) throws IOException;
 
   /** Why the subject would refuse a schema as its next version; empty if it would take it. */
@@ -97,6 +102,28 @@ public interface SchemaCatalog {
    */
   default int addVersion(String subject, SchemaText text)
       throws IOException, InvalidSchemaException {
+    throw new IOException("this schema registry is read-only");
+  }
+
+  /**
+   * Soft-deletes one version, or without a version the whole subject.
+   *
+   * @param isPermanent whether to delete for good what is soft-deleted already
+   */
+  @Internal
+  default void delete(String subject, OptionalInt version, boolean isPermanent) throws IOException {
+    throw new IOException("this schema registry is read-only");
+  }
+
+  /**
+   * Sets a compatibility level.
+   *
+   * @param subject empty for the default of all subjects
+   * @param level empty to make a subject follow the default again
+   */
+  @Internal
+  default void setCompatibility(String subject, Optional<CompatibilityLevel> level)
+      throws IOException {
     throw new IOException("this schema registry is read-only");
   }
 }

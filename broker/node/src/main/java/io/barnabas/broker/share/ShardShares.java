@@ -14,11 +14,14 @@ import static io.barnabas.coordinator.share.delivery.ShareCounters.Event.RENEWED
 import io.barnabas.broker.partition.PartitionListener;
 import io.barnabas.console.figures.ShareActivity;
 import io.barnabas.console.figures.SharePartitionFigures;
+import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.coordinator.share.delivery.ShareCounters;
 import io.barnabas.coordinator.share.delivery.ShareCounts;
 import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.coordinator.share.delivery.ShareWorld;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.coordinator.share.state.ShareProgress;
+import io.barnabas.coordinator.share.state.StateBatch;
 import io.barnabas.environment.task.Task;
 import io.barnabas.environment.task.Tasks;
 import io.barnabas.log.TopicPartition;
@@ -32,6 +35,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /** The share partitions of the partitions that are led on one shard. To be used on it. */
@@ -131,6 +136,47 @@ final class ShardShares implements PartitionListener {
         .forEach(it -> it.close(why));
     used.clear();
     sweeper.runIn(open.isEmpty() ? Task.IDLE : SWEEP_INTERVAL_MS);
+  }
+
+  /**
+   * Only a lock is taken from memory. Loading the share partition would choose its start offset,
+   * and one that is loaded may predate a reset of the group's offsets.
+   */
+  CompletionStage<ShareRecord> record(PartitionLeader leader, SharePartitionKey key, long offset) {
+    SharePartition found = find(leader.log().topicPartition(), key.groupId());
+    int locked = found == null ? 0 : found.lockedDeliveries(offset);
+    return locked > 0
+        ? CompletableFuture.completedStage(new ShareRecord(ShareRecord.State.ACQUIRED, locked))
+        : world
+            .store()
+            .read(key, leader.leaderEpoch())
+            .thenApply(it -> recordIn(it.progress(), offset));
+  }
+
+  private static ShareRecord recordIn(ShareProgress stored, long offset) {
+    if (offset < stored.startOffset()) {
+      return ShareRecord.FINISHED;
+    }
+    return stored.batches().stream()
+        .filter(it -> it.firstOffset() <= offset && offset <= it.lastOffset())
+        .findFirst()
+        .map(ShardShares::recordOf)
+        .orElse(new ShareRecord(ShareRecord.State.AVAILABLE, 0));
+  }
+
+  /** The highest count marks finished records that were merged into one batch. */
+  private static ShareRecord recordOf(StateBatch batch) {
+    ShareRecord.State state =
+        switch (batch.state()) {
+          case StateBatch.AVAILABLE -> ShareRecord.State.AVAILABLE;
+          case StateBatch.ACKNOWLEDGED -> ShareRecord.State.ACKNOWLEDGED;
+          case StateBatch.ARCHIVING -> ShareRecord.State.ARCHIVING;
+          case StateBatch.ARCHIVED -> ShareRecord.State.ARCHIVED;
+          default -> ShareRecord.State.UNKNOWN;
+        };
+    return state == ShareRecord.State.ARCHIVED && batch.deliveryCount() >= Byte.MAX_VALUE
+        ? ShareRecord.FINISHED
+        : new ShareRecord(state, batch.deliveryCount());
   }
 
   List<SharePartitionFigures> figures() {

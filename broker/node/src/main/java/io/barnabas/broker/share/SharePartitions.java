@@ -3,12 +3,14 @@ package io.barnabas.broker.share;
 import io.barnabas.broker.partition.Partitions;
 import io.barnabas.broker.request.Call;
 import io.barnabas.console.figures.ShareDeliveries;
+import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.coordinator.share.delivery.AckRange;
 import io.barnabas.coordinator.share.delivery.Acquired;
 import io.barnabas.coordinator.share.delivery.Demand;
 import io.barnabas.coordinator.share.delivery.SharePartition;
 import io.barnabas.coordinator.share.session.ShareSessions;
 import io.barnabas.coordinator.share.state.SharePartitionKey;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
@@ -163,6 +165,13 @@ public final class SharePartitions {
                             new ShareDeliveries(
                                 it.inFlight(), it.retrying(), it.archiving(), it.isBlocked()))
                     .orElse(ShareDeliveries.NONE)));
+  }
+
+  /** One record's state. Fails unless this broker leads the partition. */
+  @Internal
+  public CompletionStage<ShareRecord> record(Shard asker, Target target, long offset) {
+    return partitions.<ShareRecord>ask(
+        asker, target.partition(), leader -> ownerOf(target).record(leader, target.key(), offset));
   }
 
   CompletionStage<Void> whenAvailable(Shard asker, Target target, Object ticket) {

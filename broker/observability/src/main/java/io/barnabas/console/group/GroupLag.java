@@ -1,7 +1,9 @@
 package io.barnabas.console.group;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
+import io.barnabas.environment.Internal;
 import java.util.List;
+import java.util.function.Predicate;
 
 /**
  * A group and how far it is behind.
@@ -28,5 +30,16 @@ public record GroupLag(
   @JsonProperty
   public long lagMs() {
     return partitions.stream().mapToLong(PartitionLag::lagMs).max().orElse(0);
+  }
+
+  /** The group with only its partitions of some topics. */
+  @Internal
+  public GroupLag inTopics(Predicate<String> topics) {
+    return new GroupLag(
+        id,
+        state,
+        protocol,
+        members,
+        partitions.stream().filter(it -> topics.test(it.topic())).toList());
   }
 }

@@ -75,6 +75,20 @@ public final class ConfigAdmin {
     return Integer.parseInt(values(configs).getOrDefault("min.insync.replicas", "1"));
   }
 
+  /** The min.insync.replicas of each topic, without transferring its other configs. */
+  @Internal
+  public Map<String, Integer> minIsrByTopic(List<String> topics) {
+    Map<String, Integer> found = new HashMap<>();
+    if (!topics.isEmpty()) {
+      List<ConfigResource> resources = topics.stream().map(ConfigResource::topic).toList();
+      DescribeConfigsRequest request = request(resources).includeSynonyms(false);
+      request.resources().forEach(it -> it.configurationKeys(List.of("min.insync.replicas")));
+      describe(resources.getFirst(), request)
+          .forEach((topic, configs) -> found.put(topic, minIsr(configs)));
+    }
+    return found;
+  }
+
   private static DescribeConfigsRequest request(List<ConfigResource> resources) {
     return new DescribeConfigsRequest()
         .resources(
@@ -90,8 +104,12 @@ public final class ConfigAdmin {
   }
 
   private Map<String, List<ConfigEntry>> describe(List<ConfigResource> resources) {
-    DescribeConfigsResponse response =
-        askFor(resources.getFirst(), request(resources), DescribeConfigsResponse.class);
+    return describe(resources.getFirst(), request(resources));
+  }
+
+  private Map<String, List<ConfigEntry>> describe(
+      ConfigResource first, DescribeConfigsRequest request) {
+    DescribeConfigsResponse response = askFor(first, request, DescribeConfigsResponse.class);
     Map<String, List<ConfigEntry>> described = new HashMap<>();
     for (DescribeConfigsResponse.DescribeConfigsResult result : response.results()) {
       ServerErrorException.check(result.errorCode(), result.errorMessage());

@@ -7,6 +7,7 @@ import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.group.ClientAssignment;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Node;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
@@ -15,7 +16,9 @@ import io.barnabas.protocol.message.ConsumerGroupDescribeResponse;
 import io.barnabas.protocol.message.DescribeGroupsRequest;
 import io.barnabas.protocol.message.DescribeGroupsResponse;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -44,6 +47,30 @@ public final class GroupDescriber {
     // Nobody knows which protocol a group has, so both are tried.
     return asConsumerGroup(groupId, coordinator)
         .orElseGet(() -> asClassicGroup(groupId, coordinator));
+  }
+
+  /** Describes a classic, consumer or streams group, with its type; empty if there is none. */
+  @Internal
+  public Optional<Map.Entry<String, GroupDescription>> describeWithType(String groupId) {
+    return ifFound(() -> describe(groupId))
+        .map(it -> Map.entry(it.epochs() == null ? "classic" : "consumer", it))
+        .or(
+            () ->
+                cluster.anyConnection().serves(ApiKey.STREAMS_GROUP_DESCRIBE)
+                    ? ifFound(() -> new StreamsGroupDescriber(cluster).describe(groupId))
+                        .map(it -> Map.entry("streams", it))
+                    : Optional.empty());
+  }
+
+  private static Optional<GroupDescription> ifFound(Supplier<GroupDescription> describe) {
+    try {
+      return Optional.of(describe.get());
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.GROUP_ID_NOT_FOUND && e.code() != ErrorCode.UNSUPPORTED_VERSION) {
+        throw e;
+      }
+      return Optional.empty();
+    }
   }
 
   private Optional<GroupDescription> asConsumerGroup(String groupId, Coordinator coordinator) {

@@ -3,6 +3,8 @@ package io.barnabas.client.admin;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.metadata.ByTopic;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest;
 import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDir;
@@ -10,6 +12,7 @@ import io.barnabas.protocol.message.AlterReplicaLogDirsRequest.AlterReplicaLogDi
 import io.barnabas.protocol.message.AlterReplicaLogDirsResponse;
 import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import io.barnabas.protocol.message.DescribeLogDirsResponse;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
@@ -29,9 +32,27 @@ public final class LogDirAdmin {
 
   /** The log directories of one broker, with all their partitions. */
   public List<LogDir> describe(int brokerId) {
+    return describe(brokerId, new DescribeLogDirsRequest().topics(null));
+  }
+
+  /** The log directories of one broker, with only these partitions. */
+  @Internal
+  public List<LogDir> describe(int brokerId, Collection<TopicPartition> partitions) {
+    return describe(
+        brokerId,
+        new DescribeLogDirsRequest()
+            .topics(
+                ByTopic.indexes(
+                    partitions,
+                    (name, all) ->
+                        new DescribeLogDirsRequest.DescribableLogDirTopic()
+                            .topic(name)
+                            .partitions(all))));
+  }
+
+  private List<LogDir> describe(int brokerId, DescribeLogDirsRequest request) {
     DescribeLogDirsResponse response =
-        cluster.ask(
-            brokerId, new DescribeLogDirsRequest().topics(null), DescribeLogDirsResponse.class);
+        cluster.ask(brokerId, request, DescribeLogDirsResponse.class);
     ServerErrorException.check(response.errorCode(), null);
     return response.results().stream().map(LogDirAdmin::logDirOf).toList();
   }

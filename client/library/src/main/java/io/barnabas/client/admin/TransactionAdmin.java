@@ -5,6 +5,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.cluster.Coordinator;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Node;
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DescribeTransactionsRequest;
@@ -13,8 +14,11 @@ import io.barnabas.protocol.message.InitProducerIdRequest;
 import io.barnabas.protocol.message.InitProducerIdResponse;
 import io.barnabas.protocol.message.ListTransactionsRequest;
 import io.barnabas.protocol.message.ListTransactionsResponse;
+import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -55,6 +59,18 @@ public final class TransactionAdmin {
               .toList());
     }
     return found;
+  }
+
+  /** The transactional ids of those producers that have one. */
+  @Internal
+  public Map<Long, String> idsOf(Collection<Long> producerIds) {
+    Map<Long, String> ids = new HashMap<>();
+    if (!producerIds.isEmpty()) {
+      list(new ListTransactionsRequest().producerIdFilters(List.copyOf(producerIds)))
+          .values()
+          .forEach(all -> all.forEach(it -> ids.put(it.producerId(), it.transactionalId())));
+    }
+    return ids;
   }
 
   /** Describes the newest transaction of an id; empty if the id is not known. */

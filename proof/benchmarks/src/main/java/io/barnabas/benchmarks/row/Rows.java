@@ -180,6 +180,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new QueueRow(),
             new RegistryRow(),
             new HttpRow(),
+            new ConsoleRow(),
             new MirrorRow(coldGigabytes * GIGABYTE),
             new IdleMirrorRow(10_000),
             OwnBrokerRow.authorized(

@@ -155,7 +155,7 @@ class ConsoleOutageTest {
     assertThat(page.get("messages")).hasSize(10);
     assertThat(page.get("unavailable").fieldNames()).toIterable().containsExactly("1");
     assertThat(api.sql("select count(*) from split"))
-        .contains("failed", "partitions [1] are unavailable");
+        .contains("failed", "partition 1 is unavailable");
     assertThat(api.sql("select count(*) from split where partition = 0")).contains("[[10]]");
     assertThat(api.get("/api/topics/split/search?text=x"))
         .contains("\"found\":10", "incomplete")

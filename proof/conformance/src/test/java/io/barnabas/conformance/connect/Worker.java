@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
 
 /** A Connect worker whose sources write exactly once. Closing kills it. */
-final class Worker implements AutoCloseable {
+public final class Worker implements AutoCloseable {
   private static final Path JARS = Path.of("target", "kafka-connect", "*");
 
   private static final String SETTINGS =
@@ -41,7 +41,7 @@ final class Worker implements AutoCloseable {
       """;
 
   private final HttpClient http = HttpClient.newHttpClient();
-  private final int port = Ports.free();
+  private final int port;
   private final Path output;
   private final Process process;
 
@@ -50,6 +50,11 @@ final class Worker implements AutoCloseable {
    * @param folder for this one's files
    */
   Worker(Broker broker, String cluster, Path folder) throws IOException {
+    this(broker, cluster, folder, Ports.free());
+  }
+
+  public Worker(Broker broker, String cluster, Path folder, int port) throws IOException {
+    this.port = port;
     Files.createDirectories(folder);
     Path settings =
         Files.writeString(
@@ -76,7 +81,7 @@ final class Worker implements AutoCloseable {
   }
 
   /** Has a connector run, as soon as the worker takes it. */
-  void run(String connector, String configs) {
+  public void run(String connector, String configs) {
     HttpRequest request =
         HttpRequest.newBuilder(
                 URI.create("http://127.0.0.1:%d/connectors/%s/config".formatted(port, connector)))
@@ -113,7 +118,7 @@ final class Worker implements AutoCloseable {
   }
 
   /** The state of its connectors and tasks, with the cause of a failure. It logs none of that. */
-  String status() {
+  public String status() {
     if (!process.isAlive()) {
       return "The worker has exited with " + process.exitValue();
     }

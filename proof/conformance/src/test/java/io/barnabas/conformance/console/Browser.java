@@ -133,6 +133,27 @@ final class Browser implements AutoCloseable {
     ask("POST", find("//*[@name = \"" + field + "\"]") + "/value", Map.of("text", text));
   }
 
+  /** Replaces the text in the field of that name. */
+  void retype(String field, String text) throws IOException {
+    type(field, "\ue009a\ue000\ue003" + text);
+  }
+
+  /** Chooses the option with that value. */
+  void choose(String field, String value) throws IOException {
+    clickOn("//select[@name = '%s']/option[@value = '%s' or . = '%<s']".formatted(field, value));
+  }
+
+  /** Presses the main button of the open dialog, once that is enabled and has this text. */
+  void confirm(String text) throws IOException {
+    clickOn("//dialog//button[contains(@class, 'main')][not(@disabled)][. = '" + text + "']");
+  }
+
+  /** As {@link #confirm}, and waits until the change has succeeded. */
+  void submit(String text) throws IOException {
+    confirm(text);
+    await("//body[not(.//dialog)]");
+  }
+
   /** Types into the page's search. */
   void search(String text) throws IOException {
     ask("POST", find("//input[@type = 'search']") + "/value", Map.of("text", text));

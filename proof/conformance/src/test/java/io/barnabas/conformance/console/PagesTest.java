@@ -153,11 +153,12 @@ class PagesTest {
     browser.click("Messages");
     browser.search("first\n");
     browser.see("1 found");
-    assertThat(browser.run("return location.href")).isEqualTo(root + "/topics/" + TOPIC);
+    assertThat(browser.run("return location.href"))
+        .isEqualTo(root + "/topics/" + TOPIC + "?text=first");
     assertThat(browser.run("return [...document.links].map(a => a.href).join('\\n')").lines())
         .contains(root + "/api/topics/" + TOPIC + "/export")
         .allMatch(link -> link.startsWith(root + "/"));
-    browser.run("history.back()");
+    browser.run("history.go(-2)");
     browser.see("Start offset");
   }
 

@@ -220,7 +220,7 @@ class QueuesTest {
           .map(QueuesTest::inWords)
           .containsExactly("key bad {trace=bad}");
 
-      browser.click("invoices");
+      browser.clickOn("//td/a[. = 'invoices']");
       browser.click("Consumers");
       browser.await("//tr[td = 'invoices'][td = 'share']");
       browser.click("Share groups");

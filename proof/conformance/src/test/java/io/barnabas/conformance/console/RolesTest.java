@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.group.Eventually;
+import io.barnabas.console.web.Visitor;
 import java.io.IOException;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
@@ -350,7 +351,7 @@ class RolesTest extends SecuredConsole {
       browser.click("Add user");
       browser.type("name", "frieda");
       browser.type("password", PASSWORD);
-      browser.click("Save");
+      browser.submit("Save");
       browser.see("frieda");
       Visitor frieda = logIn("frieda", PASSWORD);
       frieda.isRefused("GET /api/topics/shop.orders/messages");

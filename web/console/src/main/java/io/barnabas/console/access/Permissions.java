@@ -42,6 +42,8 @@ import java.util.stream.Stream;
 public record Permissions(AuditSink audit) {
   private static final String OF_TOPIC = "/api/topics/{topic}";
 
+  private static final String OF_GROUP = "/api/groups/{group}";
+
   private record Need(Operation operation, ResourceType type, String name) {
     @Override
     public String toString() {
@@ -83,6 +85,9 @@ public record Permissions(AuditSink audit) {
     if (route.contains(OF_TOPIC)) {
       return ofTopic(route.replace(OF_TOPIC, "").strip(), request);
     }
+    if (route.contains(OF_GROUP)) {
+      return ofGroup(route.replace(OF_GROUP, "").strip(), request);
+    }
     return switch (route) {
       case "GET /api/overview",
           "GET /api/features",
@@ -94,28 +99,31 @@ public record Permissions(AuditSink audit) {
           "GET /api/topics",
           "GET /api/groups",
           "GET /api/queues",
+          "GET /api/partitions",
+          "GET /api/matches",
+          "GET /api/compatibility",
           "GET /api/subjects",
           "GET /api/alerts" ->
           Stream.of();
       case "GET /api/brokers/{broker}/settings", "GET /api/quotas", "GET /api/mirrors" ->
           onCluster(DESCRIBE_CONFIGS);
-      case "POST /api/brokers/{broker}/settings", "POST /api/quotas" -> onCluster(ALTER_CONFIGS);
+      case "POST /api/brokers/{broker}/settings", "POST /api/quotas", "POST /api/compatibility" ->
+          onCluster(ALTER_CONFIGS);
       case "GET /api/sql" ->
           QueryRun.topicOf(request).stream().flatMap(topic -> on(READ, TOPIC, topic));
       case "POST /api/topics" ->
           request.permit().allows(CREATE, CLUSTER, CLUSTER_NAME)
               ? Stream.of()
               : on(CREATE, TOPIC, request.body(TopicChanges.Wish.class).name());
-      case "GET /api/groups/{group}/history" -> on(DESCRIBE, GROUP, request.name("group"));
-      case "DELETE /api/groups/{group}" -> on(DELETE, GROUP, request.name("group"));
-      case "POST /api/groups/{group}/offsets" ->
-          Stream.concat(
-              on(READ, GROUP, request.name("group")),
-              on(READ, TOPIC, request.body(OffsetReset.Wish.class).topic()));
+      case "GET /api/queues/{group}" -> on(DESCRIBE, GROUP, request.name("group"));
       case "POST /api/queues/{group}/resend" ->
           toResend(request.name("group"), request.body(QueueRoutes.Resend.class));
       case "GET /api/subjects/{subject}", "GET /api/subjects/{subject}/versions/{version}" ->
           onSubject(request.name("subject"));
+      case "DELETE /api/subjects/{subject}", "DELETE /api/subjects/{subject}/versions/{version}" ->
+          on(DELETE, TOPIC, Subjects.topicOf(request.name("subject")));
+      case "POST /api/subjects/{subject}/compatibility" ->
+          on(ALTER_CONFIGS, TOPIC, Subjects.topicOf(request.name("subject")));
       case "POST /api/subjects/{subject}/check" -> toCheck(request);
       case "POST /api/subjects/{subject}/versions" ->
           Stream.concat(
@@ -144,17 +152,50 @@ public record Permissions(AuditSink audit) {
         wish.to().stream().flatMap(it -> Stream.concat(on(READ, TOPIC, it), on(WRITE, TOPIC, it))));
   }
 
+  private static Stream<Need> ofGroup(String route, Request request) {
+    String group = request.name("group");
+    return switch (route) {
+      case "GET", "GET /history", "GET /topics" -> on(DESCRIBE, GROUP, group);
+      case "DELETE" -> on(DELETE, GROUP, group);
+      case "DELETE /offsets/{topic}" ->
+          Stream.concat(on(DELETE, GROUP, group), on(READ, TOPIC, request.name("topic")));
+      case "POST /offsets" ->
+          Stream.concat(
+              on(READ, GROUP, group),
+              on(READ, TOPIC, request.body(OffsetReset.Wish.class).topic()));
+      case "POST /reset" ->
+          Stream.concat(
+              on(READ, GROUP, group),
+              request.body(OffsetReset.OfTopics.class).topics().stream()
+                  .flatMap(it -> on(READ, TOPIC, it)));
+      default -> onCluster(ALTER);
+    };
+  }
+
   private static Stream<Need> ofTopic(String route, Request request) {
     String topic = request.name("topic");
     return switch (route.replace("/{partition}/{offset}", "")) {
-      case "GET", "GET /schema", "GET /subjects" -> on(DESCRIBE, TOPIC, topic);
-      case "GET /messages", "GET /messages/value", "GET /search", "GET /live", "GET /export" ->
+      case "GET",
+          "GET /schema",
+          "GET /subjects",
+          "GET /consumers",
+          "GET /messages/consumers",
+          "GET /formats" ->
+          on(DESCRIBE, TOPIC, topic);
+      case "GET /messages",
+          "GET /messages/value",
+          "GET /search",
+          "GET /live",
+          "GET /export",
+          "GET /producers",
+          "POST /formats" ->
           on(READ, TOPIC, topic);
       case "POST /messages", "POST /import" -> on(WRITE, TOPIC, topic);
       case "POST /messages/resend" ->
           Stream.concat(on(READ, TOPIC, topic), on(WRITE, TOPIC, topic));
       case "POST /messages/copy" ->
           Stream.concat(on(READ, TOPIC, topic), on(WRITE, TOPIC, request.body(String.class)));
+      case "GET /defaults" -> on(DESCRIBE_CONFIGS, TOPIC, topic);
       case "POST /partitions" -> on(ALTER, TOPIC, topic);
       case "POST /settings", "POST /schema", "DELETE /schema" -> on(ALTER_CONFIGS, TOPIC, topic);
       case "DELETE", "POST /empty" -> on(DELETE, TOPIC, topic);

@@ -11,10 +11,15 @@ import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.figures.ShareFigures;
 import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.post.Notice;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.acl.ResourceType;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -33,6 +38,9 @@ public record Sight(Permit permit) {
   }
 
   public ClusterState cluster(ClusterState all) {
+    if (all.topics().keySet().stream().allMatch(this::seesTopic)) {
+      return all;
+    }
     SortedMap<String, TopicState> topics = new TreeMap<>(all.topics());
     topics.keySet().removeIf(topic -> !permit.allows(DESCRIBE, TOPIC, topic));
     return new ClusterState(
@@ -40,19 +48,15 @@ public record Sight(Permit permit) {
   }
 
   public List<GroupLag> groups(List<GroupLag> all) {
+    if (permit.equals(Permit.EVERYTHING)) {
+      return all;
+    }
+    // Many offsets are in the same topic, and each evaluation of ACLs has its cost.
+    Map<String, Boolean> topics = new HashMap<>();
     return all.stream()
         .filter(group -> permit.allows(DESCRIBE, GROUP, group.id()))
-        .map(this::group)
+        .map(group -> group.inTopics(it -> topics.computeIfAbsent(it, this::seesTopic)))
         .toList();
-  }
-
-  private GroupLag group(GroupLag all) {
-    return new GroupLag(
-        all.id(),
-        all.state(),
-        all.protocol(),
-        all.members(),
-        all.partitions().stream().filter(it -> seesTopic(it.topic())).toList());
   }
 
   public ShareFigures shares(ShareFigures all) {
@@ -74,12 +78,48 @@ public record Sight(Permit permit) {
         seesAll ? all.deliveries() : List.of(),
         seesAll ? all.silences() : List.of(),
         seesAll ? all.thresholds() : List.of(),
-        all.recent().stream().filter(it -> seesAlert(it.kind(), it.about())).toList(),
+        all.recent().stream()
+            .filter(it -> seesAlert(it.kind(), it.about()))
+            .map(this::notice)
+            .toList(),
         all.isCurrent());
   }
 
   public List<Alert> alerts(List<Alert> all) {
-    return all.stream().filter(it -> seesAlert(it.kind(), it.about())).toList();
+    return all.stream().filter(it -> seesAlert(it.kind(), it.about())).map(this::alert).toList();
+  }
+
+  private Alert alert(Alert it) {
+    return new Alert(
+        it.name(),
+        it.kind(),
+        it.about(),
+        text(it.text()),
+        it.sinceMs(),
+        it.isSilent(),
+        text(it.chineseText()),
+        it.isCritical());
+  }
+
+  private Notice notice(Notice it) {
+    return new Notice(
+        it.name(),
+        it.kind(),
+        it.about(),
+        it.isResolved(),
+        it.atMs(),
+        text(it.text()),
+        text(it.chineseText()),
+        it.isSilent());
+  }
+
+  private String text(String ofAlert) {
+    return Alert.withTransactionIf(this::seesTransaction, ofAlert);
+  }
+
+  @Internal
+  public boolean seesTransaction(String transactionalId) {
+    return permit.allows(DESCRIBE, ResourceType.TRANSACTIONAL_ID, transactionalId);
   }
 
   private boolean seesAlert(String kind, String about) {

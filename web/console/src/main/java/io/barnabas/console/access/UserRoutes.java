@@ -1,5 +1,6 @@
 package io.barnabas.console.access;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.AclAdmin;
@@ -8,6 +9,7 @@ import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.acl.Operation;
@@ -15,6 +17,7 @@ import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.login.ScramMechanism;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -60,7 +64,8 @@ public final class UserRoutes {
 
   /** Adds the routes. */
   public void addTo(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/users", _ -> Answer.json(clients.ask(this::page)));
+    routes.get("/api/users", this::list);
+    routes.get("/api/users/{user}", this::one);
     changes.change(
         "POST",
         "/api/users/{user}",
@@ -76,6 +81,46 @@ public final class UserRoutes {
         "/api/roles/{role}",
         "change role {role}",
         request -> change(request, UserRoutes::edit));
+  }
+
+  /** A page of the users, with the number of users that have each role. */
+  record Paged(
+      @JsonUnwrapped Paging.Page<User> users,
+      Map<Role, Set<Rule>> roles,
+      Map<Role, Long> holders,
+      Map<ResourceType, List<Operation>> operations) {}
+
+  private Answer list(Request request) {
+    Page all = clients.ask(this::page);
+    Paging paging = new Paging(request);
+    if (!paging.isWanted()) {
+      return Answer.json(all);
+    }
+    Map<Role, Long> holders = new EnumMap<>(Role.class);
+    all.users().stream()
+        .map(User::role)
+        .filter(Objects::nonNull)
+        .forEach(role -> holders.merge(role, 1L, Long::sum));
+    Function<User, String> role = it -> Objects.toString(it.role(), "");
+    return Answer.json(
+        new Paged(
+            paging.page(
+                all.users().stream(),
+                it -> it.name() + " " + role.apply(it),
+                Map.of(
+                    "name", Comparator.comparing(User::name), "role", Comparator.comparing(role))),
+            all.roles(),
+            holders,
+            all.operations()));
+  }
+
+  /** A list with the user, or an empty one. */
+  private Answer one(Request request) {
+    return Answer.json(named(request.name("user")));
+  }
+
+  private List<User> named(String name) {
+    return clients.ask(this::page).users().stream().filter(it -> it.name().equals(name)).toList();
   }
 
   private Page page(Cluster cluster) {
@@ -113,6 +158,10 @@ public final class UserRoutes {
   }
 
   private synchronized Answer change(Request request, BiConsumer<Cluster, Request> change) {
+    if (request.flag("create") && !named(request.names().getOrDefault("user", "")).isEmpty()) {
+      throw new BadRequestException(
+          "the user %s exists already, and was not changed".formatted(request.name("user")));
+    }
     if (superUsers.contains(USER + request.names().get("user"))) {
       throw new BadRequestException(
           "brokers may log in as this super user; change it in their settings");

@@ -1,5 +1,8 @@
 package io.barnabas.console.alert;
 
+import io.barnabas.environment.Internal;
+import java.util.function.Predicate;
+
 /**
  * Something that goes wrong.
  *
@@ -20,6 +23,7 @@ public record Alert(
     boolean isSilent,
     String chineseText,
     boolean isCritical) {
+
   /**
    * @deprecated use the canonical constructor
    */
@@ -33,5 +37,14 @@ public record Alert(
   /** Whether the overview has no other way to tell of it. */
   public boolean isNews() {
     return !kind.matches("WITHOUT_LEADER|UNDER_REPLICATED|DISK_FILLS|DIRECTORY_FAILED");
+  }
+
+  /** An alert's text without the transactional id at its end, unless the visitor may see that. */
+  @Internal
+  public static String withTransactionIf(Predicate<String> isSeen, String text) {
+    int at = text.lastIndexOf(Finding.TRANSACTIONAL_ID);
+    return at < 0 || isSeen.test(text.substring(at + Finding.TRANSACTIONAL_ID.length()))
+        ? text
+        : text.substring(0, at);
   }
 }

@@ -1,19 +1,59 @@
 package io.barnabas.console.alert;
 
+import io.barnabas.console.group.LagTrend;
+import java.util.List;
 import java.util.Locale;
 
-/** The English sentences of alerts. Arguments: about, count, seconds, detail. */
+/** The English sentences of alerts. Arguments: about, count, duration, detail, transaction. */
 final class AlertText {
+  private static final List<String> UNITS = List.of("d", "h", "min", "s");
+  private static final List<Integer> UNIT_SECONDS = List.of(86_400, 3_600, 60, 1);
+
   private AlertText() {}
 
   static String of(Finding finding, boolean isResolved) {
-    return fill(isResolved ? resolved(finding) : firing(finding), finding);
+    return fill(isResolved ? resolved(finding) : firing(finding), finding, UNITS);
   }
 
   /** Clients choose the names of groups, and must not forge lines with them. */
-  static String fill(String pattern, Finding it) {
-    return String.format(Locale.ROOT, pattern, it.about(), it.count(), it.seconds(), it.detail())
+  static String fill(String pattern, Finding it, List<String> units) {
+    return String.format(
+            Locale.ROOT,
+            pattern,
+            it.about(),
+            it.count(),
+            duration(it.seconds(), units),
+            it.detail(),
+            it.transaction())
         .replaceAll("[\\p{Cc}\\p{Zl}\\p{Zp}]", "?");
+  }
+
+  /** A duration in its two largest units. */
+  private static String duration(long seconds, List<String> units) {
+    for (int at = 0; at < units.size() - 1; at++) {
+      int size = UNIT_SECONDS.get(at);
+      if (seconds >= size) {
+        long rest = seconds % size / UNIT_SECONDS.get(at + 1);
+        return seconds / size
+            + " "
+            + units.get(at)
+            + (rest == 0 ? "" : " " + rest + " " + units.get(at + 1));
+      }
+    }
+    return seconds + " " + units.getLast();
+  }
+
+  private static String ofLag(Finding finding) {
+    return switch (finding.trend()) {
+          case STEADY -> "Consumer lag of group %1$s exceeds %4$s.";
+          case GROWING -> "Consumer lag of group %1$s is growing.";
+          case STALLED ->
+              "Consumer group %1$s is stalled: it has members, but a committed offset does not advance.";
+          case STOPPED ->
+              "Consumer group %1$s is stopped: partitions with unread messages have no consumer.";
+          case WAITING -> "Consumer group %1$s waits for an open transaction.";
+        }
+        + " Its lag is %2$,d, and its oldest unread message is %3$s old.%5$s";
   }
 
   private static String firing(Finding finding) {
@@ -45,7 +85,7 @@ final class AlertText {
       case REMOTE_STORAGE -> "Remote storage fails on this broker: %4$s";
       case MIRROR_FAILED -> "Failed partitions of mirror link %1$s on this broker: %2$,d. %4$s";
       case MIRROR_LINK -> "Mirror link %1$s has a problem: %4$s";
-      case MIRROR_LAG -> "Mirror link %1$s is %3$,d s behind its source.";
+      case MIRROR_LAG -> "Mirror link %1$s is %3$s behind its source.";
       case UNDER_REPLICATED -> "Under-replicated partitions: %2$,d.";
       case DEAD_LETTERS_BLOCKED ->
           "Share group %1$s can't write its dead letters, and holds %2$,d records. This broker's log says why.";
@@ -53,11 +93,7 @@ final class AlertText {
       case LAG_UNKNOWN -> "Consumer lag check failed: lag alerts are not up to date.";
       case HISTORY_FAILED -> "The history database is unavailable; the log has the reason.";
       case MORE_GROUPS_BEHIND -> "%2$,d more consumer groups are lagging.";
-      case GROUP_BEHIND ->
-          (finding.detail().isEmpty()
-                  ? "Consumer lag of group %1$s is growing"
-                  : "Consumer lag of group %1$s exceeds %4$s")
-              + ": %2$,d messages, the oldest %3$d s old.";
+      case GROUP_BEHIND -> ofLag(finding);
     };
   }
 
@@ -93,7 +129,10 @@ final class AlertText {
           case LAG_UNKNOWN -> "the consumer lag check works.";
           case HISTORY_FAILED -> "the history database is available.";
           case MORE_GROUPS_BEHIND -> "every lagging group has an alert of its own.";
-          case GROUP_BEHIND -> "consumer lag of group %1$s has recovered.";
+          case GROUP_BEHIND ->
+              finding.trend() == LagTrend.GROWING
+                  ? "consumer lag of group %1$s is no longer growing."
+                  : "consumer lag of group %1$s has recovered.";
         };
   }
 }

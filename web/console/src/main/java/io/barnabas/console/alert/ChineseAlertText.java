@@ -1,11 +1,15 @@
 package io.barnabas.console.alert;
 
+import io.barnabas.console.group.LagTrend;
+import java.util.List;
+
 /** The sentences of {@link AlertText} in Chinese. */
 final class ChineseAlertText {
   private ChineseAlertText() {}
 
   static String of(Finding finding, boolean isResolved) {
-    return AlertText.fill(isResolved ? resolved(finding) : firing(finding), finding);
+    return AlertText.fill(
+        isResolved ? resolved(finding) : firing(finding), finding, List.of("天", "小时", "分钟", "秒"));
   }
 
   private static String firing(Finding finding) {
@@ -32,7 +36,7 @@ final class ChineseAlertText {
       case NEAR_LIMIT -> "%1$s 已用到上限的 %2$d%%，达到 100%% 时此节点将拒绝新增。";
       case MIRROR_FAILED -> "镜像链路 %1$s 在此 Broker 上有 %2$,d 个分区失败。%4$s";
       case MIRROR_LINK -> "镜像链路 %1$s 出错：%4$s";
-      case MIRROR_LAG -> "镜像链路 %1$s 落后源集群 %3$,d 秒。";
+      case MIRROR_LAG -> "镜像链路 %1$s 落后源集群 %3$s。";
       case UNDER_REPLICATED -> "副本不足的分区：%2$,d 个。";
       case DEAD_LETTERS_BLOCKED -> "共享组 %1$s 无法写入死信，%2$,d 条记录被保留，原因见此 Broker 的日志。";
       case DEAD_LETTERS -> "共享组 %1$s 有新的死信：%2$,d 条。";
@@ -40,8 +44,14 @@ final class ChineseAlertText {
       case HISTORY_FAILED -> "历史数据库不可用，原因见日志。";
       case MORE_GROUPS_BEHIND -> "另有 %2$,d 个消费组存在积压。";
       case GROUP_BEHIND ->
-          (finding.detail().isEmpty() ? "消费组 %1$s 的积压持续增长" : "消费组 %1$s 的积压超过阈值 %4$s")
-              + "：%2$,d 条消息，最早的一条在 %3$d 秒前。";
+          switch (finding.trend()) {
+                case STEADY -> "消费组 %1$s 的积压超过阈值 %4$s。";
+                case GROWING -> "消费组 %1$s 的积压持续增长。";
+                case STALLED -> "消费组 %1$s 已停滞：有成员，但已提交的偏移量没有前进。";
+                case STOPPED -> "消费组 %1$s 已停止：有未读消息的分区没有消费者。";
+                case WAITING -> "消费组 %1$s 正在等待未结束的事务。";
+              }
+              + "积压 %2$,d 条消息，最早的一条在 %3$s前。%5$s";
     };
   }
 
@@ -75,7 +85,8 @@ final class ChineseAlertText {
           case LAG_UNKNOWN -> "消费积压检查正常。";
           case HISTORY_FAILED -> "历史数据库可用。";
           case MORE_GROUPS_BEHIND -> "每个积压的消费组都有单独的告警。";
-          case GROUP_BEHIND -> "消费组 %1$s 的积压已回落。";
+          case GROUP_BEHIND ->
+              finding.trend() == LagTrend.GROWING ? "消费组 %1$s 的积压不再增长。" : "消费组 %1$s 的积压已回落。";
         };
   }
 }

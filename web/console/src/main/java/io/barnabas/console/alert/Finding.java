@@ -1,15 +1,19 @@
 package io.barnabas.console.alert;
 
+import io.barnabas.console.group.LagTrend;
+import java.util.stream.Stream;
+
 /**
  * Something that is wrong in a sample. {@link AlertText} has the sentences.
  *
  * @param about what it is about: a group, a node's id, a directory; empty for the whole cluster
  * @param count of partitions, replicas or messages; the percent that is left of a disk
  * @param seconds the age of a group's oldest unread message
- * @param detail the exceeded threshold, the metadata store, or a client's error
+ * @param detail the exceeded threshold or the lag's trend, the metadata store, or a client's error
  */
 record Finding(Kind kind, String about, long count, long seconds, String detail) {
   static final String ZOOKEEPER = "ZooKeeper";
+  static final String TRANSACTIONAL_ID = " transactional.id=";
 
   /** What can be wrong, the worst first. The names are those of silences and of the API. */
   enum Kind {
@@ -59,5 +63,25 @@ record Finding(Kind kind, String about, long count, long seconds, String detail)
   /** The same trouble has the same name as long as it lasts. */
   String name() {
     return kind + " " + about;
+  }
+
+  /**
+   * The trend that raised a group's alert; {@code STEADY} if a threshold did. It is stored in the
+   * detail, because the previous release must be able to read the alert file.
+   */
+  LagTrend trend() {
+    return detail.isEmpty()
+        ? LagTrend.GROWING
+        : Stream.of(LagTrend.values())
+            .filter(it -> detail.startsWith(it.name()))
+            .findFirst()
+            .orElse(LagTrend.STEADY);
+  }
+
+  /** The end of the text that names the transaction for which a group waits, or empty. */
+  String transaction() {
+    String id =
+        trend() == LagTrend.WAITING ? detail.substring(LagTrend.WAITING.name().length()) : "";
+    return id.isEmpty() ? "" : TRANSACTIONAL_ID + id;
   }
 }

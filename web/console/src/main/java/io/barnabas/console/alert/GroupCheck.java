@@ -2,17 +2,21 @@ package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.group.LagTrend;
+import io.barnabas.console.group.PartitionLag;
+import io.barnabas.console.group.TransactionWaits.Wait;
 import io.barnabas.console.web.BadRequestException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Finds the groups that lag: by their threshold, and by their trend where they have none. */
@@ -25,20 +29,30 @@ final class GroupCheck {
   private static final int SAMPLES = 6;
 
   private final LagWindow window = new LagWindow(SAMPLES);
-  private final SortedMap<String, LagThreshold> thresholds = new TreeMap<>();
+  private final SortedMap<String, LagThreshold> thresholds = new ConcurrentSkipListMap<>();
 
-  /** The lag of groups that grew before a restart, which the window has not seen. */
-  private final Map<String, Long> grownBefore = new HashMap<>();
+  /** The findings of the last sample, or of the last run, by group. */
+  private Map<String, Finding> firing;
+
+  private volatile Map<String, LagTrend> trends = Map.of();
 
   GroupCheck(List<LagThreshold> thresholds, List<Finding> firing) {
     thresholds.forEach(it -> this.thresholds.put(it.group(), it));
-    firing.stream()
-        .filter(it -> it.kind() == Kind.GROUP_BEHIND && it.detail().isEmpty())
-        .forEach(it -> grownBefore.put(it.about(), it.count()));
+    this.firing = byGroup(firing);
+  }
+
+  private static Map<String, Finding> byGroup(List<Finding> findings) {
+    return findings.stream()
+        .filter(it -> it.kind() == Kind.GROUP_BEHIND)
+        .collect(Collectors.toMap(Finding::about, it -> it, (first, _) -> first));
   }
 
   static String about(GroupLag group) {
-    return group.id().substring(0, Math.min(group.id().length(), MAX_ID_CHARS));
+    return cut(group.id());
+  }
+
+  private static String cut(String id) {
+    return id.substring(0, Math.min(id.length(), MAX_ID_CHARS));
   }
 
   /** Whether the end offset of each of its partitions could be read. */
@@ -46,32 +60,93 @@ final class GroupCheck {
     return group.partitions().stream().allMatch(partition -> partition.end() >= 0);
   }
 
-  /** Takes a sample of all groups. */
-  synchronized List<Finding> add(List<GroupLag> groups) {
-    Set<String> growing = window.add(groups).stream().map(GroupLag::id).collect(Collectors.toSet());
+  /**
+   * Takes a sample of all groups. One thread at a time.
+   *
+   * @param explain finds the stalled partitions that transactions hold back
+   */
+  List<Finding> add(
+      List<GroupLag> groups, Function<List<PartitionLag>, Map<PartitionLag, Wait>> explain) {
+    window.add(groups);
+    List<PartitionLag> stalled =
+        groups.stream()
+            .flatMap(it -> window.of(it.id()).stream())
+            .filter(it -> it.trend() == LagTrend.STALLED)
+            .map(LagWindow.Track::latest)
+            .toList();
+    Map<PartitionLag, Wait> waits = stalled.isEmpty() ? Map.of() : explain.apply(stalled);
+    Map<String, LagTrend> now = new HashMap<>();
     List<Finding> found = new ArrayList<>();
     for (GroupLag group : groups) {
-      boolean grows = staysGrown(group) || growing.contains(group.id());
-      Optional<LagThreshold> threshold = thresholdOf(group.id());
-      if (threshold.isPresent()) {
-        threshold.get().exceededBy(group).ifPresent(limit -> found.add(finding(group, limit)));
-      } else if (grows) {
-        found.add(finding(group, ""));
-      }
+      LagTrend trend =
+          window.of(group.id()).stream()
+              .map(it -> trendOf(it, waits))
+              .max(Comparator.naturalOrder())
+              .orElse(LagTrend.STEADY);
+      now.put(group.id(), trend);
+      thresholdOf(group.id())
+          .map(it -> it.exceededBy(group))
+          .orElseGet(() -> causeOf(group, trend, waits))
+          .ifPresent(detail -> found.add(finding(group, detail)));
     }
-    int excess = found.size() - MAX_FINDINGS;
-    if (excess > 0) {
-      found.subList(MAX_FINDINGS, found.size()).clear();
-      found.add(Finding.of(Kind.MORE_GROUPS_BEHIND, "", excess));
-    }
-    return found;
+    trends = now;
+    firing = byGroup(found);
+    return bounded(found);
   }
 
-  private boolean staysGrown(GroupLag group) {
-    if (isKnown(group)) {
-      grownBefore.computeIfPresent(about(group), (_, lag) -> group.lag() < lag ? null : lag);
+  LagTrend trendOf(String group) {
+    return trends.getOrDefault(group, LagTrend.STEADY);
+  }
+
+  private static LagTrend trendOf(LagWindow.Track track, Map<PartitionLag, Wait> waits) {
+    Wait wait = waits.isEmpty() ? null : waits.get(track.latest());
+    return wait == null ? track.trend() : wait.isOpen() ? LagTrend.WAITING : LagTrend.STEADY;
+  }
+
+  /** The {@link Finding#detail} of a group without a threshold; empty if it needs no alert. */
+  private Optional<String> causeOf(GroupLag group, LagTrend trend, Map<PartitionLag, Wait> waits) {
+    Collection<LagWindow.Track> tracks = window.of(group.id());
+    Optional<Finding> before =
+        Optional.ofNullable(firing.get(about(group))).filter(it -> it.trend() != LagTrend.STEADY);
+    return switch (trend) {
+      case GROWING -> Optional.of("");
+      case STALLED -> Optional.of(trend.name());
+      case WAITING ->
+          tracks.stream()
+              .map(it -> waits.get(it.latest()))
+              .filter(it -> it != null && it.isOpen())
+              .map(it -> trend.name() + cut(it.transactionalId()))
+              .findFirst();
+      case STOPPED ->
+          Optional.of(trend.name())
+              .filter(
+                  _ ->
+                      before.isPresent()
+                          || tracks.stream()
+                              .anyMatch(it -> it.trend() == trend && it.isStillWritten()));
+      // After a restart or an outage, an alert stays until the window can judge it again.
+      case STEADY ->
+          before
+              .filter(
+                  it ->
+                      !isKnown(group)
+                          || (group.lag() >= it.count()
+                              && tracks.stream().allMatch(LagWindow.Track::isNew)))
+              .map(Finding::detail);
+    };
+  }
+
+  /** Stopped groups have a bound of their own, so that abandoned ones crowd out no other alert. */
+  private static List<Finding> bounded(List<Finding> found) {
+    List<Finding> kept = new ArrayList<>();
+    found.stream()
+        .collect(Collectors.partitioningBy(it -> it.trend() == LagTrend.STOPPED))
+        .values()
+        .forEach(some -> some.stream().limit(MAX_FINDINGS).forEach(kept::add));
+    if (kept.size() < found.size()) {
+      kept.add(Finding.of(Kind.MORE_GROUPS_BEHIND, "", found.size() - kept.size()));
     }
-    return grownBefore.containsKey(about(group));
+    return kept;
   }
 
   private Optional<LagThreshold> thresholdOf(String id) {
@@ -80,9 +155,9 @@ final class GroupCheck {
         .max(Comparator.comparingInt(it -> it.match(id)));
   }
 
-  private static Finding finding(GroupLag group, String limit) {
+  private static Finding finding(GroupLag group, String detail) {
     long seconds = TimeUnit.MILLISECONDS.toSeconds(group.lagMs());
-    return new Finding(Kind.GROUP_BEHIND, about(group), group.lag(), seconds, limit);
+    return new Finding(Kind.GROUP_BEHIND, about(group), group.lag(), seconds, detail);
   }
 
   synchronized List<LagThreshold> thresholds() {

@@ -3,11 +3,14 @@ package io.barnabas.console.alert;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.alert.Finding.Kind;
 import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.group.PartitionLag;
+import io.barnabas.console.group.TransactionWaits;
 import io.barnabas.console.history.HistoryConnection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
@@ -21,6 +24,7 @@ final class LagSampler {
   private static final boolean IS_REHEARSAL = Boolean.getBoolean("barnabas.rehearsal");
 
   private final Supplier<List<GroupLag>> source;
+  private final Function<List<PartitionLag>, Map<PartitionLag, TransactionWaits.Wait>> waits;
   private final Alerting alerting;
   private final HistoryConnection history;
   private final Channels channels;
@@ -30,10 +34,12 @@ final class LagSampler {
 
   LagSampler(
       Supplier<List<GroupLag>> source,
+      Function<List<PartitionLag>, Map<PartitionLag, TransactionWaits.Wait>> waits,
       Alerting alerting,
       HistoryConnection history,
       Channels channels) {
     this.source = source;
+    this.waits = waits;
     this.alerting = alerting;
     this.history = history;
     this.channels = channels;
@@ -80,7 +86,7 @@ final class LagSampler {
         groups.stream()
             .collect(Collectors.toMap(GroupCheck::about, GroupCheck::isKnown, Boolean::logicalAnd));
     alerting.report(
-        alerting.groupCheck.add(groups),
+        alerting.groupCheck.add(groups, waits),
         finding ->
             finding.kind() == Kind.GROUP_BEHIND
                 ? isKnown.getOrDefault(finding.about(), areCoordinatorsUp)
@@ -93,7 +99,7 @@ final class LagSampler {
     known.removeIf(group -> !GroupCheck.isKnown(group));
     history.ask(
         it -> {
-          it.add(System.currentTimeMillis(), known);
+          it.addPaced(System.currentTimeMillis(), known);
           return true;
         });
   }

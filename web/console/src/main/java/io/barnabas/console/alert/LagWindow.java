@@ -1,25 +1,20 @@
 package io.barnabas.console.alert;
 
+import io.barnabas.client.TopicPartition;
 import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.group.LagTrend;
 import io.barnabas.console.group.PartitionLag;
-import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Deque;
+import java.util.Collection;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Objects;
+import java.util.stream.IntStream;
 
-/**
- * Says which groups fall behind. No number is set for that: a group does if over the last samples
- * the lag of one of its partitions was never gone, never shrank, and has grown. It still does as
- * long as the lag is not smaller than it was at the beginning of the window.
- */
+/** Follows each lagging partition over the last samples, and derives its {@link LagTrend}. */
 final class LagWindow {
   private final int samples;
-  private final Map<String, Deque<Long>> lags = new HashMap<>();
-  private final Set<String> growing = new HashSet<>();
+  private Map<String, Map<TopicPartition, Track>> groups = Map.of();
 
   /**
    * @param samples how many decide
@@ -28,53 +23,83 @@ final class LagWindow {
     this.samples = samples;
   }
 
-  /** Adds a sample of all groups, and gives those that fall behind. */
-  List<GroupLag> add(List<GroupLag> groups) {
-    Map<String, Deque<Long>> seen = new HashMap<>();
-    List<GroupLag> behind = new ArrayList<>();
-    for (GroupLag group : groups) {
-      boolean fallsBehind = false;
-      for (PartitionLag partition : group.partitions()) {
-        String name = group.id() + "\0" + partition.topic() + "\0" + partition.partition();
-        Deque<Long> window = lags.getOrDefault(name, new ArrayDeque<>());
-        window.add(partition.lag());
-        if (window.size() > samples) {
-          window.remove();
+  /** One group's position in one partition, since the lag was last zero. */
+  final class Track {
+    private final long[] lags = new long[samples];
+    private PartitionLag latest;
+    private int seen;
+    private boolean isGrowing;
+
+    // Counted since the committed offset last moved.
+    private int idleSamples;
+    private int assignedSamples;
+    private int writtenSamples;
+
+    private Track(PartitionLag first) {
+      latest = first;
+    }
+
+    private void add(PartitionLag now) {
+      boolean hasMoved = now.committed() != latest.committed();
+      idleSamples = hasMoved ? 1 : idleSamples + 1;
+      assignedSamples = (hasMoved ? 0 : assignedSamples) + (now.member() == null ? 0 : 1);
+      writtenSamples = hasMoved ? 0 : writtenSamples + (now.end() > latest.end() ? 1 : 0);
+      latest = now;
+      seen++;
+      System.arraycopy(lags, 1, lags, 0, samples - 1);
+      lags[samples - 1] = now.lag();
+      isGrowing = seen >= samples && now.lag() > lags[0] && (isGrowing || neverShrank());
+    }
+
+    private boolean neverShrank() {
+      return IntStream.range(1, samples).allMatch(at -> lags[at] >= lags[at - 1]);
+    }
+
+    PartitionLag latest() {
+      return latest;
+    }
+
+    LagTrend trend() {
+      if (idleSamples < samples) {
+        return isGrowing ? LagTrend.GROWING : LagTrend.STEADY;
+      }
+      // A lag that has no age and does not grow consists of transaction markers.
+      if (latest.lagMs() == 0 && !isStillWritten()) {
+        return LagTrend.STEADY;
+      }
+      return latest.member() != null && assignedSamples >= samples
+          ? LagTrend.STALLED
+          : LagTrend.STOPPED;
+    }
+
+    /** Whether producers have written repeatedly since the last commit. */
+    boolean isStillWritten() {
+      return writtenSamples > 1;
+    }
+
+    boolean isNew() {
+      return seen < samples;
+    }
+  }
+
+  /** Adds a sample of all groups. */
+  void add(List<GroupLag> sample) {
+    Map<String, Map<TopicPartition, Track>> next = new HashMap<>();
+    for (GroupLag group : sample) {
+      Map<TopicPartition, Track> before = groups.getOrDefault(group.id(), Map.of());
+      for (PartitionLag it : group.partitions()) {
+        if (it.lag() > 0) {
+          TopicPartition partition = new TopicPartition(it.topic(), it.partition());
+          Track track = Objects.requireNonNullElseGet(before.get(partition), () -> new Track(it));
+          track.add(it);
+          next.computeIfAbsent(group.id(), _ -> new HashMap<>()).put(partition, track);
         }
-        seen.put(name, window);
-        fallsBehind |= window.size() == samples && isBehind(name, window);
-      }
-      if (fallsBehind) {
-        behind.add(group);
       }
     }
-    lags.clear();
-    lags.putAll(seen);
-    growing.retainAll(seen.keySet());
-    return behind;
+    groups = next;
   }
 
-  private boolean isBehind(String partition, Deque<Long> window) {
-    boolean stays =
-        growing.contains(partition)
-            && window.getLast() > 0
-            && window.getLast() >= window.getFirst();
-    if (stays || grows(window)) {
-      growing.add(partition);
-      return true;
-    }
-    growing.remove(partition);
-    return false;
-  }
-
-  private static boolean grows(Deque<Long> window) {
-    long before = 1;
-    for (long lag : window) {
-      if (lag < before) {
-        return false;
-      }
-      before = lag;
-    }
-    return window.getLast() > window.getFirst();
+  Collection<Track> of(String group) {
+    return groups.getOrDefault(group, Map.of()).values();
   }
 }

@@ -10,6 +10,8 @@ import io.barnabas.console.figures.ObservedCluster;
 import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.LagTracker;
+import io.barnabas.console.group.LagTrend;
+import io.barnabas.console.group.TransactionWaits;
 import io.barnabas.console.history.History;
 import io.barnabas.console.history.HistoryAddress;
 import io.barnabas.console.history.HistoryConnection;
@@ -94,7 +96,14 @@ public final class Watch implements AutoCloseable {
     this.brokerCheck = new BrokerCheck(logDirs);
     this.alerting = new Alerting(Path.of(address.file() + ".alerts"), label);
     this.channels = new Channels(configured, history, alerting.outbox);
-    this.lag = new LagSampler(this::readGroups, alerting, history, channels);
+    TransactionWaits waits = new TransactionWaits();
+    this.lag =
+        new LagSampler(
+            this::readGroups,
+            stalled -> clients.ask(it -> waits.of(it, stalled)),
+            alerting,
+            history,
+            channels);
   }
 
   /**
@@ -237,6 +246,12 @@ public final class Watch implements AutoCloseable {
   /** What the last check found; empty if it failed, or is stale. Waits for the very first. */
   public Optional<ClusterHealth> health() {
     firstCheck.copy().completeOnTimeout(false, FIRST_CHECK_SECONDS, TimeUnit.SECONDS).join();
+    return lastHealth();
+  }
+
+  /** As {@link #health}, without waiting. */
+  @Internal
+  public Optional<ClusterHealth> lastHealth() {
     return Optional.ofNullable(checked)
         .filter(it -> System.nanoTime() - it.atNs() < STALE_NS)
         .map(Checked::health);
@@ -264,10 +279,15 @@ public final class Watch implements AutoCloseable {
     return lag.groups();
   }
 
-  /** Reads how far groups are behind now, with what the samples have learnt. */
+  /** The tracker behind the samples; pages share what it has read. */
   @Internal
-  public List<GroupLag> currentGroups() {
-    return clients.ask(tracker::read);
+  public LagTracker tracker() {
+    return tracker;
+  }
+
+  @Internal
+  public LagTrend trendOf(String group) {
+    return alerting.groupCheck.trendOf(group);
   }
 
   /** What goes wrong now. */

@@ -9,6 +9,7 @@ import java.util.function.Function;
 
 /** Adds routes that change something. What was changed, and by whom, is noted in the audit log. */
 public final class AuditedRoutes {
+
   private final Routes routes;
   private final AuditSink audit;
 
@@ -29,7 +30,8 @@ public final class AuditedRoutes {
   /**
    * Adds one.
    *
-   * @param what the change in words, without any values that were set
+   * @param what the change in words, without any values that were set; empty for a preview, which
+   *     is not noted
    */
   public void change(
       String method, String pattern, Function<Request, String> what, Routes.Handler handler) {
@@ -38,11 +40,11 @@ public final class AuditedRoutes {
         pattern,
         request -> {
           Answer answer = handler.answer(request);
-          audit.note(
-              AuditEvent.Kind.CHANGED,
-              request.user(),
-              request.visitor().address(),
-              what.apply(request));
+          String change = what.apply(request);
+          if (!change.isEmpty()) {
+            audit.note(
+                AuditEvent.Kind.CHANGED, request.user(), request.visitor().address(), change);
+          }
           return answer;
         });
   }

@@ -14,11 +14,13 @@ import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.Outcome;
 import io.barnabas.client.metadata.PartitionView;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.environment.Internal;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Asks all brokers for the state of their partitions; what can't be told is -1. */
@@ -30,17 +32,41 @@ public final class ClusterReading {
   private final Map<Integer, List<LogDir>> logDirs = new HashMap<>();
   private final Map<TopicPartition, Long> leaderBytes = new HashMap<>();
 
-  private ClusterReading(Cluster cluster) {
+  private ClusterReading(Cluster cluster, ClusterView view) {
     this.cluster = cluster;
-    this.view = cluster.describeAllTopics();
+    this.view = view;
   }
 
   public static ClusterState of(Cluster cluster) {
-    return new ClusterReading(cluster).read();
+    ClusterReading reading = new ClusterReading(cluster, cluster.describeAllTopics());
+    reading
+        .view
+        .nodes()
+        .keySet()
+        .forEach(it -> reading.readLogDirs(it, () -> new LogDirAdmin(cluster).describe(it)));
+    return reading.read();
+  }
+
+  /** The cluster with only one topic, or none if that does not exist. Asks only its leaders. */
+  @Internal
+  public static ClusterState of(Cluster cluster, String topic) {
+    ClusterReading reading =
+        new ClusterReading(cluster, cluster.describeTopics(List.of(topic), false));
+    Map<TopicPartition, PartitionView> partitions = reading.view.partitions();
+    partitions.values().stream()
+        .filter(PartitionView::hasLeader)
+        .map(PartitionView::leaderId)
+        .distinct()
+        .forEach(
+            it ->
+                reading.readLogDirs(
+                    it, () -> new LogDirAdmin(cluster).describe(it, partitions.keySet())));
+    ClusterState state = reading.read();
+    state.topics().values().removeIf(it -> it.partitions().isEmpty());
+    return state;
   }
 
   private ClusterState read() {
-    view.nodes().keySet().forEach(this::readLogDirs);
     Map<TopicPartition, Outcome<ListedOffset>> starts = offsets(cluster, view, OffsetSpec.EARLIEST);
     Map<TopicPartition, Outcome<ListedOffset>> ends = offsets(cluster, view, OffsetSpec.LATEST);
     Map<TopicPartition, PartitionMove> moving = moves();
@@ -75,9 +101,9 @@ public final class ClusterReading {
   }
 
   /** A broker that is away tells nothing; its partitions are led by others, or by nobody. */
-  private void readLogDirs(int broker) {
+  private void readLogDirs(int broker, Supplier<List<LogDir>> describe) {
     try {
-      List<LogDir> described = new LogDirAdmin(cluster).describe(broker);
+      List<LogDir> described = describe.get();
       logDirs.put(broker, described);
       for (LogDir directory : described) {
         for (LogDir.Replica replica : directory.replicas()) {

@@ -6,7 +6,6 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ConfigAdmin;
-import io.barnabas.client.admin.ConfigEntry;
 import io.barnabas.client.admin.PartitionMove;
 import io.barnabas.client.admin.ReassignmentAdmin;
 import io.barnabas.client.metadata.ClusterView;
@@ -18,14 +17,12 @@ import io.barnabas.console.figures.PartitionFaults;
 import io.barnabas.protocol.message.DescribeClusterRequest;
 import io.barnabas.protocol.message.DescribeClusterResponse;
 import io.barnabas.protocol.message.DescribeClusterResponse.DescribeClusterBroker;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
-import java.util.stream.Stream;
+import java.util.stream.Collectors;
 
 /**
  * A cluster's faults as any client can find them.
@@ -98,25 +95,11 @@ public record HealthReading(ClusterHealth health, Set<Integer> unreachable, bool
             .filter(topic -> topic.partitions().stream().anyMatch(it -> lacksReplicas(it, down)))
             .map(TopicView::name)
             .toList();
-    Map<String, Integer> found = new HashMap<>();
     try {
-      if (!topics.isEmpty()) {
-        new ConfigAdmin(cluster)
-            .describeTopics(topics)
-            .forEach((topic, configs) -> found.put(topic, minIsr(configs.stream())));
-      }
+      return new ConfigAdmin(cluster).minIsrByTopic(topics);
     } catch (ClientException _) {
-      topics.forEach(topic -> found.put(topic, 0));
+      return topics.stream().collect(Collectors.toMap(topic -> topic, _ -> 0));
     }
-    return found;
-  }
-
-  private static int minIsr(Stream<ConfigEntry> configs) {
-    return configs
-        .filter(config -> config.name().equals("min.insync.replicas"))
-        .mapToInt(config -> Integer.parseInt(Objects.requireNonNullElse(config.value(), "0")))
-        .findFirst()
-        .orElse(0);
   }
 
   private static boolean lacksReplicas(PartitionView partition, Set<Integer> down) {

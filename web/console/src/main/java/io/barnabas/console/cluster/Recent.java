@@ -1,7 +1,9 @@
 package io.barnabas.console.cluster;
 
+import io.barnabas.environment.Internal;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -9,24 +11,57 @@ import org.jspecify.annotations.Nullable;
  * comes while it is being read waits for that.
  */
 public final class Recent<T> {
-  private final long keptNs;
+  private static final int MAX_KEPT_MS = 30_000;
+
+  private final int keptMs;
+  private final ToIntFunction<T> partitions;
+  private final Supplier<Object> version;
   private final Supplier<T> source;
   private @Nullable T value;
   private long readNs;
+  private long keptNs;
+  private @Nullable Object readVersion;
 
   public Recent(int keptMs, Supplier<T> source) {
-    this.keptNs = TimeUnit.MILLISECONDS.toNanos(keptMs);
+    this(keptMs, _ -> 0, () -> "", source);
+  }
+
+  /**
+   * For a reading whose cost grows with the cluster: a large one is kept longer.
+   *
+   * @param version is cheap to get, and changes when a large reading must not be kept longer
+   */
+  @Internal
+  public Recent(
+      int keptMs, ToIntFunction<T> partitions, Supplier<Object> version, Supplier<T> source) {
+    this.keptMs = keptMs;
+    this.partitions = partitions;
+    this.version = version;
     this.source = source;
+  }
+
+  /**
+   * How long a reading of so many partitions is kept, so that readings cost about 1 % of a core.
+   */
+  @Internal
+  public static long keptNs(int partitions) {
+    return TimeUnit.MILLISECONDS.toNanos(Math.min(MAX_KEPT_MS, partitions));
   }
 
   public synchronized T get() {
     T known = value;
-    if (known != null && System.nanoTime() - readNs < keptNs) {
+    Object currentVersion = version.get();
+    long ageNs = System.nanoTime() - readNs;
+    if (known != null
+        && (ageNs < TimeUnit.MILLISECONDS.toNanos(keptMs)
+            || (ageNs < keptNs && currentVersion.equals(readVersion)))) {
       return known;
     }
     T read = source.get();
     value = read;
     readNs = System.nanoTime();
+    readVersion = currentVersion;
+    keptNs = keptNs(partitions.applyAsInt(read));
     return read;
   }
 

@@ -14,11 +14,14 @@ import java.net.http.HttpRequest;
 import java.net.http.HttpRequest.BodyPublishers;
 import java.net.http.HttpResponse;
 import java.time.Duration;
+import java.util.List;
+import java.util.Map;
 
 /** Calls Connect's REST API at the configured address only: no redirect is followed. */
 record ConnectClient(ConnectAddress address) {
   private static final int TIMEOUT_SECONDS = 10;
   private static final int INVALID = 400;
+  private static final int FAILED = 500;
 
   /** Their states, and their configs, which must not reach a visitor. */
   JsonNode connectors() {
@@ -40,15 +43,66 @@ record ConnectClient(ConnectAddress address) {
   /** Connect before 3.8 takes only a whole config, so the present one is read first. */
   void reconfigure(String connector, ConnectorConfig.Changes changes) {
     ConnectorConfig config = config(connector).with(changes);
+    byte[] _ = sendConfig("PUT", pathOf(connector) + "/config", config.values(), config);
+  }
+
+  /** Unlike a PUT, this never replaces an existing connector. */
+  void create(ConnectorConfig config) {
+    String name = config.required("name");
+    if (send(request("GET", BodyPublishers.noBody()), pathOf(name) + "/config").statusCode() / 100
+        == 2) {
+      throw new BadRequestException(
+          "the connector %s exists already, and was not changed. Choose another name"
+              .formatted(name));
+    }
+    byte[] _ =
+        sendConfig("POST", "/connectors", Map.of("name", name, "config", config.values()), config);
+  }
+
+  /** The installed connector classes. */
+  JsonNode plugins() {
+    return document(call("GET", "/connector-plugins"));
+  }
+
+  /** The settings that the connector's class defines, each with its errors in this config. */
+  List<ConnectorField> validate(ConnectorConfig config) {
+    String path =
+        "/connector-plugins/" + segment(config.required("connector.class")) + "/config/validate";
+    return ConnectorField.of(document(sendConfig("PUT", path, config.values(), config)), config);
+  }
+
+  void pause(String connector) {
+    byte[] _ = call("PUT", pathOf(connector) + "/pause");
+  }
+
+  void resume(String connector) {
+    byte[] _ = call("PUT", pathOf(connector) + "/resume");
+  }
+
+  void delete(String connector) {
+    byte[] _ = call("DELETE", pathOf(connector));
+  }
+
+  private JsonNode document(byte[] body) {
+    JsonNode document = Json.boundedDocument(body);
+    if (document == null) {
+      throw new ClientException(address + " does not respond as Kafka Connect does");
+    }
+    return document;
+  }
+
+  private byte[] sendConfig(String method, String path, Object body, ConnectorConfig config) {
     HttpResponse<byte[]> response =
-        send(
-            request("PUT", BodyPublishers.ofByteArray(Json.bytes(config.values()))),
-            pathOf(connector) + "/config");
-    JsonNode refusal = response.statusCode() == INVALID ? Json.document(response.body()) : null;
+        send(request(method, BodyPublishers.ofByteArray(Json.bytes(body))), path);
+    // Workers report an unknown class, and older ones a sink without topics, as their own failure.
+    boolean isExplained =
+        response.statusCode() == INVALID
+            || (response.statusCode() == FAILED && path.endsWith("/validate"));
+    JsonNode refusal = isExplained ? Json.document(response.body()) : null;
     if (refusal != null && refusal.path("message").isTextual()) {
       throw new BadRequestException(config.secrets().hiddenIn(refusal.path("message").asText()));
     }
-    byte[] _ = bodyOf(response);
+    return bodyOf(response);
   }
 
   void restart(String connector, boolean onlyFailed) {
@@ -60,12 +114,16 @@ record ConnectClient(ConnectAddress address) {
     byte[] _ = call("POST", pathOf(connector) + "/tasks/" + task + "/restart");
   }
 
-  /** The name stays one segment of the path. */
   private static String pathOf(String connector) {
+    return "/connectors/" + segment(connector);
+  }
+
+  /** The name stays one segment of the path. */
+  private static String segment(String connector) {
     if (connector.matches("\\.{0,2}")) {
       throw new BadRequestException("'" + connector + "' is no name of a connector");
     }
-    return "/connectors/" + URLEncoder.encode(connector, UTF_8).replace("+", "%20");
+    return URLEncoder.encode(connector, UTF_8).replace("+", "%20");
   }
 
   private byte[] call(String method, String path) {

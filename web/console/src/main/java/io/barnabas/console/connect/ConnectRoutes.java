@@ -1,20 +1,23 @@
 package io.barnabas.console.connect;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
-/**
- * Shows, configures and restarts connectors. Connect has no ACLs, so this is for administrators.
- */
+/** Shows and changes connectors. Connect has no ACLs, so this is for administrators. */
 public final class ConnectRoutes {
   private static final int KEPT_MS = 1_000;
 
@@ -37,7 +40,32 @@ public final class ConnectRoutes {
   record Page(String url, String problem, List<Connector> connectors) {}
 
   public void addTo(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/connectors", _ -> Answer.json(page.get()));
+    routes.get("/api/connectors", this::list);
+    routes.get("/api/connector-plugins", _ -> Answer.json(client().plugins()));
+    routes.add(
+        "POST",
+        "/api/connector-plugins/validate",
+        request -> Answer.json(client().validate(newConfig(request))));
+    changes.change(
+        "POST",
+        "/api/connectors",
+        request -> "create connector " + newConfig(request).required("name"),
+        request -> change(client -> client.create(newConfig(request))));
+    changes.change(
+        "POST",
+        "/api/connectors/{connector}/pause",
+        "pause connector {connector}",
+        on(ConnectClient::pause));
+    changes.change(
+        "POST",
+        "/api/connectors/{connector}/resume",
+        "resume connector {connector}",
+        on(ConnectClient::resume));
+    changes.change(
+        "DELETE",
+        "/api/connectors/{connector}",
+        "delete connector {connector}",
+        on(ConnectClient::delete));
     routes.get("/api/connectors/{connector}/config", this::config);
     changes.change("POST", "/api/connectors/{connector}/config", this::inWords, this::reconfigure);
     changes.change(
@@ -54,6 +82,32 @@ public final class ConnectRoutes {
         request ->
             change(
                 client -> client.restartTask(request.name("connector"), request.numberIn("task"))));
+  }
+
+  record Paged(String url, String problem, @JsonUnwrapped Paging.Page<Connector> connectors) {}
+
+  private Answer list(Request request) {
+    Page all = page.get();
+    Paging paging = new Paging(request);
+    return Answer.json(
+        paging.isWanted()
+            ? new Paged(
+                all.url(),
+                all.problem(),
+                paging.page(
+                    all.connectors().stream()
+                        .sorted(Comparator.comparing(it -> !it.states().contains("FAILED"))),
+                    it -> String.join(" ", it.name(), it.type(), it.className(), it.states()),
+                    Map.of()))
+            : all);
+  }
+
+  private static ConnectorConfig newConfig(Request request) {
+    return new ConnectorConfig(new TreeMap<>()).with(request.body(ConnectorConfig.Changes.class));
+  }
+
+  private Routes.Handler on(BiConsumer<ConnectClient, String> action) {
+    return request -> change(client -> action.accept(client, request.name("connector")));
   }
 
   private Answer config(Request request) {

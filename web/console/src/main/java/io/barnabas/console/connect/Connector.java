@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.console.web.Secrets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A connector as pages show it. Of its config only the class is here.
@@ -45,5 +47,12 @@ record Connector(String name, String type, String className, Status status, List
         status.path("state").asText("UNKNOWN"),
         status.path("worker_id").asText(""),
         trace.length() > MAX_TRACE_CHARS ? trace.substring(0, MAX_TRACE_CHARS) + "…" : trace);
+  }
+
+  /** The states of the connector and of its tasks, for a search. */
+  String states() {
+    return Stream.concat(Stream.of(status), tasks.stream().map(Task::status))
+        .map(Status::state)
+        .collect(Collectors.joining(" "));
   }
 }

@@ -66,4 +66,12 @@ record ConnectorConfig(SortedMap<String, @Nullable String> values) {
             });
     return new ConnectorConfig(changed);
   }
+
+  String required(String name) {
+    String value = Objects.requireNonNullElse(values.get(name), "").strip();
+    if (value.isEmpty()) {
+      throw new BadRequestException("a connector's config needs the setting " + name);
+    }
+    return value;
+  }
 }

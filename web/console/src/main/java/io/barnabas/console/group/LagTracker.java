@@ -2,8 +2,11 @@ package io.barnabas.console.group;
 
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.GroupDescriber;
 import io.barnabas.client.admin.GroupMember;
+import io.barnabas.client.group.GroupOffsets;
 import io.barnabas.console.cluster.IdleBackoff;
+import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.group.CommittedGroups.Group;
 import io.barnabas.environment.Internal;
 import java.time.InstantSource;
@@ -11,8 +14,10 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Follows the lag of a cluster's groups, and reads again only what may have changed. Any thread:
@@ -23,6 +28,10 @@ public final class LagTracker {
   private final InstantSource clock;
   private final IdleBackoff backoff;
   private volatile Reading last = new Reading(CommittedGroups.NONE, LogPositions.NONE);
+
+  private volatile @Nullable Kept kept;
+
+  private record Kept(List<GroupLag> groups, long startNs, long keptNs) {}
 
   private record Reading(CommittedGroups committed, LogPositions positions) {}
 
@@ -48,7 +57,36 @@ public final class LagTracker {
     return read(cluster, backoff.isDue());
   }
 
+  /** One group as it is now, without a request about any other; empty if it does not exist. */
+  public Optional<GroupLag> read(Cluster cluster, String id) {
+    return new GroupDescriber(cluster)
+        .describeWithType(id)
+        .map(
+            typed -> {
+              Map<TopicPartition, Long> offsets = new HashMap<>();
+              new GroupOffsets(cluster)
+                  .fetchAll(id)
+                  .forEach((at, it) -> offsets.put(at, it.offset()));
+              Group group =
+                  new Group(
+                      id,
+                      typed.getValue().state(),
+                      typed.getKey(),
+                      typed.getValue().members(),
+                      offsets);
+              return lagOf(group, last.positions().update(cluster, List.of(group)), clock.millis());
+            });
+  }
+
+  /** The latest result, if its reading began after a time and is too large to be repeated yet. */
+  public Optional<List<GroupLag>> keptSince(long sinceNs) {
+    return Optional.ofNullable(kept)
+        .filter(it -> it.startNs() - sinceNs > 0 && System.nanoTime() - it.startNs() < it.keptNs())
+        .map(Kept::groups);
+  }
+
   private List<GroupLag> read(Cluster cluster, boolean readsEnds) {
+    long startNs = System.nanoTime();
     Reading before = last;
     CommittedGroups committed = before.committed().update(cluster);
     List<Group> groups = committed.groups();
@@ -61,7 +99,14 @@ public final class LagTracker {
     Reading now = new Reading(committed, positions);
     last = now;
     long nowMs = clock.millis();
-    return groups.stream().map(group -> lagOf(group, now.positions(), nowMs)).toList();
+    List<GroupLag> lags =
+        groups.stream().map(group -> lagOf(group, now.positions(), nowMs)).toList();
+    kept =
+        new Kept(
+            lags,
+            startNs,
+            Recent.keptNs(lags.stream().mapToInt(it -> it.partitions().size()).sum()));
+    return lags;
   }
 
   private static GroupLag lagOf(Group group, LogPositions positions, long nowMs) {

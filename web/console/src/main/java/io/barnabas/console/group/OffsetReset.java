@@ -1,18 +1,25 @@
 package io.barnabas.console.group;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.group.CommittedOffset;
 import io.barnabas.client.group.Committer;
 import io.barnabas.client.group.GroupOffsets;
+import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.web.BadRequestException;
-import java.util.ArrayList;
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Lets a group go on from somewhere else in a topic, or shows what that would come to. */
@@ -47,6 +54,16 @@ public final class OffsetReset {
     }
   }
 
+  /** A {@link Wish} for several topics. */
+  @Internal
+  public record OfTopics(List<String> topics, String to, long value, boolean apply) {
+    public OfTopics {
+      if (topics == null || topics.isEmpty() || topics.stream().anyMatch(Objects::isNull)) {
+        throw new BadRequestException("topics lists the topics whose offsets are to be reset");
+      }
+    }
+  }
+
   /**
    * What becomes of one partition.
    *
@@ -59,14 +76,34 @@ public final class OffsetReset {
    * Works out the new offsets, none outside of what is there, and commits them if that is asked.
    */
   public List<Change> of(String group, Wish wish) {
+    return List.copyOf(reset(group, wish, partitionsOf(wish)).values());
+  }
+
+  private List<TopicPartition> partitionsOf(Wish wish) {
     BadRequestException.require(wish.topic(), "topic");
     BadRequestException.require(wish.to(), "to");
     TopicView topic = cluster.topic(wish.topic());
-    List<TopicPartition> partitions =
-        (wish.partition() == null ? topic.partitions() : List.of(topic.partition(wish.partition())))
-            .stream()
-                .map(partition -> new TopicPartition(wish.topic(), partition.index()))
-                .toList();
+    return (wish.partition() == null
+            ? topic.partitions()
+            : List.of(topic.partition(wish.partition())))
+        .stream().map(partition -> new TopicPartition(wish.topic(), partition.index())).toList();
+  }
+
+  /** As {@link #of}, for all partitions of several topics in one commit. */
+  @Internal
+  public SortedMap<TopicPartition, Change> ofTopics(String group, OfTopics all) {
+    List<String> topics = all.topics();
+    Wish wish = new Wish("", all.to(), all.value(), all.apply(), null);
+    BadRequestException.require(wish.to(), "to");
+    ClusterView view = cluster.describeTopics(topics, false);
+    return reset(
+        group,
+        wish,
+        topics.stream().flatMap(it -> view.existing(it).topicPartitions().stream()).toList());
+  }
+
+  private SortedMap<TopicPartition, Change> reset(
+      String group, Wish wish, List<TopicPartition> partitions) {
     Map<TopicPartition, CommittedOffset> committed = offsets.fetchAll(group);
     Map<TopicPartition, Long> starts = lookup.findAll(partitions, OffsetSpec.EARLIEST);
     Map<TopicPartition, Long> ends = lookup.findAll(partitions, OffsetSpec.LATEST);
@@ -74,7 +111,7 @@ public final class OffsetReset {
         wish.to().equals("time")
             ? lookup.findAll(partitions, OffsetSpec.ofTime(Math.max(0, wish.value())))
             : Map.of();
-    List<Change> changes = new ArrayList<>();
+    SortedMap<TopicPartition, Change> changes = new TreeMap<>();
     Map<TopicPartition, CommittedOffset> renewed = new HashMap<>();
     for (TopicPartition partition : partitions) {
       long start = starts.getOrDefault(partition, 0L);
@@ -94,12 +131,45 @@ public final class OffsetReset {
             default -> throw new BadRequestException("offsets can't be set to " + wish.to());
           };
       long after = Math.clamp(wanted, start, Math.max(start, end));
-      changes.add(new Change(partition.partition(), before, after, end - after));
+      changes.put(partition, new Change(partition.partition(), before, after, end - after));
       renewed.put(partition, CommittedOffset.at(after));
     }
     if (wish.apply()) {
-      offsets.commit(group, Committer.OUTSIDE, renewed);
+      commit(group, renewed);
     }
     return changes;
+  }
+
+  private void commit(String group, Map<TopicPartition, CommittedOffset> renewed) {
+    try {
+      offsets.commit(group, Committer.OUTSIDE, renewed);
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.UNKNOWN_MEMBER_ID) {
+        throw e;
+      }
+      throw new ClientException(
+          "the group %s has active members. Stop its consumers, then reset its offsets"
+              .formatted(group),
+          e);
+    }
+  }
+
+  /** Deletes the group's committed offsets in one topic. */
+  @Internal
+  public void delete(String group, String topic) {
+    List<TopicPartition> committed =
+        offsets.fetchAll(group).keySet().stream().filter(it -> it.topic().equals(topic)).toList();
+    if (committed.isEmpty()) {
+      throw new BadRequestException(
+          "the group %s has no committed offsets in %s".formatted(group, topic));
+    }
+    for (ErrorCode error : offsets.delete(group, committed).values()) {
+      if (error == ErrorCode.GROUP_SUBSCRIBED_TO_TOPIC) {
+        throw new ClientException(
+            "the group %s has members that subscribe to %s. Stop them, then delete the offsets"
+                .formatted(group, topic));
+      }
+      ServerErrorException.check(error.code(), null);
+    }
   }
 }

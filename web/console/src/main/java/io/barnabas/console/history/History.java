@@ -3,6 +3,7 @@ package io.barnabas.console.history;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.post.Channel;
+import io.barnabas.environment.Internal;
 import java.sql.Connection;
 import java.sql.PreparedStatement;
 import java.sql.ResultSet;
@@ -10,7 +11,9 @@ import java.sql.SQLException;
 import java.sql.Statement;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 
@@ -26,6 +29,12 @@ public final class History implements AutoCloseable {
   private static final int MAX_GROUP_CHARS = 500;
   private static final int PATIENCE_SECONDS = 5;
 
+  /** With more committed offsets than this, a row holds a group's lag in a whole topic. */
+  private static final int MAX_PARTITION_ROWS = 5_000;
+
+  private static final long PAUSE_MS_PER_ROW = 20;
+  private static final long MAX_PAUSE_MS = TimeUnit.MINUTES.toMillis(10);
+
   private final Connection database;
   private final Tables tables;
 
@@ -33,6 +42,8 @@ public final class History implements AutoCloseable {
   private int addedRows = MAX_ROWS;
 
   private long forgotMs;
+  private long pacedMs;
+  private long pauseMs;
   private Plateaus plateaus = Plateaus.NONE;
 
   private History(Connection database, Tables tables) {
@@ -94,6 +105,43 @@ public final class History implements AutoCloseable {
       forgotMs = atMs;
       forget(atMs - KEPT_MS);
     }
+  }
+
+  /**
+   * As {@link #add}, but skips samples and sums up partitions, so that thousands of busy groups do
+   * not replace the whole history within a minute.
+   */
+  @Internal
+  public synchronized void addPaced(long atMs, List<GroupLag> groups) throws SQLException {
+    if (atMs >= pacedMs && atMs - pacedMs < pauseMs) {
+      return;
+    }
+    boolean isLarge =
+        groups.stream().mapToInt(it -> it.partitions().size()).sum() > MAX_PARTITION_ROWS;
+    add(atMs, isLarge ? groups.stream().map(History::byTopic).toList() : groups);
+    long rows = plateaus.due().stream().mapToLong(it -> it.group().partitions().size()).sum();
+    pacedMs = atMs;
+    pauseMs = isLarge ? Math.min(MAX_PAUSE_MS, rows * PAUSE_MS_PER_ROW) : 0;
+  }
+
+  private static GroupLag byTopic(GroupLag group) {
+    Map<String, PartitionLag> topics = new TreeMap<>();
+    for (PartitionLag it : group.partitions()) {
+      topics.merge(
+          it.topic(),
+          it,
+          (sum, _) ->
+              new PartitionLag(
+                  it.topic(),
+                  -1,
+                  sum.committed() + it.committed(),
+                  sum.end() + it.end(),
+                  Math.max(0, sum.lag()) + Math.max(0, it.lag()),
+                  Math.max(sum.lagMs(), it.lagMs()),
+                  null));
+    }
+    return new GroupLag(
+        group.id(), group.state(), group.protocol(), List.of(), List.copyOf(topics.values()));
   }
 
   private void insert(List<Plateaus.Sample> samples) throws SQLException {

@@ -22,7 +22,7 @@ final class LagChart {
   void add(long atMs, String topic, int partition, long messages, long ms) {
     points
         .computeIfAbsent(atMs, _ -> new HashMap<>())
-        .put(topic + "-" + partition, new Lag(messages, ms));
+        .put(partition < 0 ? topic : topic + "-" + partition, new Lag(messages, ms));
   }
 
   void add(Plateaus.Sample sample, Predicate<String> topics) {

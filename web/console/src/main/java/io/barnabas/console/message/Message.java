@@ -53,7 +53,8 @@ public record Message(
       int maxBytes,
       Decoding decoding) {
     List<Header> headers = headersOf(record, maxBytes);
-    Payload value = Payload.of(record.value(), maxBytes, decoding.value(record));
+    Payload value =
+        Payload.of(record.value(), maxBytes, decoding.value(record), decoding.formats().value());
     if (headers.size() < record.headers().size()) {
       // Marked as cut, the whole message is asked for when it is opened.
       value =
@@ -69,7 +70,7 @@ public record Message(
         record.partition().partition(),
         record.offset(),
         record.timestampMs(),
-        Payload.of(record.key(), maxBytes, decoding.key(record)),
+        Payload.of(record.key(), maxBytes, decoding.key(record), decoding.formats().key()),
         value,
         headers,
         status);

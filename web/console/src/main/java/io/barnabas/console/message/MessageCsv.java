@@ -1,13 +1,13 @@
 package io.barnabas.console.message;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.Decoded;
 import io.barnabas.console.schema.Decoding;
+import io.barnabas.console.schema.PayloadFormat;
 import io.barnabas.console.web.Csv;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.Arrays;
@@ -29,16 +29,25 @@ record MessageCsv(Csv csv, Decoding decoding) implements Transfer.Sink {
             record.partition().partition(),
             record.offset(),
             record.timestampMs() < 0 ? null : Instant.ofEpochMilli(record.timestampMs()),
-            text(decoding.key(record), record.key()),
-            text(decoding.value(record), record.value()),
+            cell(decoding.formats().key(), decoding.key(record), record.key()),
+            cell(decoding.formats().value(), decoding.value(record), record.value()),
             record.headers().stream()
                 .map(it -> it.key() + ": " + text(it.value()))
                 .collect(Collectors.joining("\n"))));
   }
 
-  private static @Nullable String text(Decoded decoded, @Nullable ByteBuffer payload) {
-    byte[] json = decoded.bytesOrNull();
-    return json == null ? text(payload) : new String(json, UTF_8);
+  private static @Nullable Object cell(
+      PayloadFormat format, Decoded decoded, @Nullable ByteBuffer payload) {
+    String text = format.textOf(decoded);
+    if (text == null) {
+      return text(payload);
+    }
+    // As a text, a negative number would get an apostrophe.
+    boolean isNumber =
+        format == PayloadFormat.INTEGER
+            || format == PayloadFormat.LONG
+            || format == PayloadFormat.DOUBLE;
+    return isNumber && text.matches("-[\\d.]{1,15}") ? new BigDecimal(text) : text;
   }
 
   private static @Nullable String text(@Nullable ByteBuffer payload) {

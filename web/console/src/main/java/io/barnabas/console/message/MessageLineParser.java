@@ -48,7 +48,7 @@ record MessageLineParser(String line, JsonParser parser) {
     List<Header> headers = null;
     for (String field = nextField(); field != null; field = nextField()) {
       switch (field) {
-        case "topic", "offset" -> parser.skipChildren();
+        case "topic", "offset", "decodedKey", "decodedValue" -> parser.skipChildren();
         case "partition" -> partition = partition();
         case "time", "timestamp" -> time = time();
         case "key" -> key = bytes();

@@ -1,12 +1,18 @@
 package io.barnabas.console.message;
 
 import io.barnabas.client.Cluster;
+import io.barnabas.client.consume.ConsumerRecord;
+import io.barnabas.client.produce.Partitioner;
+import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
+import io.barnabas.console.schema.Decoded;
 import io.barnabas.console.schema.Decoding;
 import io.barnabas.console.schema.Encoding;
+import io.barnabas.console.schema.PayloadFormat;
 import io.barnabas.console.schema.Schemas;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.EventStream;
 import io.barnabas.console.web.Request;
@@ -14,7 +20,15 @@ import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Answers what the pages ask about the messages of a topic. */
 public final class MessageRoutes {
@@ -48,7 +62,7 @@ public final class MessageRoutes {
             new Answer.Download(
                 "message-" + request.numberIn("partition") + "-" + request.numberIn("offset"),
                 clients.ask(client -> OneMessage.value(client, request))));
-    routes.get("/api/topics/{topic}/search", request -> events(request, Search::run));
+    routes.get("/api/topics/{topic}/search", request -> events(request, this::search));
     routes.get("/api/topics/{topic}/live", request -> events(request, LiveMessages::run));
     routes.get("/api/topics/{topic}/export", this::export);
     changes.change(
@@ -66,10 +80,16 @@ public final class MessageRoutes {
         "POST", "/api/topics/{topic}/schema", "set the schema of {topic}", this::setSchema);
     changes.change(
         "DELETE", "/api/topics/{topic}/schema", "remove the schema of {topic}", this::removeSchema);
+    String formats = "/api/topics/{topic}/formats";
+    routes.get(
+        formats,
+        request -> Answer.json(schemas.formats().saved(request.name("topic"), request.user())));
+    changes.change(
+        "POST", formats, "choose the key and value formats of {topic}", this::saveFormats);
   }
 
   private Decoding decoding(Request request) {
-    return schemas.decoding(request.name("topic"), request.permit());
+    return schemas.decodingOf(request.name("topic"), request);
   }
 
   private Encoding encoding(Request request) throws IOException {
@@ -78,7 +98,7 @@ public final class MessageRoutes {
         ? Encoding.PLAIN
         : schemas.encoding(
             topic,
-            request.permit(),
+            request,
             test -> clients.ask(it -> new RecentMessages(it, topic).anyMatch(test)));
   }
 
@@ -87,16 +107,67 @@ public final class MessageRoutes {
         events -> clients.run(client -> telling.tell(decoding(request), client, request, events)));
   }
 
+  private void search(Decoding decoding, Cluster client, Request request, EventStream events)
+      throws IOException {
+    Search.run(
+        decoding,
+        client,
+        request,
+        request.text("in").equals(SearchText.EXACT_KEY)
+            ? partitionsOfKey(client, request)
+            : Set.of(),
+        events);
+  }
+
+  /**
+   * Where the default partitioner puts the searched key, in each encoding that the key may have.
+   */
+  private Set<Integer> partitionsOfKey(Cluster client, Request request) throws IOException {
+    String topic = request.name("topic");
+    String text = request.text("text");
+    Encoding encoding = encoding(request);
+    List<ByteBuffer> keys = new ArrayList<>();
+    try {
+      encoding.key(text).ifPresent(keys::add);
+    } catch (BadRequestException _) {
+      // The search reads all partitions in any case.
+    }
+    if (keys.isEmpty()) {
+      boolean hasNumbers =
+          new RecentMessages(client, topic).anyMatch(it -> Payload.numberOf(it.key()) != null);
+      (hasNumbers
+              ? List.of(PayloadFormat.LONG, PayloadFormat.INTEGER)
+              : List.of(PayloadFormat.STRING))
+          .forEach(it -> it.encode(text).ifPresent(keys::add));
+    }
+    int partitions = client.topic(topic).partitions().size();
+    return keys.stream()
+        .map(
+            key ->
+                Partitioner.byKey()
+                    .partition(
+                        new ProducerRecord<>(topic, null, null, key, null, List.of()),
+                        Payload.bytesOf(key),
+                        partitions))
+        .collect(Collectors.toSet());
+  }
+
+  private Answer saveFormats(Request request) throws IOException {
+    schemas.formats().save(clients.ask(it -> it.topic(request.name("topic"))).name(), request);
+    return Answer.done();
+  }
+
   private Answer export(Request request) {
     TopicOffsets offsets = clients.ask(client -> Transfer.plan(client, request));
     boolean isCsv = Csv.isWanted(request);
+    Decoding decoding = decoding(request);
     return Answer.export(
         request.name("topic") + (isCsv ? ".csv" : ".jsonl"),
         out -> {
           Transfer.Sink sink =
               isCsv
-                  ? MessageCsv.begin(out, decoding(request))
-                  : record -> Transfer.writeLine(record, out);
+                  ? MessageCsv.begin(out, decoding)
+                  : record -> Transfer.writeLine(record, decoding, out);
           clients.run(client -> Transfer.export(client, offsets, sink));
         });
   }
@@ -115,9 +186,38 @@ public final class MessageRoutes {
   private Answer send(Request request) throws IOException {
     Encoding encoding = encoding(request);
     Sending.Draft draft = request.body(Sending.Draft.class);
+    refuseTextAmongNumbers(request, "key", draft.key(), ConsumerRecord::key);
+    refuseTextAmongNumbers(request, "value", draft.value(), ConsumerRecord::value);
     return done(
         client ->
             Sending.send(client, target(client, request, request.name("topic")), draft, encoding));
+  }
+
+  /**
+   * Digits as text would break every consumer that expects a binary number. Only pages send the
+   * format {@code auto}.
+   */
+  private void refuseTextAmongNumbers(
+      Request request,
+      String part,
+      @Nullable String text,
+      Function<ConsumerRecord<ByteBuffer, ByteBuffer>, @Nullable ByteBuffer> payload) {
+    if (text == null
+        || !request.text(part + "Format").equals("auto")
+        || PayloadFormat.DOUBLE.encode(text).isEmpty()) {
+      return;
+    }
+    Decoding decoding = decoding(request);
+    Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> isNumber =
+        it ->
+            Payload.numberOf(payload.apply(it)) != null
+                && !((part.equals("key") ? decoding.key(it) : decoding.value(it))
+                    instanceof Decoded.AsJson);
+    if (clients.ask(it -> new RecentMessages(it, request.name("topic")).anyMatch(isNumber))) {
+      throw new BadRequestException(
+          "nothing was sent: recent %ss of this topic are binary numbers. Choose the %s format Integer, Long or Double, or choose plain text"
+              .formatted(part, part));
+    }
   }
 
   private Answer resend(Request request) throws IOException {

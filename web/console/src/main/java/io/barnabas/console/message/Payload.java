@@ -3,10 +3,12 @@ package io.barnabas.console.message;
 import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.console.schema.Decoded;
+import io.barnabas.console.schema.PayloadFormat;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.schema.ValueTooLargeException;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
+import io.barnabas.environment.Internal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
@@ -66,9 +68,19 @@ public record Payload(
   }
 
   /** As {@link #of(ByteBuffer, int)}; what could not be decoded says so, and is shown as it is. */
-  static Payload of(@Nullable ByteBuffer payload, int maxBytes, Decoded decoded) {
+  static Payload of(
+      @Nullable ByteBuffer payload, int maxBytes, Decoded decoded, PayloadFormat format) {
     if (payload == null) {
       return NONE;
+    }
+    String text = format.usesSchemas() ? null : format.textOf(decoded);
+    if (text != null) {
+      return new Payload(
+          format == PayloadFormat.HEX ? "binary" : "text",
+          text.substring(0, Math.min(text.length(), maxBytes)),
+          payload.remaining(),
+          text.length() > maxBytes,
+          "");
     }
     Payload shown = of(decoded instanceof Decoded.AsJson it ? it.json() : payload, maxBytes);
     String misfit = "the topic's schema does not fit: ";
@@ -83,7 +95,10 @@ public record Payload(
           case Decoded.Plain _, Decoded.Unresolved _ -> shown.note();
         };
     String undecoded =
-        decoded instanceof Decoded.Unresolved(String reason) && !mayBeNumber(payload) ? reason : "";
+        decoded instanceof Decoded.Unresolved(String reason)
+                && !(format == PayloadFormat.AUTO && mayBeNumber(payload))
+            ? reason
+            : "";
     return new Payload(
         shown.kind(), shown.text(), payload.remaining(), shown.isCut(), note, undecoded);
   }
@@ -172,14 +187,22 @@ public record Payload(
     return character > LAST_CONTROL || TEXT_CONTROLS.indexOf(character) >= 0;
   }
 
+  /** The number that a message's details give for four or eight bytes of binary data, or null. */
+  @Internal
+  public static @Nullable Long numberOf(@Nullable ByteBuffer payload) {
+    if (payload == null
+        || (payload.remaining() != Long.BYTES && payload.remaining() != Integer.BYTES)
+        || textOf(payload) != null) {
+      return null;
+    }
+    return payload.remaining() == Long.BYTES ? payload.slice().getLong() : payload.slice().getInt();
+  }
+
   private static String noteOf(ByteBuffer payload) {
     ByteBuffer bytes = payload.slice();
     int size = bytes.remaining();
-    if (size == Long.BYTES) {
-      return "as a number: " + bytes.getLong(0);
-    }
-    if (size == Integer.BYTES) {
-      return "as a number: " + bytes.getInt(0);
+    if (numberOf(payload) instanceof Long number) {
+      return "as a number: " + number;
     }
     return size > SCHEMA_HEADER_BYTES && bytes.get(0) == SCHEMA_MARK
         ? "written with the schema " + bytes.getInt(1) + " of a registry"

@@ -4,17 +4,20 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.client.metadata.TopicView;
+import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/** A sample of what a topic holds: the last offsets of its longest partition. */
-record RecentMessages(Cluster cluster, String topic) {
+/** Samples what a topic holds. */
+@Internal
+public record RecentMessages(Cluster cluster, String topic) {
   private static final int OFFSETS = 10;
 
-  /** False for a topic that is empty or not there yet. */
+  /** Tests the last offsets of the longest partition. False for an empty or missing topic. */
   boolean anyMatch(Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> test) {
     TopicView view = cluster.describeTopics(List.of(topic), false).topic(topic);
     if (view == null || view.partitions().isEmpty()) {
@@ -41,5 +44,18 @@ record RecentMessages(Cluster cluster, String topic) {
             (record, _) -> !(test.test(record) && found.add(record.offset())),
             _ -> true);
     return !found.isEmpty();
+  }
+
+  /** Whether a range of offsets holds anything but transaction markers and aborted messages. */
+  public boolean hasCommitted(int partition, long from, long to) {
+    AtomicBoolean found = new AtomicBoolean();
+    new PartitionReader(cluster, Isolation.READ_COMMITTED)
+        .read(
+            new TopicPartition(topic, partition),
+            from,
+            to,
+            (_, _) -> found.getAndSet(true),
+            _ -> found.getAndSet(true));
+    return found.get();
   }
 }

@@ -95,10 +95,14 @@ public final class Search implements TopicScan.Visitor {
   public static void run(
       Cluster cluster, Request request, @Nullable ValueDecoder decoder, EventStream events)
       throws IOException {
-    run(Decoding.by(decoder), cluster, request, events);
+    run(Decoding.by(decoder), cluster, request, Set.of(), events);
   }
 
-  static void run(Decoding decoding, Cluster cluster, Request request, EventStream events)
+  /**
+   * @param first the partitions that are searched before the others
+   */
+  static void run(
+      Decoding decoding, Cluster cluster, Request request, Set<Integer> first, EventStream events)
       throws IOException {
     int only = Math.clamp(request.number("partition", -1), -1, Integer.MAX_VALUE);
     Optional<ScanRange> started =
@@ -113,6 +117,7 @@ public final class Search implements TopicScan.Visitor {
                 Set.of(cluster.topic(request.name("topic")).partition(only).index())),
         Isolation.of(request),
         started.isPresent(),
+        first,
         new Search(
             new SearchText(decoding, request.text("in"), request.text("text")),
             decoding,

@@ -6,22 +6,43 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.schema.Decoded;
 import io.barnabas.console.schema.Decoding;
+import io.barnabas.console.schema.PayloadFormat;
 import io.barnabas.console.schema.Undecoded;
 import io.barnabas.console.schema.ValueDecoder;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Json;
 import io.barnabas.console.web.JsonPath;
 import io.barnabas.record.RecordHeader;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says whether a record has what is searched for; see {@link TextMatcher}. */
 public final class SearchText {
   private static final Pattern NUMBER =
       Pattern.compile("-?\\d{1,50}(\\.\\d{1,50})?([eE][+-]?\\d{1,4})?");
+
+  static final String EXACT_KEY = "exactKey";
+
+  /** Bytes as the pages and CSV files show them. A short run of digits is more likely a number. */
+  private static final Pattern HEX = Pattern.compile("0[xX].+|\\p{XDigit}{2} .+|\\p{XDigit}{8,}");
+
+  private final String text;
+  private final boolean isNumber;
+
+  /** The search as hexadecimal digits, or empty. */
+  private final String hex;
 
   private final Decoding decoding;
   private final Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> test;
@@ -33,12 +54,21 @@ public final class SearchText {
     }
     TextMatcher wanted = new TextMatcher(text);
     this.decoding = decoding;
+    this.text = text;
+    this.isNumber = NUMBER.matcher(text).matches();
+    this.hex =
+        PayloadFormat.HEX
+            .encode(text)
+            .filter(_ -> HEX.matcher(text).matches())
+            .map(it -> HexFormat.of().formatHex(it.array()))
+            .orElse("");
     this.test =
         switch (place) {
           case "", "anywhere" ->
               it ->
                   isInHeaders(wanted, it.headers()) || isInKey(wanted, it) || isInValue(wanted, it);
           case "key" -> it -> isInKey(wanted, it);
+          case EXACT_KEY -> ofExactKey();
           case "value" -> it -> isInValue(wanted, it);
           case "header" -> it -> isInHeaders(wanted, it.headers());
           case "field" -> ofField(text);
@@ -49,7 +79,7 @@ public final class SearchText {
   /**
    * What to look for.
    *
-   * @param place anywhere, key, value, header or field
+   * @param place anywhere, key, exactKey, value, header or field
    * @param decoder of the topic's values, null if they need none
    * @param text with a field its path and value, such as {@code customer.id = 42}
    * @throws BadRequestException if that makes no sense
@@ -67,23 +97,109 @@ public final class SearchText {
     return test.test(record);
   }
 
-  private static boolean isInHeaders(TextMatcher wanted, List<RecordHeader> headers) {
+  private boolean isInHeaders(TextMatcher wanted, List<RecordHeader> headers) {
     return headers.stream()
-        .anyMatch(it -> wanted.isIn(it.value()) || wanted.isIn(UTF_8.encode(it.key())));
+        .anyMatch(
+            it ->
+                isInBytes(wanted, it.value())
+                    || wanted.isIn(UTF_8.encode(it.key()))
+                    || isNameAndValueOf(it));
+  }
+
+  /**
+   * Whether the search is {@code name: value}, as headers are typed and exported, or {@code
+   * name=value}.
+   */
+  private boolean isNameAndValueOf(RecordHeader header) {
+    if (!text.regionMatches(true, 0, header.key(), 0, header.key().length())) {
+      return false;
+    }
+    String rest = text.substring(header.key().length()).strip();
+    String value = rest.startsWith(":") || rest.startsWith("=") ? rest.substring(1).strip() : "";
+    return !value.isEmpty()
+        && (new TextMatcher(value).isIn(header.value())
+            || value.equals(Objects.toString(Payload.numberOf(header.value()), "")));
   }
 
   private boolean isInKey(TextMatcher wanted, ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    return wanted.isIn(record.key()) || isInDecoded(wanted, decoding.key(record));
+    return isInPayload(wanted, record.key(), decoding.formats().key(), () -> decoding.key(record));
   }
 
   private boolean isInValue(TextMatcher wanted, ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    return wanted.isIn(record.value()) || isInDecoded(wanted, decoding.value(record));
+    return isInPayload(
+        wanted, record.value(), decoding.formats().value(), () -> decoding.value(record));
   }
 
-  private boolean isInDecoded(TextMatcher wanted, Decoded decoded) {
+  private boolean isInPayload(
+      TextMatcher wanted,
+      @Nullable ByteBuffer payload,
+      PayloadFormat format,
+      Supplier<Decoded> decode) {
+    if (format.usesSchemas() && isInBytes(wanted, payload)) {
+      return true;
+    }
+    String shown = textOf(format, decode.get());
+    return shown == null
+        ? !format.usesSchemas() && isInBytes(wanted, payload)
+        : wanted.isIn(UTF_8.encode(shown))
+            || (format == PayloadFormat.HEX && !hex.isEmpty() && shown.contains(hex));
+  }
+
+  /**
+   * Binary data is also searched as the number and as the hexadecimal digits that the page shows.
+   */
+  private boolean isInBytes(TextMatcher wanted, @Nullable ByteBuffer payload) {
+    if (isNumber && Payload.numberOf(payload) instanceof Long number) {
+      return number.toString().contains(text) || isInHex(payload);
+    }
+    return wanted.isIn(payload) || isInHex(payload);
+  }
+
+  private boolean isInHex(@Nullable ByteBuffer payload) {
+    return payload != null
+        && !hex.isEmpty()
+        && Payload.textOf(payload) == null
+        && HexFormat.of().formatHex(Payload.bytesOf(payload)).contains(hex);
+  }
+
+  private @Nullable String textOf(PayloadFormat format, Decoded decoded) {
     undecoded = undecoded.and(decoded);
-    byte[] json = decoded.bytesOrNull();
-    return json != null && wanted.isIn(ByteBuffer.wrap(json));
+    return format.textOf(decoded);
+  }
+
+  private Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> ofExactKey() {
+    PayloadFormat format = decoding.formats().key();
+    Set<ByteBuffer> forms = new HashSet<>();
+    forms.add(
+        format
+            .encode(text)
+            .orElseThrow(
+                () ->
+                    new BadRequestException(
+                        "the key must be %s, because its format is %s"
+                            .formatted(format.expected(), format))));
+    if (format == PayloadFormat.UUID) {
+      Stream.of(text, text.toLowerCase(Locale.ROOT))
+          .forEach(it -> forms.add(UTF_8.encode(it.strip())));
+    }
+    if (!format.usesSchemas()) {
+      return it -> forms.contains(it.key());
+    }
+    Stream.of(
+            PayloadFormat.LONG.encode(text),
+            PayloadFormat.INTEGER.encode(text),
+            PayloadFormat.HEX.encode(hex))
+        .flatMap(Optional::stream)
+        .filter(it -> Payload.textOf(it) == null)
+        .forEach(forms::add);
+    JsonNode document = Json.document(text.getBytes(UTF_8));
+    String quoted = new String(Json.bytes(text), UTF_8);
+    return it ->
+        forms.contains(it.key())
+            || (textOf(format, decoding.key(it)) instanceof String json
+                && (json.equals(text)
+                    || json.equals(quoted)
+                    || (document != null && document.equals(Json.document(json.getBytes(UTF_8))))));
   }
 
   private Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> ofField(String text) {

@@ -99,8 +99,12 @@ final class TopicOffsets {
   void requireAll() {
     if (!unavailable.isEmpty()) {
       throw new ClientException(
-          "the result is incomplete, partitions %s are unavailable: %s"
-              .formatted(unavailable.keySet(), unavailable.firstEntry().getValue()));
+          "the result is incomplete, %s unavailable: %s"
+              .formatted(
+                  unavailable.size() == 1
+                      ? "partition " + unavailable.firstKey() + " is"
+                      : "partitions " + unavailable.keySet() + " are",
+                  unavailable.firstEntry().getValue()));
     }
   }
 

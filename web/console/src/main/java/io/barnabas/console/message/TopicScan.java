@@ -10,7 +10,9 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
+import java.util.List;
 import java.util.PriorityQueue;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongConsumer;
@@ -108,7 +110,7 @@ public final class TopicScan {
    */
   public static void run(Cluster cluster, String topic, ScanRange range, Visitor visitor)
       throws IOException {
-    run(cluster, topic, range, Isolation.READ_COMMITTED, false, visitor);
+    run(cluster, topic, range, Isolation.READ_COMMITTED, false, Set.of(), visitor);
   }
 
   static void run(
@@ -117,6 +119,7 @@ public final class TopicScan {
       ScanRange range,
       Isolation isolation,
       boolean isOldestFirst,
+      Set<Integer> first,
       Visitor visitor)
       throws IOException {
     TopicOffsets offsets = new TopicOffsets(cluster, topic, range::has, isolation);
@@ -124,7 +127,7 @@ public final class TopicScan {
         new TopicScan(new PartitionReader(cluster, isolation), offsets, isOldestFirst, visitor);
     scan.plan(range);
     try (WorkLimit.Lease _ = ConsoleBudget.SCANS.acquire()) {
-      scan.read();
+      scan.read(first);
     } catch (UncheckedIOException e) {
       throw e.getCause();
     }
@@ -144,7 +147,20 @@ public final class TopicScan {
     }
   }
 
-  private void read() throws IOException {
+  private void read(Set<Integer> first) throws IOException {
+    List<Rest> others =
+        rests.stream().filter(it -> !first.contains(it.partition().partition())).toList();
+    rests.removeIf(it -> !first.contains(it.partition().partition()));
+    if (!rests.isEmpty()) {
+      readRests();
+      rests.clear();
+    }
+    rests.addAll(others);
+    readRests();
+    finish();
+  }
+
+  private void readRests() throws IOException {
     boolean isWanted = visitor.wantsMore(Long.MAX_VALUE);
     while (isWanted && !rests.isEmpty()) {
       Rest rest = rests.remove();
@@ -161,6 +177,9 @@ public final class TopicScan {
       Rest next = rests.peek();
       isWanted = visitor.wantsMore(next == null ? Long.MIN_VALUE : next.newestMs());
     }
+  }
+
+  private void finish() throws IOException {
     boolean isWhole = skipped == 0 && offsets.unavailable().isEmpty();
     visitor.progress(new Progress(read, total, bytes, isWhole, offsets.unstable()));
     offsets.requireAll();

@@ -1,5 +1,8 @@
 package io.barnabas.console.message;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
+import com.fasterxml.jackson.databind.JsonNode;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.consume.ConsumerRecord;
@@ -7,6 +10,9 @@ import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.produce.Sent;
 import io.barnabas.console.figures.ConsoleMemory;
+import io.barnabas.console.schema.Decoded;
+import io.barnabas.console.schema.Decoding;
+import io.barnabas.console.schema.PayloadFormat;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Request;
@@ -24,6 +30,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Writes messages into a file and sends those of a file: a JSON document in each line. */
 public final class Transfer {
@@ -38,7 +46,7 @@ public final class Transfer {
    */
   public static void exportTo(Cluster cluster, Request request, OutputStream out)
       throws IOException {
-    export(cluster, plan(cluster, request), record -> writeLine(record, out));
+    export(cluster, plan(cluster, request), record -> writeLine(record, Decoding.by(null), out));
   }
 
   /** What is to be exported; throws {@link ClientException} if a part of it is unavailable. */
@@ -78,9 +86,28 @@ public final class Transfer {
     }
   }
 
-  static void writeLine(ConsumerRecord<ByteBuffer, ByteBuffer> record, OutputStream out)
+  /** The bytes, which an import sends, and beside them what a chosen format makes of them. */
+  @JsonInclude(JsonInclude.Include.NON_NULL)
+  record ExportedLine(
+      @JsonUnwrapped MessageLine line,
+      @Nullable JsonNode decodedKey,
+      @Nullable JsonNode decodedValue) {}
+
+  private static @Nullable JsonNode decoded(PayloadFormat format, Supplier<Decoded> decode) {
+    return format != PayloadFormat.AUTO && decode.get() instanceof Decoded.AsJson it
+        ? Json.read(it.json().array(), JsonNode.class)
+        : null;
+  }
+
+  static void writeLine(
+      ConsumerRecord<ByteBuffer, ByteBuffer> record, Decoding decoding, OutputStream out)
       throws IOException {
-    out.write(Json.bytes(MessageLine.of(record)));
+    out.write(
+        Json.bytes(
+            new ExportedLine(
+                MessageLine.of(record),
+                decoded(decoding.formats().key(), () -> decoding.key(record)),
+                decoded(decoding.formats().value(), () -> decoding.value(record)))));
     out.write('\n');
   }
 

@@ -6,6 +6,7 @@ import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.AclAdmin;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Csv;
+import io.barnabas.console.web.Paging;
 import io.barnabas.metadata.acl.Acl;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
@@ -17,7 +18,6 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 
@@ -28,6 +28,14 @@ import java.util.Objects;
  */
 record AclList(boolean hasAuthorizer, int total, List<Entry> rows) {
   private static final int MAX_ROWS = 1_000;
+  private static final Map<String, Comparator<Entry>> COLUMNS =
+      Map.of(
+          "principal",
+          Comparator.comparing(Entry::principal),
+          "permission",
+          Comparator.comparing(Entry::permission),
+          "resourceName",
+          Comparator.comparing(Entry::resourceName));
 
   /** Those that a new ACL can have, beside ALL. */
   @JsonProperty
@@ -51,15 +59,13 @@ record AclList(boolean hasAuthorizer, int total, List<Entry> rows) {
     }
   }
 
-  static AclList of(Cluster cluster, String search) {
-    String wanted = search.strip().toLowerCase(Locale.ROOT);
+  static AclList of(Cluster cluster, Paging paging) {
     try {
       List<Entry> found =
           new AclAdmin(cluster)
               .listAll().stream()
                   .flatMap(resource -> resource.acls().stream().map(acl -> entryOf(resource, acl)))
-                  .filter(
-                      it -> String.join(" ", it.cells()).toLowerCase(Locale.ROOT).contains(wanted))
+                  .filter(it -> paging.matches(String.join(" ", it.cells())))
                   .sorted(
                       Comparator.comparing(Entry::principal)
                           .thenComparing(Entry::resourceType)
@@ -86,8 +92,14 @@ record AclList(boolean hasAuthorizer, int total, List<Entry> rows) {
         acl.host());
   }
 
-  Answer page() {
-    return Answer.json(new AclList(hasAuthorizer, total, rows.stream().limit(MAX_ROWS).toList()));
+  Answer page(Paging paging) {
+    return Answer.json(
+        new AclList(
+            hasAuthorizer,
+            total,
+            paging.isWanted()
+                ? paging.page(paging.sorted(rows.stream(), COLUMNS)).rows()
+                : rows.stream().limit(MAX_ROWS).toList()));
   }
 
   Answer csv() {

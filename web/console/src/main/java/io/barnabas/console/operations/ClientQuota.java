@@ -4,13 +4,13 @@ import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.QuotaAdmin;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Paging;
 import io.barnabas.protocol.message.AlterClientQuotasRequest;
 import io.barnabas.protocol.message.AlterClientQuotasRequest.OpData;
 import io.barnabas.protocol.message.DescribeClientQuotasRequest;
 import io.barnabas.protocol.message.DescribeClientQuotasResponse;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -28,27 +28,24 @@ record ClientQuota(
     SortedMap<String, @Nullable String> entity, SortedMap<String, @Nullable Double> values) {
   private static final int MAX_ROWS = 1_000;
 
-  /**
-   * @param total how many match; there are at most {@link #MAX_ROWS} rows
-   */
-  record Page(int total, List<ClientQuota> rows) {}
-
-  static Page list(Cluster cluster, String search) {
+  static Paging.Page<ClientQuota> list(Cluster cluster, Paging paging) {
     DescribeClientQuotasResponse response =
         cluster.askAny(
             new DescribeClientQuotasRequest().components(List.of()).strict(false),
             DescribeClientQuotasResponse.class);
     ServerErrorException.check(response.errorCode(), response.errorMessage());
-    String wanted = search.strip().toLowerCase(Locale.ROOT);
+
     List<DescribeClientQuotasResponse.EntryData> all =
         Objects.requireNonNullElse(response.entries(), List.of());
     List<ClientQuota> found =
         all.stream()
             .map(ClientQuota::of)
-            .filter(it -> it.entityInWords().toLowerCase(Locale.ROOT).contains(wanted))
+            .filter(it -> paging.matches(it.entityInWords()))
             .sorted(Comparator.comparing(ClientQuota::entityInWords))
             .toList();
-    return new Page(found.size(), found.stream().limit(MAX_ROWS).toList());
+    return paging.isWanted()
+        ? paging.page(found.stream())
+        : new Paging.Page<>(found.size(), found.stream().limit(MAX_ROWS).toList());
   }
 
   private static ClientQuota of(DescribeClientQuotasResponse.EntryData entry) {

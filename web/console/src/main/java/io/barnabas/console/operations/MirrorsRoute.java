@@ -9,6 +9,7 @@ import io.barnabas.console.access.Sight;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.environment.Internal;
@@ -17,6 +18,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /** The page of links and their mirror topics. */
 @Internal
@@ -72,13 +74,31 @@ public final class MirrorsRoute implements Routes.Handler {
 
   @Override
   public Answer answer(Request request) {
+    Paging paging = new Paging(request);
     return Answer.json(
         readings.get().stream()
-            .map(it -> shown(it.status(), it.pace(), Sight.of(request)))
+            .map(
+                it ->
+                    shown(
+                        it.status(),
+                        it.pace(),
+                        Sight.of(request),
+                        paging.isWanted()
+                            ? topics -> onPage(topics, paging)
+                            : topics -> Some.of(topics, MAX_TOPICS)))
             .toList());
   }
 
-  static Link shown(LinkStatus all, MirrorPace.Estimate pace, Sight sight) {
+  private static Some<Topic> onPage(List<Topic> topics, Paging paging) {
+    Paging.Page<Topic> page = paging.page(topics.stream(), Topic::name, Map.of());
+    return new Some<>(page.total(), page.rows());
+  }
+
+  static Link shown(
+      LinkStatus all,
+      MirrorPace.Estimate pace,
+      Sight sight,
+      Function<List<Topic>, Some<Topic>> cut) {
     LinkStatus seen = all.only(sight::seesTopic);
     // These lines may name any topic, group or user.
     int lines = sight.permit().isOfAdministrator() ? MAX_LINES : 0;
@@ -86,8 +106,7 @@ public final class MirrorsRoute implements Routes.Handler {
         seen.link().name(),
         seen.source(),
         pace,
-        Some.of(
-            seen.topics().stream().sorted(WORST_FIRST).map(MirrorsRoute::row).toList(), MAX_TOPICS),
+        cut.apply(seen.topics().stream().sorted(WORST_FIRST).map(MirrorsRoute::row).toList()),
         Some.of(seen.problems(), lines),
         Some.of(seen.waitsFor(), lines),
         Some.of(seen.notCopied(), lines));

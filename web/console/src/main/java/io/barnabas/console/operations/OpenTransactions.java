@@ -1,10 +1,12 @@
 package io.barnabas.console.operations;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ListedTransaction;
 import io.barnabas.client.admin.TransactionAdmin;
 import io.barnabas.client.admin.TransactionView;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Permit;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
@@ -36,7 +38,7 @@ record OpenTransactions(List<Transaction> rows, int undescribed) {
       int timeoutMs,
       List<String> partitions) {}
 
-  static OpenTransactions of(Cluster cluster, Permit permit) {
+  static OpenTransactions of(Cluster cluster, Permit permit, Paging paging) {
     cluster.refresh();
     TransactionAdmin admin = new TransactionAdmin(cluster);
     List<String> ids =
@@ -44,6 +46,7 @@ record OpenTransactions(List<Transaction> rows, int undescribed) {
             .flatMap(List::stream)
             .map(ListedTransaction::transactionalId)
             .filter(id -> permit.allows(Operation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id))
+            .filter(paging::matches)
             .distinct()
             .toList();
     return new OpenTransactions(
@@ -59,6 +62,12 @@ record OpenTransactions(List<Transaction> rows, int undescribed) {
             .sorted(Comparator.comparingLong(Transaction::startMs))
             .toList(),
         Math.max(0, ids.size() - MAX_ROWS));
+  }
+
+  record Page(@JsonUnwrapped Paging.Page<Transaction> transactions, int undescribed) {}
+
+  Page page(Paging paging) {
+    return new Page(paging.page(rows.stream()), undescribed);
   }
 
   private static Transaction rowOf(String id, TransactionView view, Permit permit) {

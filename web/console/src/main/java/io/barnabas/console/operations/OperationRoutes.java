@@ -13,6 +13,7 @@ import io.barnabas.console.figures.BackupStatus;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Csv;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import java.util.List;
@@ -60,11 +61,15 @@ public final class OperationRoutes {
     changes.change("POST", "/api/quotas", it -> it.body(ClientQuota.class).inWords(), this::alter);
     routes.get("/api/backup", this::backup);
     routes.get("/api/quorum", _ -> Answer.json(quorum.get()));
-    routes.get(
-        "/api/transactions",
-        request ->
-            Answer.json(clients.ask(client -> OpenTransactions.of(client, request.permit()))));
+    routes.get("/api/transactions", this::transactions);
     routes.get("/api/reassignments", this::reassignments);
+    changes.change(
+        "POST", "/api/reassignments/{topic}", OperationRoutes::planInWords, this::reassignTopic);
+    changes.change(
+        "DELETE",
+        "/api/reassignments/{topic}",
+        "cancel the reassignments of {topic}",
+        request -> change(client -> Reassignments.cancelTopic(client, request.name("topic"))));
     String one = "/api/reassignments/{topic}/{partition}";
     changes.change(
         "POST",
@@ -99,8 +104,8 @@ public final class OperationRoutes {
   }
 
   private Answer acls(Request request) {
-    AclList acls = clients.ask(client -> AclList.of(client, request.text("search")));
-    return Csv.isWanted(request) ? acls.csv() : acls.page();
+    AclList acls = clients.ask(client -> AclList.of(client, new Paging(request)));
+    return Csv.isWanted(request) ? acls.csv() : acls.page(new Paging(request));
   }
 
   private static Function<Request, String> aclInWords(String verb) {
@@ -116,7 +121,7 @@ public final class OperationRoutes {
   }
 
   private Answer quotas(Request request) {
-    return Answer.json(clients.ask(client -> ClientQuota.list(client, request.text("search"))));
+    return Answer.json(clients.ask(client -> ClientQuota.list(client, new Paging(request))));
   }
 
   private Answer alter(Request request) {
@@ -130,10 +135,42 @@ public final class OperationRoutes {
               client.refresh();
               return new ReassignmentAdmin(client).ongoing();
             });
-    return Answer.json(
+    List<Reassignments.Reassignment> all =
         ongoing.isEmpty()
             ? List.of()
-            : Reassignments.of(ongoing, Sight.of(request).cluster(cluster.get())));
+            : Reassignments.of(ongoing, Sight.of(request).cluster(cluster.get()));
+    Paging paging = new Paging(request);
+    return Answer.json(
+        paging.isWanted()
+            ? paging.page(all.stream(), it -> it.topic() + "-" + it.partition(), Map.of())
+            : all);
+  }
+
+  private static String planInWords(Request request) {
+    TopicPlan.Wish wish = request.body(TopicPlan.Wish.class);
+    return wish.apply()
+        ? "reassign topic %s with replication factor %d%s"
+            .formatted(
+                request.name("topic"),
+                wish.replicationFactor(),
+                wish.brokers() == null ? "" : " to brokers " + wish.brokers())
+        : "";
+  }
+
+  private Answer reassignTopic(Request request) {
+    TopicPlan.Wish wish = request.body(TopicPlan.Wish.class);
+    TopicPlan plan = clients.ask(it -> TopicPlan.of(it, request.name("topic"), wish));
+    if (wish.apply()) {
+      clients.run(plan::start);
+      cluster.forget();
+    }
+    return Answer.json(plan);
+  }
+
+  private Answer transactions(Request request) {
+    Paging paging = new Paging(request);
+    OpenTransactions open = clients.ask(it -> OpenTransactions.of(it, request.permit(), paging));
+    return Answer.json(paging.isWanted() ? open.page(paging) : open);
   }
 
   private Answer change(Consumer<Cluster> change) {

@@ -107,6 +107,13 @@ final class Reassignments {
     requireNone(new ReassignmentAdmin(cluster).cancel(List.of(partition)));
   }
 
+  static void cancelTopic(Cluster cluster, String topic) {
+    ReassignmentAdmin admin = new ReassignmentAdmin(cluster);
+    requireNone(
+        admin.cancel(
+            admin.ongoing().keySet().stream().filter(it -> it.topic().equals(topic)).toList()));
+  }
+
   private static void requireNone(SortedMap<TopicPartition, ClientException> failures) {
     if (!failures.isEmpty()) {
       throw failures.firstEntry().getValue();

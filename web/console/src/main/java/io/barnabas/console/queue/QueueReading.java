@@ -12,7 +12,12 @@ import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.ClusterView;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.console.figures.ShareDeliveries;
+import io.barnabas.console.figures.ShareRecord;
+import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.message.DeadLetterResend;
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest;
 import io.barnabas.protocol.message.DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup;
@@ -29,6 +34,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -36,32 +42,84 @@ import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Reads share groups: their lag from the coordinators, their deliveries from the leaders. */
-final class QueueReading {
+@Internal
+public final class QueueReading {
   /** Each costs several requests. */
   private static final int MAX_GROUPS = 200;
 
   private static final int MAX_PARTITIONS = 10_000;
   private static final int UNKNOWN = -1;
+  private static final RawTaggedField OF_CONSOLE =
+      new RawTaggedField(ShareDeliveries.TAG, ByteBuffer.allocate(0));
 
   private final Cluster cluster;
-  private final ClusterView view;
 
   /** A leader that does not respond costs one timeout, not one for each group. */
   private final Set<Integer> silentLeaders = new HashSet<>();
 
-  QueueReading(Cluster cluster) {
+  public QueueReading(Cluster cluster) {
     this.cluster = cluster;
-    this.view = cluster.describeAllTopics();
+    cluster.refresh();
+  }
+
+  List<ListedGroup> listed() {
+    return cluster.anyConnection().serves(ApiKey.SHARE_GROUP_DESCRIBE)
+        ? new GroupAdmin(cluster).list(List.of(), List.of("share"))
+        : List.of();
+  }
+
+  /** The start offsets and the lag of all share groups, without their members. */
+  public List<GroupLag> lags() {
+    return listed().stream()
+        .map(
+            it ->
+                new GroupLag(
+                    it.id(),
+                    it.state(),
+                    "share",
+                    List.of(),
+                    offsetsOf(it.id()).entrySet().stream()
+                        .map(one -> lagOf(one.getKey(), one.getValue()))
+                        .toList()))
+        .toList();
+  }
+
+  private static PartitionLag lagOf(
+      TopicPartition at, DescribeShareGroupOffsetsResponsePartition it) {
+    return new PartitionLag(
+        at.topic(),
+        at.partition(),
+        it.startOffset(),
+        it.errorCode() == 0 ? 0 : UNKNOWN,
+        it.errorCode() == 0 ? it.lag() : UNKNOWN,
+        0,
+        null);
+  }
+
+  /**
+   * One record's state; empty if the group has not begun to read the partition. Kafka tells only
+   * the start offset.
+   */
+  public Optional<ShareRecord> record(String group, TopicPartition partition, long offset) {
+    var state = offsetsOf(group).get(partition);
+    if (state == null || (state.errorCode() == 0 && state.startOffset() < 0)) {
+      return Optional.empty();
+    }
+    if (offset < state.startOffset()) {
+      return Optional.of(ShareRecord.FINISHED);
+    }
+    var asked =
+        new RawTaggedField(ShareRecord.TAG, ByteBuffer.allocate(Long.BYTES).putLong(0, offset));
+    ByteBuffer field =
+        askLeaders(group, Set.of(partition), List.of(OF_CONSOLE, asked)).get(partition);
+    return Optional.of(field == null ? ShareRecord.UNKNOWN : ShareRecord.of(field));
   }
 
   Queues all() {
     List<Queues.Queue> queues = new ArrayList<>();
     List<String> unread = new ArrayList<>();
     int partitions = 0;
-    for (ListedGroup listed : new GroupAdmin(cluster).list(List.of(), List.of())) {
-      if (!listed.type().equalsIgnoreCase("share")) {
-        continue;
-      }
+    for (ListedGroup listed : listed()) {
       if (queues.size() < MAX_GROUPS && partitions < MAX_PARTITIONS) {
         queues.add(readOrExplain(listed));
         partitions += queues.getLast().partitions().size();
@@ -72,7 +130,7 @@ final class QueueReading {
     return new Queues(queues, unread);
   }
 
-  private Queues.Queue readOrExplain(ListedGroup listed) {
+  Queues.Queue readOrExplain(ListedGroup listed) {
     try {
       return read(listed.id());
     } catch (ClientException e) {
@@ -107,16 +165,21 @@ final class QueueReading {
         () -> coordinator.ask(request, request.highestVersion(), type, timeoutMs, error));
   }
 
+  private SortedMap<TopicPartition, DescribeShareGroupOffsetsResponsePartition> offsetsOf(
+      String group) {
+    return byPartition(
+        askCoordinator(
+            group,
+            offsetsRequest(group, null),
+            DescribeShareGroupOffsetsResponse.class,
+            it -> it.groups().getFirst().errorCode()));
+  }
+
   private List<Queues.Partition> partitionsOf(String group) {
-    var offsets =
-        byPartition(
-            askCoordinator(
-                group,
-                offsetsRequest(group, null),
-                DescribeShareGroupOffsetsResponse.class,
-                it -> it.groups().getFirst().errorCode()));
+    var offsets = offsetsOf(group);
     Map<TopicPartition, ShareDeliveries> deliveries = new HashMap<>();
-    byLeader(offsets.keySet()).forEach((leader, led) -> askLeader(leader, group, led, deliveries));
+    askLeaders(group, offsets.keySet(), List.of(OF_CONSOLE))
+        .forEach((at, field) -> ShareDeliveries.of(field).ifPresent(it -> deliveries.put(at, it)));
     List<Queues.Partition> partitions = new ArrayList<>();
     offsets.forEach(
         (at, state) ->
@@ -131,6 +194,9 @@ final class QueueReading {
 
   private Map<Integer, Map<String, List<Integer>>> byLeader(Set<TopicPartition> partitions) {
     Map<Integer, Map<String, List<Integer>>> byLeader = new TreeMap<>();
+    ClusterView view =
+        cluster.describeTopics(
+            partitions.stream().map(TopicPartition::topic).distinct().toList(), false);
     for (TopicPartition it : partitions) {
       TopicView topic = view.topic(it.topic());
       if (topic != null
@@ -146,25 +212,33 @@ final class QueueReading {
     return byLeader;
   }
 
+  /** By partition, the leader's response to the last of these tagged fields. */
+  private Map<TopicPartition, ByteBuffer> askLeaders(
+      String group, Set<TopicPartition> partitions, List<RawTaggedField> fields) {
+    Map<TopicPartition, ByteBuffer> found = new HashMap<>();
+    byLeader(partitions).forEach((leader, led) -> askLeader(leader, group, led, fields, found));
+    return found;
+  }
+
   private void askLeader(
       int leader,
       String group,
       Map<String, List<Integer>> led,
-      Map<TopicPartition, ShareDeliveries> found) {
+      List<RawTaggedField> fields,
+      Map<TopicPartition, ByteBuffer> found) {
     var topics =
         ByTopic.topics(
             led,
             (name, all) ->
                 new DescribeShareGroupOffsetsRequestTopic().topicName(name).partitions(all));
-    var request = offsetsRequest(group, topics);
+    var request = offsetsRequest(group, topics).unknownTaggedFields(fields);
     try {
       byPartition(cluster.ask(leader, request, DescribeShareGroupOffsetsResponse.class))
           .forEach(
               (partition, state) ->
                   state.unknownTaggedFields().stream()
-                      .filter(field -> field.tag() == ShareDeliveries.TAG)
-                      .flatMap(field -> ShareDeliveries.of(field.bytes()).stream())
-                      .forEach(it -> found.put(partition, it)));
+                      .filter(field -> field.tag() == fields.getLast().tag())
+                      .forEach(it -> found.put(partition, it.bytes())));
     } catch (ClientException _) {
       silentLeaders.add(leader);
     }
@@ -174,8 +248,7 @@ final class QueueReading {
       String group, @Nullable List<DescribeShareGroupOffsetsRequestTopic> topics) {
     return new DescribeShareGroupOffsetsRequest()
         .groups(List.of(new DescribeShareGroupOffsetsRequestGroup().groupId(group).topics(topics)))
-        .unknownTaggedFields(
-            List.of(new RawTaggedField(ShareDeliveries.TAG, ByteBuffer.allocate(0))));
+        .unknownTaggedFields(List.of(OF_CONSOLE));
   }
 
   private static SortedMap<TopicPartition, DescribeShareGroupOffsetsResponsePartition> byPartition(
@@ -200,8 +273,8 @@ final class QueueReading {
     if (name.isEmpty()) {
       return null;
     }
-    TopicView topic = view.topic(name);
-    if (topic == null) {
+    TopicView topic = cluster.describeTopics(List.of(name), false).topic(name);
+    if (topic == null || topic.partitions().isEmpty()) {
       return new Queues.DeadLetters(name, false, 0);
     }
     try {

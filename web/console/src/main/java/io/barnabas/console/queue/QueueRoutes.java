@@ -1,21 +1,28 @@
 package io.barnabas.console.queue;
 
 import io.barnabas.client.Cluster;
+import io.barnabas.client.admin.ListedGroup;
 import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Clients;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.message.DeadLetterResend;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
 /** The routes of the page of queues. */
 public final class QueueRoutes {
   private static final int KEPT_MS = 2_000;
+  private static final int PARTITIONS_IN_LIST = 10;
 
   private final Clients clients;
   private final Recent<Queues> queues;
@@ -43,12 +50,56 @@ public final class QueueRoutes {
   }
 
   public void addTo(Routes routes, AuditedRoutes changes) {
-    routes.get("/api/queues", request -> Answer.json(queues.get().seenWith(request.permit())));
+    routes.get("/api/queues", this::list);
+    routes.get("/api/queues/{group}", this::one);
     changes.change(
         "POST",
         "/api/queues/{group}/resend",
         "send the dead letters of share group {group} again",
         this::resend);
+  }
+
+  private Answer list(Request request) {
+    return Answer.json(
+        new Paging(request).isWanted()
+            ? clients.ask(it -> cards(new QueueReading(it), request))
+            : queues.get().seenWith(request.permit()));
+  }
+
+  /** Only the groups on the page are read. */
+  private static Paging.Page<Queues.Card> cards(QueueReading reading, Request request) {
+    return new Paging(request)
+        .page(
+            reading.listed().stream()
+                .filter(
+                    it -> request.permit().allows(Operation.DESCRIBE, ResourceType.GROUP, it.id())),
+            ListedGroup::id,
+            Map.of())
+        .map(it -> Queues.seenWith(request.permit(), reading.readOrExplain(it)))
+        .map(
+            it ->
+                Queues.Card.of(
+                    it,
+                    new Paging.Page<>(
+                        it.partitions().size(),
+                        it.partitions().stream()
+                            .sorted(Comparator.comparingLong(Queues.Partition::lag).reversed())
+                            .limit(PARTITIONS_IN_LIST)
+                            .toList())));
+  }
+
+  private Answer one(Request request) {
+    Queues.Queue queue =
+        Queues.seenWith(
+            request.permit(), clients.ask(it -> new QueueReading(it).read(request.name("group"))));
+    return Answer.json(
+        Queues.Card.of(
+            queue,
+            new Paging(request)
+                .page(
+                    queue.partitions().stream(),
+                    it -> it.topic() + "-" + it.partition(),
+                    Map.of())));
   }
 
   private Answer resend(Request request) {

@@ -4,7 +4,9 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.GROUP;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
+import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.figures.ShareDeliveries;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Permit;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -48,6 +50,27 @@ record Queues(List<Queue> queues, List<String> unread) {
    */
   record DeadLetters(String topic, boolean exists, long unsent) {}
 
+  /** A share group with some of its partitions, of which {@code total} match. */
+  record Card(
+      String group,
+      String state,
+      int members,
+      List<String> topics,
+      @Nullable DeadLetters deadLetters,
+      String failure,
+      @JsonUnwrapped Paging.Page<Partition> partitions) {
+    static Card of(Queue it, Paging.Page<Partition> partitions) {
+      return new Card(
+          it.group(),
+          it.state(),
+          it.members(),
+          it.topics(),
+          it.deadLetters(),
+          it.failure(),
+          partitions);
+    }
+  }
+
   /** What one visitor gets. */
   record Page(List<Queue> queues, long unread) {}
 
@@ -60,7 +83,7 @@ record Queues(List<Queue> queues, List<String> unread) {
         unread.stream().filter(group -> permit.allows(DESCRIBE, GROUP, group)).count());
   }
 
-  private static Queue seenWith(Permit permit, Queue all) {
+  static Queue seenWith(Permit permit, Queue all) {
     DeadLetters dead = all.deadLetters();
     return new Queue(
         all.group(),

@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.console.figures.ConsoleMemory;
 import io.barnabas.console.web.Json;
+import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.QualifiedSubject;
 import io.barnabas.schema.SchemaCatalog;
@@ -23,6 +24,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
+import org.jspecify.annotations.Nullable;
 
 /** Calls a registry through the part of Confluent's API that it has. */
 record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
@@ -131,7 +134,10 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
 
   @Override
   public String compatibility(String subject) throws IOException {
-    Optional<JsonNode> own = find("/config/" + segment(subject) + "?defaultToGlobal=true");
+    Optional<JsonNode> own =
+        subject.isEmpty()
+            ? Optional.empty()
+            : find("/config/" + segment(subject) + "?defaultToGlobal=true");
     return (own.isPresent() ? own : find("/config"))
         .map(config -> config.path("compatibilityLevel").textValue())
         .orElseThrow(this::foreign);
@@ -168,6 +174,54 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
       throw foreign();
     }
     return id.asInt();
+  }
+
+  @Override
+  public void delete(String subject, OptionalInt version, boolean isPermanent) throws IOException {
+    // The registry would delete the target, on which the visitor's permission was not checked.
+    if (!ownConfig(subject).path("alias").asText("").isEmpty()) {
+      throw new IOException("'" + subject + "' is an alias; delete the subject that it stands for");
+    }
+    change(
+        "DELETE",
+        "/subjects/"
+            + segment(subject)
+            + (version.isPresent() ? "/versions/" + version.getAsInt() : "")
+            + (isPermanent ? "?permanent=true" : ""),
+        null);
+  }
+
+  @Override
+  public void setCompatibility(String subject, Optional<CompatibilityLevel> level)
+      throws IOException {
+    String path = subject.isEmpty() ? "/config" : "/config/" + segment(subject);
+    if (level.isPresent()) {
+      change("PUT", path, Json.bytes(Map.of("compatibility", level.get())));
+      return;
+    }
+    JsonNode own = ownConfig(subject);
+    if (own.properties().stream()
+        .anyMatch(it -> !it.getKey().startsWith("compatibilityLevel") && !it.getValue().isNull())) {
+      throw new IOException(
+          "the config of '%s' has other fields, which the registry would delete too. Choose a level instead"
+              .formatted(subject));
+    }
+    if (!own.isMissingNode()) {
+      change("DELETE", path, null);
+    }
+  }
+
+  private JsonNode ownConfig(String subject) throws IOException {
+    return find("/config/" + segment(subject)).orElse(JSON.missingNode());
+  }
+
+  private void change(String method, String path, byte @Nullable [] body) throws IOException {
+    HttpResponse<byte[]> response = connection.call(method, path, body, SCHEMA_BYTES);
+    if ((response.statusCode() == INVALID || response.statusCode() == NOT_FOUND)
+        && errorOf(response).has("message")) {
+      throw connection.failure("refuses: " + errorOf(response).path("message").asText());
+    }
+    JsonNode _ = bodyOf(response);
   }
 
   private HttpResponse<byte[]> post(String path, SchemaText schema)

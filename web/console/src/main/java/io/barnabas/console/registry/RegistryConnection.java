@@ -35,12 +35,17 @@ final class RegistryConnection implements AutoCloseable {
    * @throws IOException if no whole response has come by the deadline
    */
   HttpResponse<byte[]> call(String path, byte @Nullable [] body, int maxBytes) throws IOException {
+    return call(body == null ? "GET" : "POST", path, body, maxBytes);
+  }
+
+  HttpResponse<byte[]> call(String method, String path, byte @Nullable [] body, int maxBytes)
+      throws IOException {
     if (clock.instant().isBefore(pausedUntil)) {
       throw failure(CallException.timeout(deadline).getMessage());
     }
     try {
       return caller.send(
-          request(body),
+          request(method, body),
           path,
           HttpResponse.BodyHandlers.limiting(HttpResponse.BodyHandlers.ofByteArray(), maxBytes));
     } catch (IOException e) {
@@ -51,10 +56,14 @@ final class RegistryConnection implements AutoCloseable {
     }
   }
 
-  private HttpRequest.Builder request(byte @Nullable [] body) {
+  private HttpRequest.Builder request(String method, byte @Nullable [] body) {
     HttpRequest.Builder request = HttpRequest.newBuilder().header("Accept", MEDIA_TYPE);
     if (body != null) {
-      request.header("Content-Type", MEDIA_TYPE).POST(HttpRequest.BodyPublishers.ofByteArray(body));
+      request
+          .header("Content-Type", MEDIA_TYPE)
+          .method(method, HttpRequest.BodyPublishers.ofByteArray(body));
+    } else if (method.equals("DELETE")) {
+      request.DELETE();
     }
     if (!address.authorization().isEmpty() && address.servers().size() == 1) {
       request.header("Authorization", address.authorization());

@@ -5,8 +5,10 @@ import io.barnabas.console.audit.AuditedRoutes;
 import io.barnabas.console.cluster.Recent;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.schema.CompatibilityLevel;
 import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.SchemaCatalog;
 import io.barnabas.schema.SchemaReference;
@@ -15,15 +17,15 @@ import io.barnabas.schema.SchemaType;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Shows the subjects of a registry, checks schemas against them, and registers them. */
 public final class SubjectRoutes {
   private static final int KEPT_MS = 2_000;
-  private static final int ROWS = 50;
 
   private final Optional<ShownRegistry> registry;
   private final Predicate<String> isTopic;
@@ -92,6 +94,7 @@ public final class SubjectRoutes {
   public void addTo(Routes routes) {
     String subject = "/api/subjects/{subject}";
     routes.get("/api/subjects", request -> Answer.json(list(request)));
+    routes.get("/api/compatibility", _ -> Answer.json(ask(it -> it.compatibility(""))));
     routes.get(subject, request -> Answer.json(ask(it -> page(it, request))));
     routes.get(
         subject + "/versions/{version}", request -> Answer.json(ask(it -> version(it, request))));
@@ -104,6 +107,72 @@ public final class SubjectRoutes {
   public void addChangesTo(AuditedRoutes changes) {
     String what = "register a schema in subject {subject}";
     changes.change("POST", "/api/subjects/{subject}/versions", what, this::register);
+    changes.change(
+        "DELETE", "/api/subjects/{subject}", SubjectRoutes::deletionInWords, this::delete);
+    changes.change(
+        "DELETE",
+        "/api/subjects/{subject}/versions/{version}",
+        SubjectRoutes::deletionInWords,
+        this::delete);
+    changes.change(
+        "POST",
+        "/api/subjects/{subject}/compatibility",
+        "set the compatibility of subject {subject}",
+        request -> setLevel(existingSubject(request), request));
+    changes.change(
+        "POST",
+        "/api/compatibility",
+        "set the default compatibility of subjects",
+        request -> setLevel("", request));
+  }
+
+  /**
+   * @param level null makes a subject follow the default
+   */
+  record Level(@Nullable CompatibilityLevel level) {}
+
+  /** The name of a context is not a subject: its config needs a permission on the cluster. */
+  private String existingSubject(Request request) {
+    String subject = request.name("subject");
+    if (ask(it -> it.versions(subject)).isEmpty()) {
+      throw new BadRequestException("there is no subject " + subject);
+    }
+    return subject;
+  }
+
+  private Answer setLevel(String subject, Request request) {
+    CompatibilityLevel level = request.body(Level.class).level();
+    if (subject.isEmpty()) {
+      BadRequestException.require(level, "level");
+    }
+    return ask(
+        it -> {
+          it.setCompatibility(subject, Optional.ofNullable(level));
+          return Answer.done();
+        });
+  }
+
+  private static String deletionInWords(Request request) {
+    return "%s %ssubject %s"
+        .formatted(
+            request.flag("permanent") ? "permanently delete" : "soft-delete",
+            request.names().containsKey("version")
+                ? "version " + request.name("version") + " of "
+                : "",
+            request.name("subject"));
+  }
+
+  private Answer delete(Request request) {
+    return ask(
+        it -> {
+          OptionalInt version =
+              request.names().containsKey("version")
+                  ? OptionalInt.of(version(it, request).version())
+                  : OptionalInt.empty();
+          it.delete(request.name("subject"), version, request.flag("permanent"));
+          subjects.forget();
+          return Answer.done();
+        });
   }
 
   private Answer register(Request request) {
@@ -117,18 +186,14 @@ public final class SubjectRoutes {
     if (registry.isEmpty()) {
       return new Page(false, "", 0, List.of());
     }
-    String search = request.text("search").strip().toLowerCase(Locale.ROOT);
-    List<String> found =
-        subjects.get().stream()
-            .filter(it -> it.toLowerCase(Locale.ROOT).contains(search))
-            .filter(it -> Subjects.isSeen(it, request.permit()))
-            .toList();
-    long skipped = (long) ROWS * Math.clamp(request.number("page", 0), 0, Integer.MAX_VALUE);
-    return new Page(
-        true,
-        registry.get().url(),
-        found.size(),
-        found.stream().skip(skipped).limit(ROWS).map(it -> new Row(it, topicOf(it))).toList());
+    Paging.Page<Row> page =
+        new Paging(request)
+            .page(
+                subjects.get().stream().filter(it -> Subjects.isSeen(it, request.permit())),
+                it -> it,
+                Map.of())
+            .map(it -> new Row(it, topicOf(it)));
+    return new Page(true, registry.get().url(), page.total(), page.rows());
   }
 
   private String topicOf(String subject) {

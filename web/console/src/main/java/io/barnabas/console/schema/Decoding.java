@@ -2,11 +2,13 @@ package io.barnabas.console.schema;
 
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.registry.SchemaLookups;
+import io.barnabas.environment.Internal;
 import io.barnabas.record.RecordHeader;
 import io.barnabas.schema.decode.Framed;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -20,11 +22,14 @@ public final class Decoding {
   private final @Nullable SchemaLookups ofKeys;
 
   private final @Nullable SchemaLookups ofValues;
+  private final Formats formats;
 
   Decoding(
       @Nullable ValueDecoder ofTopic,
       @Nullable SchemaLookups ofKeys,
-      @Nullable SchemaLookups ofValues) {
+      @Nullable SchemaLookups ofValues,
+      Formats formats) {
+    this.formats = formats;
     this.ofTopic = ofTopic;
     this.ofKeys = ofKeys;
     this.ofValues = ofValues;
@@ -36,14 +41,47 @@ public final class Decoding {
    * @param decoder of the topic's values, null if they need none
    */
   public static Decoding by(@Nullable ValueDecoder decoder) {
-    return new Decoding(decoder, null, null);
+    return new Decoding(decoder, null, null, Formats.AUTO);
+  }
+
+  Decoding in(Formats chosen) {
+    return new Decoding(ofTopic, ofKeys, ofValues, chosen);
+  }
+
+  @Internal
+  public Formats formats() {
+    return formats;
   }
 
   public Decoded key(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
-    return byId(ofKeys, record.topic() + "-key", record.key(), record.headers(), Framed.KEY_HEADER);
+    return inFormat(
+        formats.key(),
+        record.key(),
+        () ->
+            byId(
+                ofKeys,
+                record.topic() + "-key",
+                record.key(),
+                record.headers(),
+                Framed.KEY_HEADER));
   }
 
   public Decoded value(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
+    return inFormat(formats.value(), record.value(), () -> valueBySchema(record));
+  }
+
+  private static Decoded inFormat(
+      PayloadFormat format, @Nullable ByteBuffer payload, Supplier<Decoded> bySchema) {
+    if (payload == null) {
+      return new Decoded.Plain();
+    }
+    Decoded decoded = format.usesSchemas() ? bySchema.get() : format.decode(payload);
+    return format == PayloadFormat.SCHEMA && decoded instanceof Decoded.Plain
+        ? new Decoded.Unresolved("it has no schema id, or the console has no schema registry")
+        : decoded;
+  }
+
+  private Decoded valueBySchema(ConsumerRecord<ByteBuffer, ByteBuffer> record) {
     ByteBuffer value = record.value();
     String subject = record.topic() + "-value";
     if (value == null || ofTopic == null) {

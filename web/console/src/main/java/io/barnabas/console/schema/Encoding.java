@@ -1,10 +1,13 @@
 package io.barnabas.console.schema;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import io.barnabas.client.consume.ConsumerRecord;
 import io.barnabas.console.registry.SubjectEncoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.Internal;
 import java.nio.ByteBuffer;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -31,11 +34,17 @@ public record Encoding(
 
   /** Empty if the key is to be sent as text. */
   public Optional<ByteBuffer> key(String text) {
+    if (!decoding.formats().key().usesSchemas()) {
+      return Optional.of(inFormat(decoding.formats().key(), text, true));
+    }
     return encoder.flatMap(it -> it.encode(topic + "-key", text)).or(() -> asText(true));
   }
 
   /** Empty if the value is to be sent as text. */
   public Optional<ByteBuffer> value(String text) {
+    if (!decoding.formats().value().usesSchemas()) {
+      return Optional.of(inFormat(decoding.formats().value(), text, false));
+    }
     Optional<ByteBuffer> encoded = encoder.flatMap(it -> it.encode(topic + "-value", text));
     // The file does not say whether consumers expect an id before the value, or which.
     if (encoded.isEmpty() && !schemaFile.isEmpty()) {
@@ -46,10 +55,35 @@ public record Encoding(
     return encoded.or(() -> asText(false));
   }
 
+  private ByteBuffer inFormat(PayloadFormat format, String text, boolean isKey) {
+    ByteBuffer bytes =
+        format
+            .encode(text)
+            .orElseThrow(
+                () ->
+                    new BadRequestException(
+                        "nothing was sent: the %s must be %s, because its format is %s"
+                            .formatted(isKey ? "key" : "value", format.expected(), format)));
+    // A UUID is text, as Kafka's serializer writes it, unless the topic's messages have it in
+    // binary.
+    boolean isText =
+        format == PayloadFormat.UUID
+            && !recent.anyMatch(
+                it ->
+                    (isKey ? it.key() : it.value()) instanceof ByteBuffer other
+                        && other.remaining() == bytes.remaining());
+    return isText ? ByteBuffer.wrap(text.strip().toLowerCase(Locale.ROOT).getBytes(UTF_8)) : bytes;
+  }
+
   /** Subjects may be named after records, or lie in a registry that the console does not know. */
   private Optional<ByteBuffer> asText(boolean isKey) {
+    String part = isKey ? "key" : "value";
+    if ((isKey ? decoding.formats().key() : decoding.formats().value()) == PayloadFormat.SCHEMA) {
+      throw new BadRequestException(
+          "nothing was sent: there is no subject %s-%s to encode with. Register it, or choose another format"
+              .formatted(topic, part));
+    }
     if (recent.anyMatch(it -> decoding.hasSchemaId(it, isKey))) {
-      String part = isKey ? "key" : "value";
       throw new BadRequestException(
           "nothing was sent: recent %ss of %s have a schema id, but the console knows no subject %s-%s to encode with. Choose plain text to send it anyway"
               .formatted(part, topic, topic, part));

@@ -5,6 +5,7 @@ import io.barnabas.console.registry.SubjectEncoder;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Json;
 import io.barnabas.console.web.Permit;
+import io.barnabas.console.web.Request;
 import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.UserText;
 import java.io.IOException;
@@ -24,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** Knows by which schema the values of a topic are read, and keeps that in a file. Any thread. */
 public final class Schemas {
   private final Path file;
+  private final SavedFormats formats;
   private final Optional<ShownRegistry> registry;
   private final Map<String, ValueDecoder> decoders = new ConcurrentHashMap<>();
   private @Nullable Map<String, TopicSchema> schemas;
@@ -40,6 +42,7 @@ public final class Schemas {
   public Schemas(Path file, Optional<ShownRegistry> registry) {
     this.file = file;
     this.registry = registry;
+    this.formats = new SavedFormats(Path.of(file + ".formats"));
   }
 
   /**
@@ -136,19 +139,31 @@ public final class Schemas {
 
   /** What writes the keys and values of a topic for one request. */
   @Internal
-  public Encoding encoding(String topic, Permit permit, Encoding.Sample recent) throws IOException {
+  public Encoding encoding(String topic, Request request, Encoding.Sample recent)
+      throws IOException {
     return new Encoding(
-        registry.map(it -> new SubjectEncoder(it, permit)),
+        registry.map(it -> new SubjectEncoder(it, request.permit())),
         topic,
         nameOf(topic),
-        decoding(topic, permit),
+        decodingOf(topic, request),
         recent);
+  }
+
+  @Internal
+  public SavedFormats formats() {
+    return formats;
+  }
+
+  /** As {@link #decoding}, in the formats that the request chooses. */
+  @Internal
+  public Decoding decodingOf(String topic, Request request) {
+    return decoding(topic, request.permit()).in(formats.of(topic, request));
   }
 
   /** What reads the keys and values of a topic for one request. */
   public Decoding decoding(String topic, Permit permit) {
     return registry
-        .map(it -> new Decoding(of(topic), it.lookups(permit), it.lookups(permit)))
+        .map(it -> new Decoding(of(topic), it.lookups(permit), it.lookups(permit), Formats.AUTO))
         .orElseGet(() -> Decoding.by(of(topic)));
   }
 
@@ -172,9 +187,13 @@ public final class Schemas {
         throw new BadRequestException(String.valueOf(e.getMessage()));
       }
     }
-    Path written = file.resolveSibling(file.getFileName() + ".new");
-    Files.write(written, Json.bytes(new Kept(changed)));
-    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+    replace(file, new Kept(changed));
     schemas = changed;
+  }
+
+  static void replace(Path file, Object content) throws IOException {
+    Path written = file.resolveSibling(file.getFileName() + ".new");
+    Files.write(written, Json.bytes(content));
+    Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
   }
 }

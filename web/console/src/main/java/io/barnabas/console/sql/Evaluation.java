@@ -20,7 +20,7 @@ final class Evaluation {
     return switch (expression) {
       case Expression.Literal(Object value) -> value;
       case Expression.Comparison(Operator operator, Expression left, Expression right) ->
-          compare(operator, of(left, row), of(right, row), row);
+          compare(operator, beside(right, left, row), beside(left, right, row), row);
       case Expression.TimeAsText(Expression time, ZoneId zone, boolean hasMillis) ->
           of(time, row) instanceof Long timeMs ? TimeText.format(timeMs, zone, hasMillis) : null;
       case Expression.In(Expression value, List<Expression> values) -> isIn(value, values, row);
@@ -36,6 +36,16 @@ final class Evaluation {
       case Column _, Expression.Field _, Expression.Header _, Expression.Aggregate _ ->
           throw new IllegalArgumentException(expression + " has no value here");
     };
+  }
+
+  /**
+   * Beside a number, binary data counts as the number that it holds, not as its hexadecimal digits.
+   */
+  private static @Nullable Object beside(Expression other, Expression operand, Row row) {
+    return other instanceof Expression.Literal(Number _)
+            && row.binaryNumber(operand) instanceof Long number
+        ? number
+        : of(operand, row);
   }
 
   private static @Nullable Object compare(
@@ -67,7 +77,7 @@ final class Evaluation {
     for (Expression one : values) {
       Object found = of(one, row);
       isAnyUnknown |= found == null;
-      if (Boolean.TRUE.equals(compare(Operator.EQUAL, wanted, found, row))) {
+      if (Boolean.TRUE.equals(compare(Operator.EQUAL, beside(one, value, row), found, row))) {
         return true;
       }
     }

@@ -62,7 +62,7 @@ final class MessageRow implements Row {
       case Column column ->
           columns.computeIfAbsent(column, _ -> Optional.ofNullable(read(column))).orElse(null);
       case Expression.Field field -> field(field);
-      case Expression.Header(String name) -> header(name);
+      case Expression.Header(String name) -> text(header(name));
       default -> throw new IllegalArgumentException(expression.toString());
     };
   }
@@ -84,10 +84,20 @@ final class MessageRow implements Row {
     };
   }
 
-  private @Nullable String header(String name) {
+  @Override
+  public @Nullable Long binaryNumber(Expression expression) {
+    if (expression instanceof Column column && (column == Column.KEY || column == Column.VALUE)) {
+      return decoded(column) instanceof Decoded.AsJson ? null : Payload.numberOf(payload(column));
+    }
+    return expression instanceof Expression.Header(String name)
+        ? Payload.numberOf(header(name))
+        : null;
+  }
+
+  private @Nullable ByteBuffer header(String name) {
     for (RecordHeader header : message.headers()) {
       if (header.key().equals(name)) {
-        return text(header.value());
+        return header.value();
       }
     }
     return null;

@@ -52,8 +52,7 @@ public final class QueryCsv implements TopicScan.Visitor {
                         client,
                         query.topic(),
                         Bounds.of(query.where()),
-                        new QueryCsv(
-                            query, schemas.decoding(query.topic(), request.permit()), out))));
+                        new QueryCsv(query, schemas.decodingOf(query.topic(), request), out))));
   }
 
   @Override

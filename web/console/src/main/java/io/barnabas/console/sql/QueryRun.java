@@ -72,7 +72,7 @@ public final class QueryRun implements TopicScan.Visitor {
       throws IOException {
     try {
       Query query = queryOf(request);
-      QueryRun run = new QueryRun(query, schemas.decoding(query.topic(), request.permit()), events);
+      QueryRun run = new QueryRun(query, schemas.decodingOf(query.topic(), request), events);
       events.tell("columns", query.items().stream().map(QueryRun::titleOf).toList());
       TopicScan.run(cluster, query.topic(), Bounds.of(query.where()), run);
     } catch (BrokenQueryException e) {

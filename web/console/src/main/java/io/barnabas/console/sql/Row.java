@@ -11,4 +11,9 @@ interface Row {
   @Nullable Object valueOf(Expression expression);
 
   Caveats caveats();
+
+  /** The number that a binary key, value or header holds; null for anything else. */
+  default @Nullable Long binaryNumber(Expression expression) {
+    return null;
+  }
 }

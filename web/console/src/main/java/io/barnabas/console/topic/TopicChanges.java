@@ -1,6 +1,8 @@
 package io.barnabas.console.topic;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigChange;
@@ -10,6 +12,7 @@ import io.barnabas.client.admin.RecordDeletion;
 import io.barnabas.client.admin.TopicAdmin;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.Internal;
+import io.barnabas.protocol.ErrorCode;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -89,10 +92,23 @@ public final class TopicChanges {
         .partitions()
         .forEach(
             partition -> offsets.put(new TopicPartition(topic, partition.index()), ALL_RECORDS));
-    new RecordDeletion(cluster)
-        .deleteBefore(offsets)
-        .values()
-        .forEach(outcome -> outcome.orThrow());
+    try {
+      new RecordDeletion(cluster)
+          .deleteBefore(offsets)
+          .values()
+          .forEach(outcome -> outcome.orThrow());
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.POLICY_VIOLATION
+          || ConfigAdmin.values(new ConfigAdmin(cluster).describe(ConfigResource.topic(topic)))
+              .getOrDefault("cleanup.policy", "")
+              .contains("delete")) {
+        throw e;
+      }
+      throw new ClientException(
+          "%s is a compacted topic, and records can only be deleted while cleanup.policy includes delete"
+              .formatted(topic),
+          e);
+    }
   }
 
   public static void delete(Cluster cluster, String topic) {

@@ -1,5 +1,6 @@
 package io.barnabas.console.topic;
 
+import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.admin.ConfigAdmin;
 import io.barnabas.client.admin.ConfigEntry;
@@ -9,9 +10,12 @@ import io.barnabas.console.cluster.ClusterState;
 import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.web.BadRequestException;
+import io.barnabas.environment.Internal;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** Everything about one topic but its messages. */
@@ -47,6 +51,44 @@ public record TopicPage(TopicRow topic, List<PartitionState> partitions, List<Se
                 .map(entry -> settingOf(entry, meanings))
                 .toList();
     return new TopicPage(TopicRow.of(topic, perSecond), topic.partitions(), settings);
+  }
+
+  /**
+   * The values that a topic's own configs would have after a reset, where the broker tells them.
+   */
+  @Internal
+  public static Map<String, String> defaults(Cluster client, String topic) {
+    Map<String, String> defaults = new TreeMap<>();
+    for (ConfigEntry entry : new ConfigAdmin(client).describe(ConfigResource.topic(topic))) {
+      for (ConfigEntry.Synonym it : entry.synonyms()) {
+        String value = it.value();
+        if (it.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG && value != null) {
+          defaults.putIfAbsent(entry.name(), value);
+        }
+      }
+    }
+    defaults.computeIfAbsent("retention.ms", _ -> brokerRetentionMs(client));
+    return defaults;
+  }
+
+  /**
+   * Brokers do not list their retention in minutes or hours as a synonym. Null if it can't be read.
+   */
+  private static @Nullable String brokerRetentionMs(Cluster client) {
+    try {
+      Map<String, String> broker =
+          ConfigAdmin.values(
+              new ConfigAdmin(client)
+                  .describe(ConfigResource.broker(client.view().nodes().firstEntry().getKey())));
+      String minutes = broker.get("log.retention.minutes");
+      Duration retention =
+          minutes == null
+              ? Duration.ofHours(Long.parseLong(broker.getOrDefault("log.retention.hours", "")))
+              : Duration.ofMinutes(Long.parseLong(minutes));
+      return Long.toString(Math.max(-1, retention.toMillis()));
+    } catch (ClientException | NumberFormatException _) {
+      return null;
+    }
   }
 
   private static Setting settingOf(ConfigEntry entry, Map<String, String> meanings) {

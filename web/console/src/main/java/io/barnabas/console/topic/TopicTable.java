@@ -1,17 +1,18 @@
 package io.barnabas.console.topic;
 
-import static java.util.Locale.ROOT;
-
 import com.fasterxml.jackson.annotation.JsonUnwrapped;
 import io.barnabas.console.cluster.ClusterState;
+import io.barnabas.console.cluster.PartitionState;
 import io.barnabas.console.cluster.TopicState;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.Csv;
+import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.environment.Internal;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
@@ -22,7 +23,15 @@ import java.util.stream.Stream;
  */
 @Internal
 public record TopicTable(long total, List<Row> rows) {
-  private static final int MAX_ROWS = 200;
+  private static final Map<String, Comparator<Row>> COLUMNS =
+      Map.of(
+          "", Comparator.comparing(it -> it.topic().name()),
+          "name", Comparator.comparing(it -> it.topic().name()),
+          "partitions", Comparator.comparingInt(it -> it.topic().partitions()),
+          "replicationFactor", Comparator.comparingInt(Row::replicationFactor),
+          "messages", Comparator.comparingLong(it -> it.topic().messages()),
+          "bytes", Comparator.comparingLong(it -> it.topic().bytes()),
+          "perSecond", Comparator.comparingDouble(it -> it.topic().perSecond()));
 
   /**
    * One topic.
@@ -31,9 +40,12 @@ public record TopicTable(long total, List<Row> rows) {
    */
   public record Row(@JsonUnwrapped TopicRow topic, int replicationFactor) {
     static Row of(TopicState topic, double perSecond) {
+      return of(TopicRow.of(topic, perSecond), topic.partitions());
+    }
+
+    public static Row of(TopicRow topic, List<PartitionState> partitions) {
       return new Row(
-          TopicRow.of(topic, perSecond),
-          topic.partitions().stream().mapToInt(it -> it.replicas().size()).min().orElse(-1));
+          topic, partitions.stream().mapToInt(it -> it.replicas().size()).min().orElse(-1));
     }
   }
 
@@ -45,10 +57,8 @@ public record TopicTable(long total, List<Row> rows) {
    */
   public static TopicTable of(
       ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
-    List<Row> found = matching(cluster, perSecond, request).toList();
-    int rows = Math.clamp(request.number("rows", 50), 1, MAX_ROWS);
-    long skipped = Math.max(0, request.number("page", 0)) * rows;
-    return new TopicTable(found.size(), found.stream().skip(skipped).limit(rows).toList());
+    Paging.Page<Row> page = new Paging(request).page(matching(cluster, perSecond, request));
+    return new TopicTable(page.total(), page.rows());
   }
 
   /** The topics of all pages. */
@@ -79,27 +89,12 @@ public record TopicTable(long total, List<Row> rows) {
 
   private static Stream<Row> matching(
       ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
-    String search = request.text("search").strip().toLowerCase(ROOT);
+    Paging paging = new Paging(request);
     boolean internal = request.flag("internal");
-    return cluster.topics().values().stream()
-        .filter(topic -> internal || !topic.internal())
-        .filter(topic -> topic.name().toLowerCase(ROOT).contains(search))
-        .map(topic -> Row.of(topic, perSecond.applyAsDouble(topic.name())))
-        .sorted(order(request));
-  }
-
-  private static Comparator<Row> order(Request request) {
-    Comparator<Row> byName = Comparator.comparing(it -> it.topic().name());
-    Comparator<Row> order =
-        switch (request.text("sort")) {
-          case "", "name" -> byName;
-          case "partitions" -> Comparator.comparingInt(it -> it.topic().partitions());
-          case "replicationFactor" -> Comparator.comparingInt(Row::replicationFactor);
-          case "messages" -> Comparator.comparingLong(it -> it.topic().messages());
-          case "bytes" -> Comparator.comparingLong(it -> it.topic().bytes());
-          case "perSecond" -> Comparator.comparingDouble(it -> it.topic().perSecond());
-          default -> throw new BadRequestException("there is no order by " + request.text("sort"));
-        };
-    return (request.flag("down") ? order.reversed() : order).thenComparing(byName);
+    return paging.sorted(
+        cluster.topics().values().stream()
+            .filter(topic -> (internal || !topic.internal()) && paging.matches(topic.name()))
+            .map(topic -> Row.of(topic, perSecond.applyAsDouble(topic.name()))),
+        COLUMNS);
   }
 }

@@ -4,19 +4,30 @@ import io.barnabas.client.ClientException;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.http.EventWriter;
 import io.barnabas.http.Exchange;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
+import java.nio.channels.Channels;
+import java.nio.channels.WritableByteChannel;
+import java.util.regex.Pattern;
+import java.util.zip.GZIPOutputStream;
 
 /** Sends each kind of {@link Answer}. */
 final class AnswerWriter {
+
+  /** A smaller body fits into one packet anyway. */
+  private static final int MIN_COMPRESSED_BYTES = 1_024;
+
+  private static final Pattern ACCEPTS_GZIP =
+      Pattern.compile("(?i)\\bgzip\\b(?!\\s*;\\s*q=0(\\.0*)?\\s*(,|$))");
 
   private AnswerWriter() {}
 
   static void send(Exchange exchange, Answer answer) throws IOException {
     switch (answer) {
       case Answer.Content(int status, String type, ByteBuffer body) ->
-          exchange.send(status, type, body);
+          exchange.send(status, type, compressed(exchange, type, body));
       case Answer.Download(String name, ByteBuffer body) -> {
         attach(exchange, name);
         exchange.send(Answer.OK, "application/octet-stream", body);
@@ -38,6 +49,23 @@ final class AnswerWriter {
       case Answer.Events(Answer.Source source) ->
           exchange.stream(EventWriter.MEDIA_TYPE, out -> tell(source, out));
     }
+  }
+
+  private static ByteBuffer compressed(Exchange exchange, String type, ByteBuffer body)
+      throws IOException {
+    if (body.remaining() < MIN_COMPRESSED_BYTES || type.startsWith("font/")) {
+      return body;
+    }
+    exchange.setHeader("Vary", "Accept-Encoding");
+    if (!ACCEPTS_GZIP.matcher(exchange.head().header("Accept-Encoding")).find()) {
+      return body;
+    }
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (WritableByteChannel gzip = Channels.newChannel(new GZIPOutputStream(bytes))) {
+      gzip.write(body.duplicate());
+    }
+    exchange.setHeader("Content-Encoding", "gzip");
+    return ByteBuffer.wrap(bytes.toByteArray());
   }
 
   /** The name comes from the visitor, and must not end the quotes or the header. */

@@ -81,7 +81,7 @@ const overdueMs = 5000;
 /**
  * Data of a path, asked for again from time to time while the page is looked at.
  * When that fails or hangs, the data stays, and `stale` says since when and why.
- * @param {string} path
+ * @param {string} path empty for none
  * @param {number} everyMs 0 for once
  * @param {boolean} evenHidden for a page whose title tells the state
  */
@@ -94,7 +94,7 @@ export const useData = (path, everyMs = 0, evenHidden = false) => {
     const fail = (error) => setState((before) => ({ ...before, data: before.path === path ? before.data : null, error, path }));
     const warn = () => setState((before) => (before.data && before.path === path ? { ...before, error: before.error ?? new Error(noResponse) } : before));
     const ask = async () => {
-      if (evenHidden || !document.hidden) {
+      if (path && (evenHidden || !document.hidden)) {
         const overdue = everyMs && setTimeout(warn, overdueMs);
         try {
           const data = await get(path, everyMs ? AbortSignal.any([stop.signal, AbortSignal.timeout(12 * overdueMs)]) : stop.signal);
@@ -120,7 +120,7 @@ export const useData = (path, everyMs = 0, evenHidden = false) => {
   }, [path, everyMs, asked]);
   // While another path is loading, what was there stays, so that nothing flickers.
   const stale = state.data && everyMs && state.error ? { sinceMs: state.atMs, why: state.error.message } : null;
-  return { data: state.data, error: stale ? null : state.error, stale, reload: () => setAsked(asked + 1) };
+  return { data: state.data, error: stale ? null : state.error, stale, isCurrent: state.path === path, reload: () => setAsked((count) => count + 1) };
 };
 
 /** Events of a path until it is closed: handlers by their names. */

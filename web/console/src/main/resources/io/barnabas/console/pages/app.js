@@ -3,7 +3,7 @@ import { render } from './lib/preact.js';
 import { useEffect, useState } from './lib/hooks.js';
 import './lib/signals.js';
 import { cluster, clusters, renewSession, send, session, useData } from './api.js';
-import { Brand, html, Icon, place, Toast } from './ui.js';
+import { Brand, html, Icon, place, queryOfPlace, Toast } from './ui.js';
 import { language, t, toggleLanguage } from './text.js';
 import { toggleTheme } from './theme.js';
 import { Overview } from './page/overview.js';
@@ -25,7 +25,8 @@ import { Connectors } from './page/connectors.js';
 import { Acls } from './page/acls.js';
 import { Quotas } from './page/quotas.js';
 import { Sql } from './page/sql.js';
-import { Alerts } from './page/alerts.js';
+import { Alerts, AlertsOfKind } from './page/alerts.js';
+import { FaultyPartitions } from './page/partitions.js';
 import { Users } from './page/users.js';
 import { Audit } from './page/audit.js';
 import { ClusterChoice, Clusters } from './page/clusters.js';
@@ -40,6 +41,7 @@ import { Login, PasswordDialog } from './page/login.js';
  * @property {Function} [one] the page of one of its items
  * @property {string} [needs] a feature, without which the menu hides it; its address still works, and says what is missing
  * @property {boolean} [isForAdministrators]
+ * @property {boolean} [isUnlisted] only links lead to it
  */
 
 const clustersPage = { path: '/clusters', icon: 'clusters', name: t('Clusters'), page: Clusters, isForAdministrators: true };
@@ -48,7 +50,8 @@ const clustersPage = { path: '/clusters', icon: 'clusters', name: t('Clusters'),
 const allSections = [
   ['', [
     { path: '/', icon: 'overview', name: t('Overview'), page: Overview },
-    { path: '/alerts', icon: 'alerts', name: t('Alerts'), page: Alerts },
+    { path: '/alerts', icon: 'alerts', name: t('Alerts'), page: Alerts, one: AlertsOfKind },
+    { path: '/partitions', icon: 'topics', name: t('Partitions'), page: FaultyPartitions, isUnlisted: true },
   ]],
   [t('Data'), [
     { path: '/topics', icon: 'topics', name: t('Topics'), page: Topics, one: Topic },
@@ -93,8 +96,8 @@ const logOut = async () => {
 /** @param {{ sections: [string, Entry[]][], current: Entry, features?: Record<string, boolean> | null }} props */
 const Menu = ({ sections, current, features }) => {
   /** @param {Entry} entry */
-  const isShown = ({ needs, isForAdministrators }) =>
-    (session.value.isAdministrator || !isForAdministrators) && (!needs || (features && features[needs] !== false));
+  const isShown = ({ needs, isForAdministrators, isUnlisted }) =>
+    !isUnlisted && (session.value.isAdministrator || !isForAdministrators) && (!needs || (features && features[needs] !== false));
   return html`
     <nav aria-label=${t('Pages')}>${sections.filter(([, entries]) => entries.some(isShown)).map(([title, entries]) => html`
       <div role="group" aria-label=${title} key=${title}>${title && html`<span class="section">${title}</span>`}
@@ -113,7 +116,7 @@ const ClusterMenu = ({ current }) => {
 const Shell = () => {
   const [setsPassword, setSetsPassword] = useState(false);
   const [isMenuOpen, setMenuOpen] = useState(false);
-  const [path, search] = place.value.split('?');
+  const [path] = place.value.split('?');
   const sections = hasCluster() ? allSections : [['', [clustersPage]]];
   const { found, parts } = pageOf(sections.flatMap(([, entries]) => entries), path);
   const Page = parts.length && found.one ? found.one : found.page;
@@ -139,7 +142,7 @@ const Shell = () => {
           </div>
         </div>
       </div>
-      <main id="main"><${Page} key=${parts[0]} parts=${parts} query=${new URLSearchParams(search)} /></main>
+      <main id="main"><${Page} key=${parts[0]} parts=${parts} query=${queryOfPlace()} /></main>
     </div>
     ${setsPassword && html`<${PasswordDialog} onClose=${() => setSetsPassword(false)} />`}
     <${Toast} />`;

@@ -57,3 +57,6 @@ export const time = (ms) => {
 
 export const fullTime = (ms) => (ms < 0 ? '–' : `${full.format(new Date(ms))}.${String(ms % 1000).padStart(3, '0')}`);
 export const ago = (ms) => t('{time} ago', { time: duration(Date.now() - ms) });
+
+/** One word of a shell command. */
+export const quoted = (word) => (/^(~\/)?[\w./:,=@+-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`);

@@ -49,11 +49,12 @@ export const visible = (text) =>
 
 const grouped = (hex) => hex.replace(/(..)(?=.)/g, '$1 ');
 
-export const Preview = ({ of }) => {
+export const Preview = ({ of, maxChars = 400 }) => {
   if (of.kind === 'none') {
     return html`<span class="faint">–</span>`;
   }
-  const text = of.kind === 'binary' ? grouped(of.text.slice(0, 120)) : visible(of.text.slice(0, 400)).replace(/\s+/g, ' ');
+  const all = of.kind === 'binary' ? grouped(of.text.slice(0, 2 * maxChars)) : visible(of.text).replace(/\s+/g, ' ');
+  const text = all.length > maxChars || of.isCut ? `${all.slice(0, maxChars).replace(/\p{Cs}$/u, '')}…` : all;
   return html`<span class=${of.kind === 'binary' ? 'soft' : ''} title=${of.note}>${text || html`<span class="faint">“”</span>`}</span>`;
 };
 

@@ -3,7 +3,7 @@ import htm from './lib/htm.js';
 import { h } from './lib/preact.js';
 import { useEffect, useRef, useState } from './lib/hooks.js';
 import { signal } from './lib/signals.js';
-import { cluster, root, urlOf } from './api.js';
+import { cluster, query, root, urlOf } from './api.js';
 import { time } from './format.js';
 import { t } from './text.js';
 
@@ -61,6 +61,13 @@ const visit = (url, replace) => {
 };
 
 export const go = (path, replace = false) => visit(pageUrl(path), replace);
+
+/** The query of the page's address. */
+export const queryOfPlace = () => new URLSearchParams(place.value.replace(/^[^?]*/, ''));
+
+/** Changes parameters in the page's address; an empty one is removed. */
+export const setQuery = (changed, replace = false) =>
+  go(query(place.value.split('?')[0], { ...Object.fromEntries(queryOfPlace()), ...changed }), replace);
 
 addEventListener('popstate', () => {
   place.value = here();
@@ -140,12 +147,31 @@ export const tell = (text, kind = 'good') => {
   timer = setTimeout(() => (message.value = null), kind === 'good' ? 4000 : 9000);
 };
 
+/** Browsers give a page on plain HTTP no clipboard API, unless it comes from localhost. */
+export const copy = async (text) => {
+  const put = (event) => {
+    event.clipboardData.setData('text/plain', text);
+    event.preventDefault();
+  };
+  document.addEventListener('copy', put);
+  const isCopied = document.execCommand('copy') || (await navigator.clipboard?.writeText(text).then(() => true, () => false));
+  document.removeEventListener('copy', put);
+  tell(isCopied ? t('Copied.') : t('The browser did not allow copying. Select the text and copy it.'), isCopied ? 'good' : 'bad');
+};
+
+/** Links to the parts of a page. */
+export const Tabs = ({ label, path, tabs, current }) => html`
+  <nav class="tabs" aria-label=${label}>
+    ${tabs.map(([part, title]) => html`<a href=${part ? `${path}/${part}` : path} aria-current=${part === current ? 'page' : undefined}>${title}</a>`)}
+  </nav>`;
+
 /** A popover, so that it shows above a dialog. */
 export const Toast = () => message.value && html`
   <div class="toast" role="status" popover="manual" ref=${(toast) => toast?.togglePopover?.(true)}><span class="dot ${message.value.kind}"></span><div>${message.value.text}</div></div>`;
 
 /** A dialog that does something. It stays open if `onDo` gives false, or fails; then it says why. */
-export const Dialog = ({ title, action, danger, wide, ready = true, onDo, onClose, children }) => {
+export const Dialog = ({ title, action, danger, wide, onDo, onClose, children, ...more }) => {
+  const ready = !('ready' in more) || more.ready;
   const dialog = useRef();
   const [failure, setFailure] = useState('');
   const [busy, setBusy] = useState(false);

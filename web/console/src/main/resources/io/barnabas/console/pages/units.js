@@ -77,6 +77,12 @@ export const examples = (name) =>
   [name.endsWith('.ms') && `2 ${t('d')}, 90 ${t('min')}`, name.endsWith('.bytes') && '1 GiB, 500 MB', noLimit(name) && t('unlimited')].filter(Boolean).join(', ');
 
 /**
+ * With ASCII digits, and without thousands separators.
+ * @param {string} typed
+ */
+export const ungrouped = (typed) => typed.normalize('NFKC').trim().replace(/\b[1-9]\d{0,2}(,\d{3})+(?!\d)/g, (grouped) => grouped.replaceAll(',', ''));
+
+/**
  * The raw value of what was typed; null if it is none. A number without a unit is raw already.
  * @param {string} name
  * @param {string} typed
@@ -85,7 +91,7 @@ export const rawOf = (name, typed) => {
   if (!examples(name)) {
     return typed;
   }
-  const text = typed.normalize('NFKC').trim().replace(/\b[1-9]\d{0,2}(,\d{3})+(?!\d)/g, (grouped) => grouped.replaceAll(',', ''));
+  const text = ungrouped(typed);
   if (/^[+-]?\d+$/.test(text)) {
     return text;
   }

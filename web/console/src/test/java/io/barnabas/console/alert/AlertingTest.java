@@ -17,6 +17,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermission;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -37,7 +38,11 @@ class AlertingTest {
     HistoryConnection history =
         new HistoryConnection(new HistoryAddress("jdbc:none:", folder, folder));
     return new LagSampler(
-        () -> groups.get(), alerting, history, new Channels(List.of(), history, alerting.outbox));
+        () -> groups.get(),
+        _ -> Map.of(),
+        alerting,
+        history,
+        new Channels(List.of(), history, alerting.outbox));
   }
 
   private static List<String> names(Alerting alerting) {
@@ -75,15 +80,15 @@ class AlertingTest {
       before.alerts.silence(silence, 0);
       before.groupCheck.set(threshold);
       for (int lag = 1; lag <= 6; lag++) {
-        before.report(before.groupCheck.add(List.of(group("mail", lag))), _ -> true);
+        before.report(before.groupCheck.add(List.of(group("mail", lag)), _ -> Map.of()), _ -> true);
       }
     }
     try (Alerting after = new Alerting(file(), "")) {
       assertThat(after.alerts.silences()).containsExactly(silence);
       assertThat(after.groupCheck.thresholds()).containsExactly(threshold);
-      after.report(after.groupCheck.add(List.of(group("mail", 6))), _ -> true);
+      after.report(after.groupCheck.add(List.of(group("mail", 6)), _ -> Map.of()), _ -> true);
       assertThat(after.outbox.notices()).extracting(Notice::isResolved).containsExactly(false);
-      after.report(after.groupCheck.add(List.of(group("mail", 0))), _ -> true);
+      after.report(after.groupCheck.add(List.of(group("mail", 0)), _ -> Map.of()), _ -> true);
       assertThat(names(after)).isEmpty();
     }
   }

@@ -15,6 +15,7 @@ import io.barnabas.console.web.BadRequestException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,10 +27,21 @@ class AlertsTest {
   private final GroupCheck check = new GroupCheck(List.of(), List.of());
   private final Alerts alerts = new Alerts(List.of(), List.of());
   private long nowMs = 1_000;
+  private long committed;
 
   static GroupLag group(String id, long lag) {
     PartitionLag partition = new PartitionLag("orders", 0, 100, 100 + lag, lag, lag * 10, null);
     return new GroupLag(id, "Stable", "classic", List.of(), List.of(partition));
+  }
+
+  private GroupLag committing(long lag) {
+    committed++;
+    return new GroupLag(
+        "mail",
+        "Stable",
+        "classic",
+        List.of(),
+        List.of(new PartitionLag("orders", 0, committed, committed + lag, lag, lag * 10, "one")));
   }
 
   private static List<String> posted(List<Notice> news) {
@@ -40,7 +52,8 @@ class AlertsTest {
   private List<String> sample(long... lags) {
     List<String> posted = new ArrayList<>();
     for (long lag : lags) {
-      posted.addAll(posted(alerts.add(check.add(List.of(group("mail", lag))), _ -> true, nowMs)));
+      posted.addAll(
+          posted(alerts.add(check.add(List.of(committing(lag)), _ -> Map.of()), _ -> true, nowMs)));
     }
     return posted;
   }
@@ -60,7 +73,8 @@ class AlertsTest {
     assertThat(sample(5, 6, 7, 8, 9, 10, 11, 12, 13)).singleElement().asString().contains("mail");
     assertThat(alerts.current(nowMs)).hasSize(1);
 
-    assertThat(sample(4)).containsExactly("Resolved: consumer lag of group mail has recovered.");
+    assertThat(sample(4))
+        .containsExactly("Resolved: consumer lag of group mail is no longer growing.");
     assertThat(alerts.current(nowMs)).isEmpty();
   }
 
@@ -81,7 +95,7 @@ class AlertsTest {
     assertThat(sample(1, 2, 3, 4, 5, 6, 7, 1_000)).isEmpty();
     assertThat(sample(1_001))
         .containsExactly(
-            "Consumer lag of group mail exceeds 1,000: 1,001 messages, the oldest 10 s old.");
+            "Consumer lag of group mail exceeds 1,000. Its lag is 1,001, and its oldest unread message is 10 s old.");
 
     check.set(new LagThreshold("mail", 0, 20));
     assertThat(sample(2_000)).singleElement().asString().startsWith("Resolved");
@@ -101,7 +115,7 @@ class AlertsTest {
   void groupsBeyondTheBoundAreCounted() {
     check.set(new LagThreshold("*", 1, 0));
     List<Finding> found =
-        check.add(IntStream.range(0, 600).mapToObj(i -> group("g" + i, 2)).toList());
+        check.add(IntStream.range(0, 600).mapToObj(i -> group("g" + i, 2)).toList(), _ -> Map.of());
     assertThat(found)
         .hasSize(GroupCheck.MAX_FINDINGS + 1)
         .endsWith(Finding.of(Kind.MORE_GROUPS_BEHIND, "", 100));

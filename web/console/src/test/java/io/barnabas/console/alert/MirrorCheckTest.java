@@ -40,7 +40,7 @@ class MirrorCheckTest {
             "refused");
     assertThat(sample(bad))
         .containsExactly("Failed partitions of mirror link old on this broker: 2. t-0: diverged");
-    assertThat(sample(bad)).containsExactly("Mirror link old is 301 s behind its source.");
+    assertThat(sample(bad)).containsExactly("Mirror link old is 5 min 1 s behind its source.");
     assertThat(sample(bad)).containsExactly("Mirror link old has a problem: refused");
     assertThat(sample()).hasSize(3).allMatch(it -> it.startsWith("Resolved"));
   }

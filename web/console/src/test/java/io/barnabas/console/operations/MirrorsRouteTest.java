@@ -59,7 +59,8 @@ class MirrorsRouteTest {
             topics,
             List.of()),
         new MirrorPace.Estimate(-1, -1),
-        sight);
+        sight,
+        rows -> MirrorsRoute.Some.of(rows, MirrorsRoute.MAX_TOPICS));
   }
 
   @Test

@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AutoClose;
@@ -168,5 +169,20 @@ class RegistryClientTest {
     registry.on(versions + "/latest", 404, "'Not Found'");
     assertThatThrownBy(() -> registry.client().whyIncompatible("a", schema))
         .hasMessageContaining("HTTP 404");
+  }
+
+  @Test
+  void aDeletionIsSentUnlessTheSubjectIsAnAlias() throws IOException {
+    registry.on("/config/a", 404, "{\"error_code\":40408}");
+    registry.on(
+        "/subjects/a/versions/2",
+        it ->
+            StubRegistry.respond(
+                it, 422, "{\"message\":\"" + it.getRequestMethod() + " is referenced\"}"));
+    assertThatThrownBy(() -> registry.client().delete("a", OptionalInt.of(2), true))
+        .hasMessageContaining("DELETE is referenced");
+    registry.on("/config/b", 200, "{\"alias\":\"wages-value\"}");
+    assertThatThrownBy(() -> registry.client().delete("b", OptionalInt.empty(), false))
+        .hasMessageContaining("is an alias");
   }
 }

@@ -12,6 +12,7 @@ import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.broker.share.SharePartitions;
 import io.barnabas.console.figures.ShareDeliveries;
+import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.coordinator.runtime.Decision;
@@ -166,6 +167,14 @@ public record DescribeShareGroupOffsetsHandler(
       Call<DescribeShareGroupOffsetsRequest> call, SharePartitions.Target target) {
     if (led.isEmpty() || !isOfConsole(call)) {
       return CompletableFuture.completedStage(List.of());
+    }
+    for (RawTaggedField field : call.request().unknownTaggedFields()) {
+      if (field.tag() == ShareRecord.TAG && field.bytes().remaining() == Long.BYTES) {
+        return led.get()
+            .record(call.shard(), target, field.bytes().duplicate().getLong())
+            .thenApply(it -> List.of(new RawTaggedField(ShareRecord.TAG, it.toBytes())))
+            .exceptionally(recovery(_ -> List.of()));
+      }
     }
     return led.get()
         .deliveries(call.shard(), target)

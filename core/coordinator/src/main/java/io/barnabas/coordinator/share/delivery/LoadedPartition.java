@@ -169,6 +169,11 @@ final class LoadedPartition {
     return new ShareCounts(waiting + undelivered, inFlight, retrying, archiving, relay.isBlocked());
   }
 
+  int lockedDeliveries(long offset) {
+    Span span = window.spans().at(offset);
+    return span == null || span.state() != Span.State.ACQUIRED ? 0 : span.deliveryCount();
+  }
+
   private long offsets(Predicate<Span> test) {
     return window.spans().all().stream().filter(test).mapToLong(Span::count).sum();
   }

@@ -218,6 +218,12 @@ public final class SharePartition {
     return Optional.ofNullable(loaded).map(LoadedPartition::counts);
   }
 
+  /** The delivery count of a record that a member has acquired; 0 for any other record. */
+  @Internal
+  public int lockedDeliveries(long offset) {
+    return loaded == null ? 0 : loaded.lockedDeliveries(offset);
+  }
+
   public ShareCounters counters() {
     return counters;
   }

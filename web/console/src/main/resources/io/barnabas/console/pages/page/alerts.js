@@ -1,16 +1,22 @@
 import { useState } from '../lib/hooks.js';
 import { send, session, useData } from '../api.js';
+import { Input, Matches, useTyped } from '../form.js';
 import { ago, number, time } from '../format.js';
+import { ListSearch, Pager, useList } from '../list.js';
 import { language, t } from '../text.js';
+import { patternOf, secondsOf, wholeOf } from '../typed.js';
 import { Field, Head, html, Loaded, tell, Tip } from '../ui.js';
+import { readable } from '../units.js';
+import { trends } from './groups.js';
 
 const kinds = { WEBHOOK: 'Webhook', EMAIL: t('Email'), SLACK: 'Slack', DINGTALK: t('DingTalk'), WECHAT: t('WeChat') };
 const dayMs = 86400000;
 
 const places = {
-  WITHOUT_LEADER: '/topics',
-  UNDER_MIN_ISR: '/topics',
-  UNDER_REPLICATED: '/topics',
+  WITHOUT_LEADER: '/partitions?fault=WITHOUT_LEADER',
+  UNDER_MIN_ISR: '/partitions?fault=UNDER_MIN_ISR',
+  UNDER_REPLICATED: '/partitions?fault=UNDER_REPLICATED',
+  TOO_FEW_RACKS: '/partitions?fault=TOO_FEW_RACKS',
   DEAD_LETTERS: '/queues',
   DEAD_LETTERS_BLOCKED: '/queues',
   LAG_UNKNOWN: '/groups',
@@ -37,9 +43,25 @@ export const placeOf = ({ kind, about }) => (kind === 'GROUP_BEHIND' ? `/groups/
 /** @param {{text: string, chineseText: string}} alert */
 export const textOf = (alert) => (language === 'zh' ? alert.chineseText : alert.text);
 
+const foldTitles = {
+  'GROUP_BEHIND.STALLED': (n) => t('{n} consumer groups are stalled.', { n }),
+  'GROUP_BEHIND.WAITING': (n) => t('{n} consumer groups wait for open transactions.', { n }),
+  'GROUP_BEHIND.GROWING': (n) => t('The lag of {n} consumer groups is growing.', { n }),
+  'GROUP_BEHIND.STOPPED': (n) => t('{n} consumer groups are stopped, and have unread messages.', { n }),
+  'GROUP_BEHIND.STEADY': (n) => t('{n} consumer groups are lagging.', { n }),
+  BROKER_GONE: (n) => t('{n} brokers are down.', { n }),
+};
+
+/** Many alerts of one kind. */
+export const Fold = ({ fold: { kind, count, examples } }) => html`
+  <div class="notice ${examples[0].isCritical ? 'bad' : ''}"><span class="dot ${examples[0].isCritical ? 'bad' : 'warn'}"></span>
+    <div class="grow"><b>${foldTitles[kind]?.(number(count)) ?? `${textOf(examples[0])} ${t('There are {n} alerts of this kind.', { n: number(count) })}`}</b>
+      ${' '}<span class="soft">${t('For example:')} ${examples.map((alert, at) => html`${at > 0 && ', '}<a class="ref" href=${placeOf(alert)}>${alert.about}</a>`)}</span></div>
+    <a class="button quiet" href="/alerts/${kind}">${t('Show all')}</a></div>`;
+
 const mailUrl = ({ to, server, user, password }) => {
   const login = user ? `${encodeURIComponent(user)}:${encodeURIComponent(password)}@` : '';
-  return `smtp://${login}${server}/?to=${encodeURIComponent(to)}`;
+  return `smtp://${login}${server.trim().replace(/^smtp:\/\//i, '')}/?to=${encodeURIComponent(to)}`;
 };
 
 const MailFields = ({ mail, onChange }) => {
@@ -128,23 +150,29 @@ const Channel = ({ channel, delivery, act }) => html`
 
 /** @param {{thresholds: {group: string, maxLag: number, maxLagSeconds: number}[], act: Act}} card */
 const Thresholds = ({ thresholds, act }) => {
+  const groups = useTyped('', (typed) => patternOf('GROUP', typed));
+  const messages = useTyped('', wholeOf);
+  const seconds = useTyped('', secondsOf);
+  const name = groups.value && groups.value.name + (groups.value.prefixed ? '*' : '');
   const save = (event) => {
     event.preventDefault();
-    const { group, maxLag, maxLagSeconds } = Object.fromEntries(new FormData(event.target));
-    act('POST', '/api/alerts/thresholds', { group, maxLag: Number(maxLag), maxLagSeconds: Number(maxLagSeconds) }, t('Threshold set.'));
+    act('POST', '/api/alerts/thresholds', { group: name, maxLag: messages.value ?? 0, maxLagSeconds: seconds.value ?? 0 }, t('Threshold set.'));
   };
   return html`
-    <section class="card"><header><h2><${Tip} text=${t('A consumer group without a threshold alerts when its lag has grown for a minute. A * at the end matches any suffix. Share groups are not checked for lag.')}>
+    <section class="card"><header><h2><${Tip} text=${t('A consumer group without a threshold alerts when it is stalled or stopped, or its lag has grown for a minute. A * at the end matches any suffix. Share groups are not checked for lag.')}>
       ${t('Lag thresholds')}<//></h2></header><div class="body stack">
       ${thresholds.length > 0 && html`<div class="scroll"><table><tbody>${thresholds.map(({ group, maxLag, maxLagSeconds }) => html`
         <tr key=${group}><td class="mono"><span class="name">${group}</span></td>
-          <td class="num">${maxLag ? t('{n} messages', { n: number(maxLag) }) : '–'}</td><td class="num">${maxLagSeconds ? `${number(maxLagSeconds)} ${t('s')}` : '–'}</td>
+          <td class="num">${maxLag ? t('{n} messages', { n: number(maxLag) }) : '–'}</td><td class="num">${maxLagSeconds ? readable('.ms', String(maxLagSeconds * 1000)) : '–'}</td>
           <td class="num"><button class="button quiet danger" onClick=${() => act('DELETE', `/api/alerts/thresholds/${encodeURIComponent(group)}`, {}, t('Removed.'))}>${t('Remove')}</button></td></tr>`)}</tbody></table></div>`}
-      <form class="row" onSubmit=${save}>
-        <input class="grow" name="group" required placeholder=${t('Consumer group')} aria-label=${t('Consumer group')} />
-        <input name="maxLag" type="number" min="0" placeholder=${t('Max lag (messages)')} aria-label=${t('Max lag (messages)')} />
-        <input name="maxLagSeconds" type="number" min="0" placeholder=${t('Max lag (seconds)')} aria-label=${t('Max lag (seconds)')} />
-        <button class="button">${t('Set threshold')}</button>
+      <form class="stack" onSubmit=${save}>
+        <div class="fields">
+          <${Input} of=${groups} name="group" placeholder="billing-*" label=${t('Consumer group')} note=${name && html`<${Matches} type="GROUP" pattern=${groups.value} />`} />
+          <${Input} of=${messages} name="maxLag" label=${t('Max lag (messages)')} note=${messages.value > 0 && t('{n} messages', { n: number(messages.value) })} />
+          <${Input} of=${seconds} name="maxLagSeconds" placeholder="5 ${t('min')}" label=${t('Max time lag')} note=${seconds.value && readable('.ms', String(seconds.value * 1000))} />
+        </div>
+        <div><button class="button" disabled=${!name || messages.error || seconds.error || !(messages.value || seconds.value)}>
+          ${thresholds.some(({ group }) => group === name) ? t('Replace threshold') : t('Set threshold')}</button></div>
       </form>
     </div></section>`;
 };
@@ -162,28 +190,45 @@ const Silences = ({ silences, act }) => html`
 
 /** @param {{notices: {atMs: number, isResolved: boolean, isSilent: boolean, text: string, chineseText: string}[]}} card */
 const Recent = ({ notices }) => html`
-  <section class="card"><header><h2>${t('Recent alerts')}</h2></header><div class="scroll"><table><tbody>${notices.map((notice) => html`
+  <section class="card"><header><h2>${t('Recent alerts')}</h2></header><div class="scroll preview-rows"><table><tbody>${notices.map((notice) => html`
     <tr><td class="soft nowrap">${time(notice.atMs)}</td>
       <td class="text"><span class="dot ${notice.isResolved ? 'good' : 'bad'}"></span> ${textOf(notice)} ${notice.isSilent && html`<span class="tag">${t('silenced')}</span>`}</td></tr>`)}</tbody></table></div></section>`;
 
+/** @returns {Act} */
+const actor = (reload) => async (method, path, body, said) => {
+  try {
+    await send(method, path, body);
+    tell(said);
+    reload();
+  } catch (error) {
+    tell(error.message, 'bad');
+  }
+};
+
+export const AlertsOfKind = ({ parts: [kind] }) => {
+  const list = useList('/api/alerts', { rows: 20, fixed: { kind } });
+  return html`
+    <${Head} title=${trends[kind.split('.')[1]]?.[0] ?? t('Alerts')} above=${html`<a class="crumb" href="/alerts">${t('Alerts')}</a>`} />
+    <div class="stack">
+      <div class="row"><${ListSearch} list=${list} /></div>
+      <${Loaded} of=${list}>${({ total, rows }) => html`
+        ${!total && html`<div class="card empty">${t('No alerts of this kind were found.')}</div>`}
+        ${rows?.map((alert) => html`<${Alert} key=${alert.name} alert=${alert} act=${actor(list.reload)} />`)}
+        <${Pager} list=${list} total=${total} />`}<//>
+    </div>`;
+};
+
 export const Alerts = () => {
-  const state = useData('/api/alerts', 5000);
-  const act = async (method, path, body, said) => {
-    try {
-      await send(method, path, body);
-      tell(said);
-      state.reload();
-    } catch (error) {
-      tell(error.message, 'bad');
-    }
-  };
+  const state = useData('/api/alerts?fold=true', 5000);
+  const act = actor(state.reload);
   return html`
     <${Head} title=${t('Alerts')} tip=${t('Quorum, brokers, partitions, disks and consumer lag are checked whether this page is open or not.')} />
-    <${Loaded} of=${state}>${({ alerts, channels, deliveries, silences, thresholds, recent, isCurrent }) => html`
+    <${Loaded} of=${state}>${({ alerts, folded, channels, deliveries, silences, thresholds, recent, isCurrent }) => html`
       <div class="stack">
         ${alerts.map((alert) => html`<${Alert} key=${alert.name} alert=${alert} act=${act} />`)}
+        ${folded.map((fold) => html`<${Fold} key=${fold.kind} fold=${fold} />`)}
         ${!isCurrent && html`<div class="notice"><span class="dot warn"></span><div>${t('The health of the cluster could not be checked.')}</div></div>`}
-        ${isCurrent && !state.stale && !alerts.length && html`<div class="notice plain"><span class="dot good"></span><div>${t('No active alerts.')}</div></div>`}
+        ${isCurrent && !state.stale && !alerts.length && !folded.length && html`<div class="notice plain"><span class="dot good"></span><div>${t('No active alerts.')}</div></div>`}
         ${session.value.isAdministrator && html`
           <section class="card"><header><h2><${Tip} text=${t('Each node posts its own alerts. So that any survivor can, set console.alert.channels on every node, or give them one history database.')}>
             ${t('Alert channels')}<//></h2></header><div class="body stack">

@@ -1,7 +1,9 @@
 import { useState } from '../lib/hooks.js';
-import { query } from '../api.js';
-import { duration, fullTime, number } from '../format.js';
+import { query, useData } from '../api.js';
+import { Input, useTyped } from '../form.js';
+import { duration, fullTime, number, quoted } from '../format.js';
 import { t } from '../text.js';
+import { topicOf, trimmed } from '../typed.js';
 import { Head, html, Loaded, Tip } from '../ui.js';
 import { useCurrent } from './current.js';
 
@@ -19,15 +21,34 @@ const Notice = ({ title, lines, kind }) => lines.count > 0 && html`
     <div><strong>${title}</strong>${lines.shown.map((line) => html`<div>${line}</div>`)}
       ${lines.shown.length === 0 && html`<div class="soft">${t('Administrators see the details.')}</div>`}</div></div>`;
 
-/** @param {{ point: Point }} props */
-const Commands = ({ point: { timeMs, isComplete } }) => {
-  const restore = `bin/barnabas restore -c server.properties --at ${new Date(timeMs).toISOString()}${isComplete ? '' : ' --allow-gaps'}`;
+/** A cluster id as kafka-storage.sh random-uuid makes it. One that begins with a dash would be read as an option. */
+const newClusterId = () => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(16)))).replace(/[+/]/g, '_').slice(0, 22);
+
+/** Without all its words a command is not shown. @param {{ title: string, words: (string | undefined)[], children: unknown }} props */
+const Command = ({ title, words, children }) => html`
+  <div class="command"><h3>${title}</h3><div class="fields">${children}</div>
+    ${words.every(Boolean) ? html`<code>${words.map(quoted).join(' ')}</code>` : html`<p class="soft small">${t('Fill in the fields to get the command.')}</p>`}</div>`;
+
+/** @param {{ point: Point, brokers: { id: number, address: string, rack: string | null }[] }} props */
+const Commands = ({ point: { timeMs, isComplete }, brokers }) => {
+  const [clusterId] = useState(newClusterId);
+  const config = useTyped('config/server.properties', trimmed);
+  const topic = useTyped('', topicOf);
+  const client = useTyped('', trimmed);
+  const server = useTyped(brokers.find(({ address }) => address)?.address ?? '', trimmed);
+  const ids = useTyped(brokers.map(({ id, rack }) => (rack ? `${id}:${rack}` : id)).join(), (typed) => typed.split(/[\s,]+/).filter(Boolean).join());
+  const restore = ['bin/barnabas', 'restore', '-c', config.value, '--at', new Date(timeMs).toISOString(), ...(isComplete ? [] : ['--allow-gaps'])];
+  const oneTopic = ['--topic', topic.value, '--as', `${topic.value?.slice(0, 240)}-restored`, '--bootstrap-server', server.value, ...(client.value ? ['--command-config', client.value] : [])];
   return html`
     <section class="card"><header><h2>${t('Restore to {time}', { time: fullTime(timeMs) })}</h2></header>
       <div class="body stack">
-        <div class="command">${t('A rehearsal, which changes nothing')}<code>${restore} --rehearse</code></div>
-        <div class="command">${t('One topic, beside the live one')}<code>${restore} --topic TOPIC --as NEW_NAME --bootstrap-server HOST:PORT</code></div>
-        <div class="command">${t('The whole cluster, on each new node')}<code>${restore} --cluster-id NEW_ID --brokers IDS</code></div>
+        <${Input} of=${config} name="config" label=${t('The node’s properties file')} />
+        <${Command} title=${t('A rehearsal, which changes nothing')} words=${[...restore, '--rehearse']} />
+        <${Command} title=${t('One topic, beside the live one')} words=${[...restore, ...oneTopic]}>
+          <${Input} of=${topic} name="topic" label=${t('Topic')} /><${Input} of=${server} name="server" label=${t('Bootstrap servers')} />
+          <${Input} of=${client} name="client" label=${t('Client properties file, for TLS or SASL')} /><//>
+        <${Command} title=${t('The whole cluster: the same command on each new node')} words=${[...restore, '--cluster-id', clusterId, '--brokers', ids.value]}>
+          <${Input} of=${ids} name="brokers" label=${t('Broker ids of the new cluster')} /><//>
       </div></section>`;
 };
 
@@ -35,16 +56,17 @@ const Commands = ({ point: { timeMs, isComplete } }) => {
 const Points = ({ status: { summary, points }, isNewest, onUntil }) => {
   // It stays while new points come, so that no command changes while it is being copied.
   const [chosen, choose] = useState(points.find((point) => point.isComplete) ?? points[0]);
+  const nodes = useData('/api/brokers', 0, true);
   const lastMs = points.at(-1)?.timeMs ?? -1;
   /** @param {number} ms */
   const age = (ms) => (ms < 0 ? '–' : duration(Math.max(0, summary.nowMs - ms)));
   return html`
     <dl class="card figures">
-      <div><dt><${Tip} text=${t('The age of the newest complete point. A restore loses what is newer.')}>${t('Lag time')}<//></dt><dd>${age(summary.completeMs)}</dd></div>
+      <div><dt><${Tip} text=${t('The age of the newest complete point. A restore loses what is newer.')}>${t('Time lag')}<//></dt><dd>${age(summary.completeMs)}</dd></div>
       <div><dt>${t('Restore points')}</dt><dd>${number(summary.count)}</dd></div>
       <div><dt>${t('Age of the oldest')}</dt><dd>${age(summary.oldestMs)}</dd></div>
     </dl>
-    ${chosen && html`<${Commands} point=${chosen} />`}
+    ${chosen && (nodes.data || nodes.error) && html`<${Commands} point=${chosen} brokers=${nodes.data?.brokers ?? []} />`}
     <section class="card">
       <header><h2>${t('Restore points')}</h2>
         <form class="row" onSubmit=${(/** @type {Event} */ event) => event.preventDefault()} onReset=${() => onUntil(null)}>
@@ -62,10 +84,17 @@ const Points = ({ status: { summary, points }, isNewest, onUntil }) => {
     </section>`;
 };
 
-const Empty = () => html`
-  <div class="card empty">${t('No restore points found. Barnabas makes them when all brokers have these settings:')}<br />
-    <code>remote.storage.url=s3://BUCKET<br />remote.backup.enable=true<br />remote.backup.key=KEY</code><br /><br />
-    <p>${t('Make the key with openssl rand -base64 32, and keep a copy outside the cluster.')}</p></div>`;
+const Empty = () => {
+  const [key] = useState(() => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(32)))));
+  const url = useTyped('', trimmed);
+  return html`
+    <div class="card"><div class="body stack command">
+      <p>${t('No restore points found. To turn on backup, type the URL of a bucket, and give all brokers the settings that appear.')}</p>
+      <${Input} of=${url} name="url" label="remote.storage.url" placeholder="s3://my-bucket" />
+      ${url.value && html`<code>remote.storage.url=${url.value}<br />remote.backup.enable=true<br />remote.backup.key=${key}</code>
+        <p class="soft">${t('Your browser has just made this key. Keep a copy outside the cluster: a restore needs it.')}</p>`}
+    </div></div>`;
+};
 
 export const Backup = () => {
   const [until, setUntil] = useState(null);

@@ -1,10 +1,10 @@
 // The settings of one broker.
 import { useState } from '../lib/hooks.js';
 import { send, useData } from '../api.js';
+import { Check, Effect } from '../form.js';
 import { t } from '../text.js';
 import { Dialog, dotted, Field, Head, html, Loaded, Search, tell, Tip } from '../ui.js';
-import { checked, ConfigValue, editable, matches, preview } from './configs.js';
-import { Check } from './send.js';
+import { checked, ConfigValue, editable, Loss, matches, preview } from './configs.js';
 
 /** @typedef {{ name: string, value: string | null, source: string, isSecret: boolean, isReadOnly: boolean, meaning: string }} Setting */
 
@@ -35,7 +35,10 @@ const SettingDialog = ({ path, setting, onClose, onDone }) => {
       ${!isRemoved && html`
         <${Field} name=${t('Value')} note=${preview(setting.name, value)}><input name="value" data-first autocomplete="off" type=${setting.isSecret ? 'password' : 'text'} value=${value}
           onInput=${(/** @type {{ target: HTMLInputElement }} */ event) => setValue(event.target.value)} /><//>
-        <${Check} name="clusterWide" checked=${isClusterWide} onChange=${setClusterWide}>${t('Cluster-wide default')}<//>`}
+        <${Check} name="clusterWide" checked=${isClusterWide} onChange=${setClusterWide}>${t('Cluster-wide default')}<//>
+        <${Effect}>${isClusterWide ? t('The value applies to every broker that has no dynamic value of its own.') : t('The value applies to this broker only.')}
+          ${isClusterWide && setting.source === 'DYNAMIC_BROKER_CONFIG' && html`<div class="idle">${t('This broker has a dynamic value of its own, and keeps it.')}</div>`}<//>
+        <${Loss} setting=${setting} typed=${value} />`}
       ${setting.source.startsWith('DYNAMIC') && html`<${Check} name="remove" checked=${isRemoved} onChange=${setRemoved}>${t('Delete the dynamic config')}<//>`}
     <//>`;
 };

@@ -1,6 +1,6 @@
 // The form for a new schema: checks whether a subject would take it, and registers it.
 import { useEffect, useRef, useState } from '../lib/hooks.js';
-import { get, send } from '../api.js';
+import { get, query, send, useData } from '../api.js';
 import { laidOut } from '../payload.js';
 import { t } from '../text.js';
 import { Field, html, tell } from '../ui.js';
@@ -60,6 +60,10 @@ const Result = ({ verdict: { compatibility: level, reasons = [], error } }) => {
 export const NewSchema = ({ subject: given, versions = [], onRegistered }) => {
   const [draft, setDraft] = useState({ subject: given ?? '', type: versions[0]?.type ?? 'AVRO', schema: '', references: listed(versions[0]?.references ?? []) });
   const subject = given ?? draft.subject.trim();
+  /** @type {{ subject: string }[]} */
+  const similar = useData(given || !subject ? '' : query('/api/subjects', { search: subject, rows: 200 }), 0, true).data?.rows ?? [];
+  const hint = similar.some((other) => other.subject === subject) ? t('This subject exists already. The schema becomes its next version.')
+    : subject && !/-(key|value)$/.test(subject) && t('Serializers look for TOPIC-value and TOPIC-key by default.');
   const [isBusy, setBusy] = useState(false);
   const [verdict, setVerdict] = useState(null);
   // A verdict that comes after an edit is about another schema.
@@ -107,7 +111,7 @@ export const NewSchema = ({ subject: given, versions = [], onRegistered }) => {
   return html`
     <form class="stack" onSubmit=${submit}>
       <div class="fields">
-        ${!given && html`<${Field} name=${t('Subject')} tip=${t('Serializers look for TOPIC-value and TOPIC-key by default.')}>
+        ${!given && html`<${Field} name=${t('Subject')} note=${hint && html`<span class="idle">${hint}</span>`}>
           <input autocomplete="off" placeholder="orders-value" ...${field('subject')} /><//>`}
         <${Field} name=${t('Format')}><select ...${field('type')}>${formats.map(([type, name]) => html`<option value=${type}>${name}</option>`)}</select><//>
         ${given && html`<${Field} name=${t('Start from a version')}><select name="start" onChange=${startFrom}><option value="">–</option>

@@ -1,9 +1,10 @@
 // The configs of a topic, and the pieces that show and take a config's value.
 import { useState } from '../lib/hooks.js';
-import { send } from '../api.js';
+import { send, useData } from '../api.js';
+import { Check } from '../form.js';
 import { t } from '../text.js';
 import { Dialog, dotted, Field, html, Search, tell, Tip } from '../ui.js';
-import { examples, rawOf, readable } from '../units.js';
+import { examples, rawOf, readable, ungrouped } from '../units.js';
 import { Note } from './gaps.js';
 
 /** @typedef {{ name: string, value: string | null, source: string, meaning: string }} Setting */
@@ -67,7 +68,27 @@ export const checked = (name, typed) => {
   if (raw === null) {
     throw new Error(t('“{typed}” is not a value of {name}. Examples: {examples}', { typed, name, examples: examples(name) }));
   }
+  if (/retention\.(ms|bytes)$/.test(name) && /^\+?\d{1,4}$/.test(ungrouped(typed))) {
+    throw new Error(name.endsWith('.ms') ? t('Give the retention a unit: a number alone means milliseconds.') : t('Give the retention a unit: a number alone means bytes.'));
+  }
   return raw;
+};
+
+/**
+ * Warns of a new value that makes brokers delete records.
+ * @param {{ setting: { name: string, value: string | null }, typed: string }} props
+ */
+export const Loss = ({ setting: { name, value }, typed }) => {
+  const raw = rawOf(name, typed) ?? '';
+  const limit = readable(name, raw);
+  const isShorter = /^(log\.)?retention\.(ms|bytes)$/.test(name) && /^\d+$/.test(raw) && (Number(value ?? -1) < 0 || Number(raw) < Number(value));
+  const gains = (/** @type {string} */ policy) => name.endsWith('cleanup.policy') && raw.includes(policy) && !value?.includes(policy);
+  const said = [
+    isShorter && (name.endsWith('.ms') ? t('Records older than {limit} will be deleted.', { limit }) : t('The oldest records beyond {limit} in a partition will be deleted.', { limit })),
+    gains('compact') && t('Compaction will delete all but the latest record of each key, and records without a key will be refused.'),
+    gains('delete') && t('Retention will delete old records, even the latest record of a key.'),
+  ].filter(Boolean);
+  return said.length > 0 && html`<${Note}>${said.join(' ')}<//>`;
 };
 
 /**
@@ -85,21 +106,25 @@ export const preview = (name, typed) => {
 const SettingDialog = ({ topic, setting, settings, onClose, onDone }) => {
   const { name } = setting;
   const [typed, setTyped] = useState(editable(setting));
+  const [resets, setResets] = useState(false);
+  /** @type {{ data: Record<string, string> | null }} */
+  const defaults = useData(setting.source === 'topic' ? `/api/topics/${encodeURIComponent(topic)}/defaults` : '', 0, true);
+  const shown = resets ? editable({ name, value: defaults.data?.[name] ?? '' }) : typed;
   const save = async (/** @type {string | null} */ raw) => {
     await send('POST', `/api/topics/${encodeURIComponent(topic)}/settings`, { values: { [name]: raw } });
     tell(t('{name} updated.', { name }));
     onDone();
   };
-  const reset = () => save(null).then(onClose, (error) => tell(error.message, 'bad'));
-  const after = settings.map((other) => (other.name === name ? { ...other, value: typed, source: 'topic' } : other));
+  const after = settings.map((other) => (other.name === name ? { ...other, value: shown, source: resets ? 'default' : 'topic' } : other));
   const idle = after.filter((other) => other.source === 'topic' && whyIdle(other.name, after) && (other.name === name || !whyIdle(other.name, settings)));
   return html`
-    <${Dialog} title=${name} action=${t('Save')} onDo=${() => save(checked(name, typed))} onClose=${onClose}>
+    <${Dialog} title=${name} action=${t('Save')} onDo=${() => save(resets ? null : checked(name, typed))} onClose=${onClose}>
       <p class="soft">${setting.meaning}</p>
-      <${Field} name=${t('Value')} note=${preview(name, typed)}><input name="value" data-first autocomplete="off" value=${typed}
+      <${Field} name=${t('Value')} note=${preview(name, shown)}><input name="value" data-first autocomplete="off" disabled=${resets} value=${shown}
         onInput=${(/** @type {{ target: HTMLInputElement }} */ event) => setTyped(event.target.value)} /><//>
+      ${!whyIdle(name, after) && html`<${Loss} setting=${setting} typed=${shown} />`}
       ${idle.map((other) => html`<${Note}><b>${other.name}</b>: ${whyIdle(other.name, after)}<//>`)}
-      ${setting.source === 'topic' && html`<div><button type="button" class="button quiet" onClick=${reset}>${t('Reset to default')}</button></div>`}
+      ${setting.source === 'topic' && html`<${Check} name="reset" checked=${resets} onChange=${setResets}>${t('Reset to default')}<//>`}
     <//>`;
 };
 

@@ -1,7 +1,10 @@
 import { useState } from '../lib/hooks.js';
 import { get, send } from '../api.js';
+import { Effect, Input, useTyped } from '../form.js';
+import { ListSearch, Pager, useList } from '../list.js';
 import { t } from '../text.js';
-import { Dialog, dotted, Field, Head, html, Loaded, tell } from '../ui.js';
+import { Dialog, dotted, Head, html, Icon, Loaded, tell } from '../ui.js';
+import { jsonConfigOf, NewConnector } from './connector-form.js';
 import { useCurrent } from './current.js';
 
 /**
@@ -21,39 +24,23 @@ const Row = ({ name, status, onRestart }) => html`
     <td class="num">${onRestart && html`<button class="button quiet" onClick=${onRestart}>${t('Restart')}</button>`}</td></tr>`;
 
 /**
- * JavaScript would round a long number.
- * @param {string} _
- * @param {unknown} value
- * @param {{ source: string }} [context]
- */
-const numberAsTyped = (_, value, context) => (typeof value === 'number' ? (context?.source ?? value) : value);
-
-/**
  * The settings that differ, null for a removed one. A secret that is left as [hidden] is none of them, and so keeps its value.
  * @param {Record<string, string>} before
  * @param {string} text
  */
 const changesOf = (before, text) => {
-  let after;
-  try {
-    after = JSON.parse(text, numberAsTyped);
-  } catch (error) {
-    throw new Error(`${t('The configuration is not valid JSON.')} ${/** @type {Error} */ (error).message}`, { cause: error });
-  }
-  if (after?.constructor !== Object || Object.values(after).some((value) => typeof value === 'object')) {
-    throw new Error(t('The configuration is a JSON object of strings.'));
-  }
+  const after = jsonConfigOf(text);
   return [
     ...Object.keys(before).filter((name) => !Object.hasOwn(after, name)).map((name) => [name, null]),
-    ...Object.keys(after).filter((name) => before[name] !== String(after[name])).map((name) => [name, String(after[name])]),
+    ...Object.keys(after).filter((name) => before[name] !== after[name]).map((name) => [name, after[name]]),
   ];
 };
 
 /** @param {{ name: string, config: Record<string, string>, onDone: () => void, onClose: () => void }} props */
 const ConfigDialog = ({ name, config, onDone, onClose }) => {
-  const [text, setText] = useState(JSON.stringify(config, null, 2));
+  const text = useTyped(JSON.stringify(config, null, 2), (typed) => changesOf(config, typed));
+  const changes = text.value ?? [];
   const save = async () => {
-    const changes = changesOf(config, text);
     if (changes.length) {
       await send('POST', `/api/connectors/${encodeURIComponent(name)}/config`, { values: Object.fromEntries(changes) });
       tell(t('{name} updated.', { name }));
@@ -61,19 +48,20 @@ const ConfigDialog = ({ name, config, onDone, onClose }) => {
     }
   };
   return html`
-    <${Dialog} wide title=${name} action=${t('Save')} onDo=${save} onClose=${onClose}>
-      <${Field} name=${t('Configuration')} note=${t('A [hidden] secret keeps its value. Saving restarts the connector.')}>
-        <textarea name="config" rows="16" data-first spellcheck=${false} value=${text} onInput=${(/** @type {{ target: HTMLInputElement }} */ event) => setText(event.target.value)}></textarea><//>
+    <${Dialog} wide title=${name} action=${t('Save')} ready=${text.value} onDo=${save} onClose=${onClose}>
+      <${Input} as="textarea" of=${text} name="config" rows="16" data-first label=${t('Configuration')} note=${t('A [hidden] secret keeps its value. Saving restarts the connector.')} />
+      ${changes.length > 0 && html`<${Effect}>${changes.map(([setting, value]) => html`
+        <div class=${value === null && 'idle'}>${value === null ? t('{name} is removed.', { name: setting }) : t('{name} is set.', { name: setting })}</div>`)}<//>`}
     <//>`;
 };
 
-/** @param {{ connector: Connector, onEdit: () => void, onDone: () => void }} props */
-const Card = ({ connector, onEdit, onDone }) => {
+/** @param {{ connector: Connector, onEdit: () => void, onDelete: () => void, onDone: () => void }} props */
+const Card = ({ connector, onEdit, onDelete, onDone }) => {
   /** @param {string} rest */
-  const restart = (rest) => () =>
+  const request = (rest, said = t('Restart requested.')) => () =>
     send('POST', `/api/connectors/${encodeURIComponent(connector.name)}${rest}`).then(
       () => {
-        tell(t('Restart requested.'));
+        tell(said);
         onDone();
       },
       (error) => tell(error.message, 'bad'),
@@ -82,32 +70,47 @@ const Card = ({ connector, onEdit, onDone }) => {
   return html`
     <section class="card scroll">
       <header><h2>${connector.name} <span class="soft">${t(connector.type)} · ${connector.className.split('.').pop()}</span></h2>
-        <span class="row">${hasFailed && html`<button class="button" onClick=${restart('/restart?onlyFailed=true')}>${t('Restart failed tasks')}</button>`}
-          <button class="button quiet" onClick=${restart('/restart')}>${t('Restart all')}</button>
-          <button class="button quiet" onClick=${onEdit}>${t('Edit configuration…')}</button></span></header>
+        <span class="row">${hasFailed && html`<button class="button" onClick=${request('/restart?onlyFailed=true')}>${t('Restart failed tasks')}</button>`}
+          <button class="button quiet" onClick=${request('/restart')}>${t('Restart all')}</button>
+          ${['PAUSED', 'STOPPED'].includes(connector.status.state)
+            ? html`<button class="button quiet" onClick=${request('/resume', t('Resume requested.'))}>${t('Resume')}</button>`
+            : html`<button class="button quiet" onClick=${request('/pause', t('Pause requested.'))}>${t('Pause')}</button>`}
+          <button class="button quiet" onClick=${onEdit}>${t('Edit configuration…')}</button>
+          <button class="button quiet danger" onClick=${onDelete}>${t('Delete…')}</button></span></header>
       <table><tbody>
         <${Row} name=${t('Connector')} status=${connector.status} />
-        ${connector.tasks.map(({ id, status }) => html`<${Row} key=${id} name=${t('Task {id}', { id })} status=${status} onRestart=${restart(`/tasks/${id}/restart`)} />`)}
+        ${connector.tasks.map(({ id, status }) => html`<${Row} key=${id} name=${t('Task {id}', { id })} status=${status} onRestart=${request(`/tasks/${id}/restart`)} />`)}
       </tbody></table>
     </section>`;
 };
 
 export const Connectors = () => {
-  const loaded = useCurrent('/api/connectors', 3000);
+  const loaded = useList('/api/connectors', { everyMs: 3000, rows: 10, load: useCurrent });
+  const [creates, setCreates] = useState(false);
+  const [deleted, setDeleted] = useState('');
   const [edited, setEdited] = useState(null);
   /** @param {string} name */
   const edit = (name) => get(`/api/connectors/${encodeURIComponent(name)}/config`).then((config) => setEdited({ name, config }), (error) => tell(error.message, 'bad'));
-  /** @param {{ url: string, problem: string, connectors: Connector[] }} page */
-  const list = ({ url, problem, connectors }) => html`
+  /** @param {{ url: string, problem: string, total: number, rows: Connector[] }} page */
+  const list = ({ url, problem, total, rows }) => html`
     <div class="stack">
-      ${url && html`<p class="soft">Kafka Connect: <span class="mono">${url}</span></p>`}
+      ${url && html`<div class="row"><${ListSearch} list=${loaded} /><p class="soft">Kafka Connect: <span class="mono">${url}</span></p></div>`}
       ${problem && html`<div class="notice bad" role="alert"><span class="dot bad"></span><div>${problem}</div></div>`}
-      ${!problem && connectors.length === 0 && html`<div class="card empty">${url
-        ? t('No connectors.')
+      ${!problem && total === 0 && html`<div class="card empty">${url
+        ? (loaded.values.search ? t('Nothing matches the search.') : t('No connectors.'))
         : t('No Kafka Connect is configured. Set console.connect.url for a broker, or CLUSTER.connect.url for ke.sh.')}</div>`}
-      ${connectors.map((connector) => html`<${Card} key=${connector.name} connector=${connector} onEdit=${() => edit(connector.name)} onDone=${loaded.reload} />`)}
+      ${rows.map((connector) => html`
+        <${Card} key=${connector.name} connector=${connector} onEdit=${() => edit(connector.name)} onDelete=${() => setDeleted(connector.name)} onDone=${loaded.reload} />`)}
+      <${Pager} list=${loaded} total=${total} />
     </div>`;
   return html`
-    <${Head} title=${t('Connectors')} /><${Loaded} of=${loaded}>${list}<//>
+    <${Head} title=${t('Connectors')}>
+      ${loaded.data?.url && html`<button class="button main" onClick=${() => setCreates(true)}><${Icon} name="plus" />${t('Create connector')}</button>`}<//>
+    <${Loaded} of=${loaded}>${list}<//>
+    ${creates && html`<${NewConnector} onDone=${loaded.reload} onClose=${() => setCreates(false)} />`}
+    ${deleted && html`
+      <${Dialog} danger title=${deleted} action=${t('Delete connector')} onClose=${() => setDeleted('')}
+        onDo=${() => send('DELETE', `/api/connectors/${encodeURIComponent(deleted)}`).then(loaded.reload)}>
+        <p class="soft">${t('Its tasks stop, and its configuration is deleted for good. Its topics and offsets stay.')}</p><//>`}
     ${edited && html`<${ConfigDialog} ...${edited} onDone=${loaded.reload} onClose=${() => setEdited(null)} />`}`;
 };

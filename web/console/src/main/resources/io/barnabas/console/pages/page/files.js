@@ -1,11 +1,12 @@
 // Files of a topic: its messages out and in, and the schema that explains them.
 import { useState } from '../lib/hooks.js';
-import { send, useData, inCluster } from '../api.js';
-import { number } from '../format.js';
+import { inCluster, query, send, useData } from '../api.js';
+import { Check } from '../form.js';
+import { number, quoted } from '../format.js';
 import { t } from '../text.js';
 import { Dialog, Field, html, tell } from '../ui.js';
 import { CsvLink } from './csv.js';
-import { Check } from './send.js';
+import { withoutAuto } from './formats.js';
 
 const base64Of = async (file) => {
   const bytes = new Uint8Array(await file.arrayBuffer());
@@ -39,7 +40,7 @@ const SchemaDialog = ({ path, name, onClose, onDone }) => {
   const [file, setFile] = useState(null);
   const [message, setMessage] = useState('');
   const submit = async () => {
-    await send('POST', `${path}/schema`, { file: file.name, message, base64: await base64Of(file) });
+    await send('POST', `${path}/schema`, { file: file.name, message: message.trim(), base64: await base64Of(file) });
     tell(t('Values are deserialized with {name}.', { name: file.name }));
     onDone();
   };
@@ -50,17 +51,18 @@ const SchemaDialog = ({ path, name, onClose, onDone }) => {
   };
   return html`
     <${Dialog} title=${t('Value schema file')} action=${t('Save')} ready=${file} onDo=${submit} onClose=${onClose}>
-      ${name && html`<div class="row spread"><span>${t('Values are deserialized with {name}.', { name })}</span><button type="button" class="button quiet danger" onClick=${remove}>${t('Remove')}</button></div>`}
+      ${name && html`<div class="row spread"><span>${t('Values are deserialized with {name}.', { name })}</span><button type="button" class="button quiet danger" onClick=${() => remove().catch((error) => tell(error.message, 'bad'))}>${t('Remove')}</button></div>`}
       <${Field} name=${t('File')} note=${t('An Avro schema (.avsc) or a .proto file. If that imports your other files, make a descriptor:')}>
         <input name="schema" type="file" data-first onChange=${(event) => setFile(event.target.files[0])} /><//>
-      <code class="wrap small">protoc --include_imports --descriptor_set_out=shop.desc shop.proto</code>
+      <code class="wrap small">protoc --include_imports --descriptor_set_out=schema.desc ${file?.name.endsWith('.proto') ? quoted(`./${file.name}`) : './*.proto'}</code>
       <${Field} name=${t('Protobuf message')} note=${t('Such as shop.Order; it may be left out where there is only one.')}>
-        <input name="message" value=${message} onInput=${(event) => setMessage(event.target.value.trim())} /><//>
+        <input name="message" value=${message} onInput=${(event) => setMessage(event.target.value)} /><//>
     <//>`;
 };
 
-export const Files = ({ topic, onChange }) => {
+export const Files = ({ topic, formats, onChange }) => {
   const path = `/api/topics/${encodeURIComponent(topic)}`;
+  const chosen = withoutAuto(formats);
   const schema = useData(`${path}/schema`);
   const [open, setOpen] = useState('');
   const close = () => setOpen('');
@@ -70,8 +72,8 @@ export const Files = ({ topic, onChange }) => {
   };
   return html`
     <div class="row">
-      <a class="button quiet" href="${inCluster(path)}/export" download>${t('Export JSON')}</a>
-      <${CsvLink} path="${path}/export" />
+      <a class="button quiet" href=${query(`${inCluster(path)}/export`, chosen)} download>${t('Export JSON')}</a>
+      <${CsvLink} path="${path}/export" values=${chosen} />
       <button class="button quiet" onClick=${() => setOpen('import')}>${t('Import…')}</button>
       <button class="button quiet" onClick=${() => setOpen('schema')}>${schema.data ? t('Schema file: {name}', { name: schema.data }) : t('Schema file…')}</button>
     </div>

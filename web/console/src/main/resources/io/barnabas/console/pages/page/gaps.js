@@ -14,7 +14,9 @@ export const Gaps = ({ unavailable = {}, unstable = 0, skipped = 0 }) => {
   return html`
     ${partitions.length > 0 && html`
       <div class="notice bad" role="alert"><span class="dot bad"></span><div>
-        <b>${t('Partitions {partitions} are unavailable; their messages are missing here.', { partitions: partitions.join(', ') })}</b>
+        <b>${partitions.length === 1
+          ? t('Partition {partition} is unavailable, and is missing here.', { partition: partitions[0] })
+          : t('Partitions {partitions} are unavailable, and are missing here.', { partitions: partitions.join(', ') })}</b>
         ${[...new Set(Object.values(unavailable))].slice(0, 3).map((reason) => html`<div class="small">${reason === 'it has no leader' ? t('no leader') : reason}</div>`)}
       </div></div>`}
     ${unstable > 0 && html`<${Note}>${t('{n} offsets are held back by open transactions (read_committed).', { n: number(unstable) })}<//>`}
@@ -24,5 +26,5 @@ export const Gaps = ({ unavailable = {}, unstable = 0, skipped = 0 }) => {
 /** @param {{ of?: { count: number, reason: string } }} props */
 export const Undecoded = ({ of }) =>
   of && of.count > 0 && html`
-    <${Note}><b>${t('The result may be incomplete: {n} keys or values seem to name a schema, but could not be decoded.', { n: number(of.count) })}</b>
+    <${Note}><b>${t('The result may be incomplete: {n} keys or values could not be decoded.', { n: number(of.count) })}</b>
       <div class="small">${of.reason}</div><//>`;

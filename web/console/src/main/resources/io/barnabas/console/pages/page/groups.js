@@ -1,8 +1,7 @@
-import { useState } from '../lib/hooks.js';
-import { useData } from '../api.js';
 import { brief, duration, number } from '../format.js';
+import { Column, ListFilter, ListSearch, Table, useList } from '../list.js';
 import { t } from '../text.js';
-import { Bar, follow, Head, html, Loaded, Search, Sorted } from '../ui.js';
+import { Bar, follow, Head, html } from '../ui.js';
 import { CsvLink } from './csv.js';
 
 export const lagTip = t('End offset minus committed offset. Transaction markers, aborted messages and open transactions count too.');
@@ -14,52 +13,52 @@ export const GroupState = ({ state }) => html`<span class="nowrap"><span class="
 /** Brokers before Kafka 3.8 name no type, and have only classic groups. @param {{ protocol: string }} group */
 export const typeOf = ({ protocol }) => t(protocol || 'classic');
 
-/** Without a committed offset the lag is unknown, not 0. @param {{ lag: number }[]} partitions */
-export const lagOf = (partitions) => {
-  const known = partitions.filter(({ lag }) => lag >= 0);
-  return known.length ? brief(known.reduce((sum, { lag }) => sum + lag, 0)) : '–';
+/** By trend: its name, colour and meaning. */
+export const trends = {
+  STALLED: [t('Stalled'), 'bad', t('The group has members, but a committed offset has not advanced for a minute.')],
+  WAITING: [t('Waits for a transaction'), 'warn', t('An open transaction holds back read_committed consumers of its partitions.')],
+  GROWING: [t('Lag is growing'), 'warn', t('The group commits offsets, but producers write faster.')],
+  STOPPED: [t('Stopped'), '', t('Partitions with unread messages have no consumer, and have had no commit for a minute.')],
 };
 
-/** A lag of transaction markers alone has no age. @param {{ lagMs: number }[]} partitions */
-export const timeLagOf = (partitions) => {
-  const most = partitions.reduce((max, { lagMs }) => Math.max(max, lagMs), 0);
-  return most > 0 ? duration(most) : '–';
+/** Without a committed offset the lag is unknown, not 0. */
+export const Lag = ({ of: { lag, isComplete } }) => html`${lag < 0 ? '–' : brief(lag)}${!isComplete && html` <span class="tag bad">${t('incomplete')}</span>`}`;
+
+/** A lag of transaction markers alone has no age. */
+export const timeLagOf = ({ lagMs }) => (lagMs > 0 ? duration(lagMs) : '–');
+
+export const groupPath = ({ id, protocol }) => `/${protocol === 'share' ? 'queues' : 'groups'}/${encodeURIComponent(id)}`;
+
+export const GroupTable = ({ list, empty }) => {
+  const most = Math.max(1, ...(list.data?.rows ?? []).map((group) => group.lag));
+  const row = (group) => {
+    const [trend, tone, meaning] = trends[group.trend] ?? [];
+    return html`
+      <tr class="link" key=${group.id} onClick=${follow(groupPath(group))}>
+        <td><a class="name" href=${groupPath(group)}>${group.id}</a></td>
+        <td><${GroupState} state=${group.state} />${trend && html` <span class="tag ${tone}" title=${meaning}>${trend}</span>`}</td>
+        <td class="wide-only soft">${typeOf(group)}</td>
+        <td class="num wide-only">${group.protocol === 'share' ? '–' : number(group.members)}</td>
+        <td class="num">${group.lag > 0 && html`<span class="wide-only"><${Bar} part=${group.lag / most} kind="warn" /></span>`}<${Lag} of=${group} /></td>
+        <td class="num wide-only">${timeLagOf(group)}</td>
+      </tr>`;
+  };
+  return html`
+    <${Table} list=${list} row=${row} empty=${empty}>
+      <${Column} list=${list} by="id" name=${t('Group')} /><${Column} list=${list} by="state" name=${t('State')} /><th class="wide-only">${t('Type')}</th>
+      <${Column} list=${list} num wideOnly by="members" name=${t('Members')} />
+      <${Column} list=${list} num by="lag" name=${t('Lag')} tip=${lagTip} />
+      <${Column} list=${list} num wideOnly by="lagMs" name=${t('Time lag')} tip=${timeLagTip} /><//>`;
 };
 
 export const Groups = () => {
-  const [search, setSearch] = useState('');
-  const [order, setOrder] = useState({ by: 'lag', down: true });
-  const groups = useData('/api/groups', 5000);
+  const groups = useList('/api/groups', { sort: 'lag', down: true, filters: ['trend'] });
   return html`
-    <${Head} title=${t('Consumer groups')} tip=${t('Classic, consumer and streams groups. Share groups have their own page.')}><${CsvLink} path="/api/groups" /><//>
+    <${Head} title=${t('Consumer groups')} tip=${t('Classic, consumer and streams groups. Share groups have their own page.')}>
+      <${CsvLink} path="/api/groups" values=${groups.values} /><//>
     <div class="stack">
-      <div class="row"><${Search} value=${search} label=${t('Search groups')} onInput=${setSearch} /></div>
-      <${Loaded} of=${groups}>${(all) => {
-        const most = Math.max(1, ...all.map((group) => group.lag));
-        const value = { id: (group) => group.id, members: (group) => group.members.length, lag: (group) => group.lag, lagMs: (group) => group.lagMs }[order.by];
-        const compare = (a, b) => (value(a) < value(b) ? -1 : value(a) > value(b) ? 1 : a.id < b.id ? -1 : 1) * (order.down ? -1 : 1);
-        const shown = all.filter((group) => group.id.toLowerCase().includes(search.toLowerCase())).sort(compare);
-        return shown.length
-          ? html`<div class="card scroll"><table>
-              <thead><tr>
-                <${Sorted} by="id" name=${t('Group')} order=${order} onSort=${setOrder} />
-                <th>${t('State')}</th><th class="wide-only">${t('Type')}</th>
-                <${Sorted} num wideOnly by="members" name=${t('Members')} order=${order} onSort=${setOrder} />
-                <${Sorted} num by="lag" name=${t('Lag')} tip=${lagTip} order=${order} onSort=${setOrder} />
-                <${Sorted} num wideOnly by="lagMs" name=${t('Time lag')} tip=${timeLagTip} order=${order} onSort=${setOrder} />
-              </tr></thead>
-              <tbody>${shown.map((group) => {
-                const path = `/groups/${encodeURIComponent(group.id)}`;
-                return html`<tr class="link" key=${group.id} onClick=${follow(path)}>
-                  <td><a class="name" href=${path}>${group.id}</a></td>
-                  <td><${GroupState} state=${group.state} /></td><td class="wide-only soft">${typeOf(group)}</td>
-                  <td class="num wide-only">${number(group.members.length)}</td>
-                  <td class="num">${group.lag > 0 && html`<span class="wide-only"><${Bar} part=${group.lag / most} kind="warn" /></span>`}${lagOf(group.partitions)}
-                    ${group.partitions.some((partition) => partition.end < 0) && html` <span class="tag bad">${t('incomplete')}</span>`}</td>
-                  <td class="num wide-only">${timeLagOf(group.partitions)}</td>
-                </tr>`;
-              })}</tbody></table></div>`
-          : html`<div class="card empty">${t('No consumer groups found.')}</div>`;
-      }}<//>
+      <div class="row"><${ListSearch} list=${groups} label=${t('Search groups')} />
+        <${ListFilter} list=${groups} name="trend" label=${t('State')} options=${[['', t('All')], ...Object.entries(trends).map(([id, [name]]) => [id, name])]} /></div>
+      <${GroupTable} list=${groups} empty=${t('No consumer groups found.')} />
     </div>`;
 };

@@ -1,7 +1,19 @@
 import { useState } from '../lib/hooks.js';
-import { send, session, renewSession } from '../api.js';
+import { renewSession, send, session } from '../api.js';
+import { Input, useTyped } from '../form.js';
+import { quoted } from '../format.js';
 import { t } from '../text.js';
+import { trimmed } from '../typed.js';
 import { Brand, Dialog, Field, html, tell } from '../ui.js';
+
+/** Only this form of the command works at any port, over TLS, and where clients authenticate. */
+const FirstPassword = () => {
+  const folder = useTyped('', trimmed);
+  return html`
+    <div class="stack command"><p>${t('Nobody can log in yet. Set a password with bin/barnabas password, on the machine that the broker runs on.')}</p>
+      <${Input} of=${folder} name="folder" label=${t('The first directory of log.dirs')} />
+      ${folder.value ? html`<code>bin/barnabas password --log-dir ${quoted(folder.value)}</code>` : html`<p class="soft small">${t('Fill in the fields to get the command.')}</p>`}</div>`;
+};
 
 /** What visitors see who are not let in yet. */
 export const Login = () => {
@@ -31,8 +43,7 @@ export const Login = () => {
             ${failure && html`<div class="notice bad" role="alert"><div>${failure}</div></div>`}
             <button class="button main" disabled=${!password || busy}>${t('Log in')}</button>
           </form>`
-        : html`<p>${t('Nobody can log in yet. Set a password on the machine that the broker runs on:')}</p>
-            <p class="command"><code>bin/barnabas password</code></p>`}
+        : html`<${FirstPassword} />`}
     </div></main>`;
 };
 

@@ -1,11 +1,15 @@
 import { Fragment } from '../lib/preact.js';
 import { useEffect, useRef, useState } from '../lib/hooks.js';
-import { get, listen, query, inCluster } from '../api.js';
-import { brief, bytes, fullTime, number, time } from '../format.js';
-import { Inline, Preview, Whole } from '../payload.js';
+import { get, listen, query } from '../api.js';
+import { localTime, parsed, useTyped } from '../form.js';
+import { brief, number, time } from '../format.js';
+import { Preview } from '../payload.js';
 import { t } from '../text.js';
-import { html, Search, tell, Tip } from '../ui.js';
+import { wholeOf } from '../typed.js';
+import { html, queryOfPlace, Search, setQuery, tell, Tip } from '../ui.js';
+import { FormatChoice, withoutAuto } from './formats.js';
 import { Gaps, Note, offsetsTip, Undecoded } from './gaps.js';
+import { Detail } from './message.js';
 import { CopyDialog, SendDialog } from './send.js';
 
 const maxShown = 300;
@@ -13,48 +17,10 @@ const maxFound = 500;
 const idOf = (message) => `${message.partition}:${message.offset}`;
 
 const listed = (positions) => Object.entries(positions).map((pair) => pair.join(':')).join();
-const isCut = (message) => [message.key, message.value, ...message.headers.map((header) => header.value)].some((part) => part.isCut);
 
 const Status = ({ of }) => html`
   ${of.status === 'ABORTED' && html`<span class="tag bad">${t('aborted')}</span>`}
   ${of.status === 'UNSTABLE' && html`<span class="tag warn" title=${t('After the last stable offset: it may yet be aborted.')}>${t('unstable')}</span>`}`;
-
-const Detail = ({ topic, message, columns, onResend, onCopy }) => {
-  const [whole, setWhole] = useState(isCut(message) ? null : message);
-  const path = `/api/topics/${encodeURIComponent(topic)}/messages/${message.partition}/${message.offset}`;
-  useEffect(() => {
-    if (!whole) {
-      get(path).then(setWhole, (error) => tell(error.message, 'bad'));
-    }
-  }, []);
-  const shown = whole ?? message;
-  const copy = () => navigator.clipboard.writeText(shown.value.text).then(() => tell(t('Copied.')));
-  return html`
-    <tr class="detail"><td colspan=${columns}>
-      <div class="panes">
-        <div>
-          <${Whole} of=${shown.value} />
-          ${shown.value.isCut && whole && html`<p class="small soft">${t('Truncated. Download the value for the rest.')}</p>`}
-        </div>
-        <dl>
-          <dt>${t('Timestamp')}</dt><dd>${fullTime(message.time)}</dd>
-          <dt>${t('Partition')}</dt><dd>${message.partition}</dd>
-          <dt>${t('Offset')}</dt><dd>${message.offset}</dd>
-          <dt>${t('Value size')}</dt><dd>${bytes(message.value.bytes)}</dd>
-          <dt>${t('Key')}</dt><dd class="mono"><${Inline} of=${shown.key} />${message.key.note && html`<div class="soft">${message.key.note}</div>`}</dd>
-          ${shown.value.note && html`<dt>${t('Value')}</dt><dd>${shown.value.note}</dd>`}
-          ${[shown.key, shown.value].map(({ undecoded }) => undecoded && html`<dt>${t('Schema')}</dt><dd>${undecoded}</dd>`)}
-          ${shown.headers.map((header) => html`<dt>${header.name}</dt><dd class="mono"><${Inline} of=${header.value} /></dd>`)}
-          <dt></dt><dd class="row">
-            ${shown.value.kind !== 'binary' && !shown.value.isCut && html`<button class="button quiet" onClick=${copy}>${t('Copy')}</button>`}
-            <a class="button quiet" href="${inCluster(path)}/value" download>${t('Download')}</a>
-            ${whole && html`<button class="button quiet" onClick=${() => onResend(shown)}>${t('Resend…')}</button>`}
-            <button class="button quiet" onClick=${() => onCopy(message)}>${t('Copy to topic…')}</button>
-          </dd>
-        </dl>
-      </div>
-    </td></tr>`;
-};
 
 const Progress = ({ of, isOver, hasFailed, isOldestFirst, onStop }) => {
   const part = of.total ? (of.searched / of.total) * 100 : 100;
@@ -96,7 +62,7 @@ const useMessages = (topic, asked) => {
       retry.current = setTimeout(again, 3000);
     }
   };
-  const isolation = asked.uncommitted ? 'read_uncommitted' : '';
+  const reading = { isolation: asked.uncommitted ? 'read_uncommitted' : '', keyFormat: asked.keyFormat, valueFormat: asked.valueFormat };
   const add = (batch) => (now) => {
     const messages = [...batch.messages, ...now.messages];
     const next = { ...now.next };
@@ -106,7 +72,7 @@ const useMessages = (topic, asked) => {
   };
   const search = () => {
     setState({ messages: [], progress: { searched: 0, total: 0, found: 0 } });
-    source.current = listen(query(`${path}/search`, { text: asked.text, in: asked.in, from: asked.from, at: asked.at, partition: asked.partition, isolation }), {
+    source.current = listen(query(`${path}/search`, { text: asked.text, in: asked.in, from: asked.from, at: asked.at, partition: asked.partition, ...reading }), {
       found: (found) => setState((now) => ({ ...now, messages: [...now.messages, ...found].sort((a, b) => (asked.from ? a.time - b.time : b.time - a.time)).slice(0, maxFound) })),
       progress: (progress) => {
         setState((now) => ({ ...now, progress, over: progress.isOver }));
@@ -120,10 +86,10 @@ const useMessages = (topic, asked) => {
   };
   const read = async (stopped) => {
     try {
-      const page = await get(query(`${path}/messages`, { from: asked.from, at: asked.at, partition: asked.partition, isolation }), stopped);
+      const page = await get(query(`${path}/messages`, { from: asked.from, at: asked.at, partition: asked.partition, ...reading }), stopped);
       setState(page);
       if (asked.live) {
-        source.current = listen(query(`${path}/live`, { partition: asked.partition, isolation, next: listed(page.ends) }), {
+        source.current = listen(query(`${path}/live`, { partition: asked.partition, ...reading, next: listed(page.ends) }), {
           messages: (batch) => setState(add(batch)),
           // A partition that is back has older messages too, which the page lacks.
           gaps: (gaps) =>
@@ -141,10 +107,10 @@ const useMessages = (topic, asked) => {
     }
   };
   useEffect(() => {
-    const reading = new AbortController();
-    asked.text ? search() : read(reading.signal);
+    const request = new AbortController();
+    asked.text ? search() : read(request.signal);
     return () => {
-      reading.abort();
+      request.abort();
       clearTimeout(retry.current);
       retry.current = null;
       source.current?.close();
@@ -152,7 +118,7 @@ const useMessages = (topic, asked) => {
   }, [topic, JSON.stringify(asked), round]);
   const more = async () => {
     try {
-      const page = await get(query(`${path}/messages`, { from: asked.from, next: listed(state.next), isolation }));
+      const page = await get(query(`${path}/messages`, { from: asked.from, next: listed(state.next), ...reading }));
       setState((now) => ({ ...now, messages: [...now.messages, ...page.messages], next: page.next, unavailable: { ...now.unavailable, ...page.unavailable } }));
     } catch (error) {
       tell(error.message, 'bad');
@@ -164,6 +130,7 @@ const useMessages = (topic, asked) => {
 const places = [
   ['', t('Anywhere')],
   ['key', t('In the key')],
+  ['exactKey', t('Exact key')],
   ['value', t('In the value')],
   ['header', t('In a header')],
   ['field', t('In a field')],
@@ -176,26 +143,53 @@ const starts = [
   ['time', t('From timestamp')],
 ];
 
-const localTime = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
+/** The offset or time to start at. It is applied when the field is left, or on Enter. */
+const Start = ({ isTime, at, onChange }) => {
+  const textOf = () => (isTime ? localTime(Math.min(Number(at) || 0, 2e14)) : at);
+  const parse = (typed) => (isTime ? new Date(typed).getTime() : wholeOf(typed));
+  const start = useTyped(textOf(), parse);
+  useEffect(() => {
+    if (String(start.value) !== at) {
+      start.set(textOf());
+    }
+  }, [at]);
+  const apply = ({ target }) => {
+    const { value } = parsed(target.value, parse);
+    return Number.isFinite(value) && onChange(String(value));
+  };
+  return html`
+    <input name="at" type=${isTime ? 'datetime-local' : 'text'} aria-label=${isTime ? t('Timestamp') : t('Offset')} aria-invalid=${!!start.error}
+      value=${start.typed} onInput=${(event) => start.set(event.target.value)} onChange=${apply} />
+    ${start.error && html`<span class="refused small" role="alert">${start.error}</span>`}`;
+};
 
-export const Messages = ({ topic, partitions }) => {
-  const [typed, setTyped] = useState('');
-  const [asked, setAsked] = useState({ from: '', at: '', partition: '', text: '', in: '', live: true });
+/** The search lives in the page's address, so that it can be bookmarked and shared. */
+export const Messages = ({ topic, partitions, formats }) => {
+  const inAddress = Object.fromEntries(['from', 'at', 'partition', 'text', 'in', 'uncommitted'].map((name) => [name, queryOfPlace().get(name) ?? '']));
+  const newest = !inAddress.from && !inAddress.text;
+  const [isLive, setLive] = useState(true);
+  const asked = { ...inAddress, ...formats.values, live: isLive && newest };
+  const [typed, setTyped] = useState(asked.text);
+  useEffect(() => {
+    const restore = () => setTyped(queryOfPlace().get('text') ?? '');
+    addEventListener('popstate', restore);
+    return () => removeEventListener('popstate', restore);
+  }, []);
   const [open, setOpen] = useState(null);
   const [draft, setDraft] = useState(null);
   const [copied, setCopied] = useState(null);
   const found = useMessages(topic, asked);
   const change = (changed) => {
     setOpen(null);
-    setAsked({ ...asked, ...changed });
+    setQuery({ ...withoutAuto(formats.values), ...changed });
   };
   const from = (value) =>
-    change({ from: value, live: false, at: value === 'offset' ? '0' : value === 'time' ? String((Math.floor(Date.now() / 60000) - 60) * 60000) : '' });
+    change({ from: value, at: value === 'offset' ? '0' : value === 'time' ? String((Math.floor(Date.now() / 60000) - 60) * 60000) : '' });
   const search = (event) => {
     event.preventDefault();
-    change({ text: typed.trim(), live: false });
+    const text = asked.in === 'exactKey' ? typed : typed.trim();
+    text === asked.text ? found.again() : change({ text });
   };
-  const newest = !asked.from && !asked.text;
   const undecoded = found.messages?.map(({ key, value }) => value.undecoded ?? key.undecoded).find(Boolean);
   const toggle = (message) => setOpen(open === idOf(message) ? null : idOf(message));
   const resend = (original) => setDraft({ original });
@@ -208,20 +202,20 @@ export const Messages = ({ topic, partitions }) => {
           ${places.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select>
         <select aria-label=${t('Start position')} value=${asked.from} onChange=${(event) => from(event.target.value)}>
           ${starts.map(([value, name]) => html`<option value=${value}>${name}</option>`)}</select>
-        ${asked.from === 'offset' && html`
-          <input type="number" name="at" min="0" aria-label=${t('Offset')} value=${asked.at} onChange=${(event) => change({ at: event.target.value })} />`}
-        ${asked.from === 'time' && html`
-          <input type="datetime-local" aria-label=${t('Timestamp')} value=${localTime(Number(asked.at))}
-            onChange=${(event) => event.target.value && change({ at: String(new Date(event.target.value).getTime()) })} />`}
-        ${partitions.length > 1 && html`
+        ${['offset', 'time'].includes(asked.from) && html`<${Start} key=${asked.from} isTime=${asked.from === 'time'} at=${asked.at} onChange=${(at) => change({ at })} />`}
+        ${partitions > 1 && html`
           <select aria-label=${t('Partition')} value=${asked.partition} onChange=${(event) => change({ partition: event.target.value })}>
             <option value="">${t('All partitions')}</option>
-            ${partitions.map(({ partition }) => html`<option value=${String(partition)}>${t('Partition')} ${partition}</option>`)}</select>`}
-        ${newest && html`<label class="check"><input type="checkbox" checked=${asked.live} onChange=${(event) => change({ live: event.target.checked })} />${t('Live')}</label>`}
+            ${Array.from({ length: partitions }, (_, partition) => html`<option value=${String(partition)}>${t('Partition')} ${partition}</option>`)}</select>`}
+        <button class="button">${t('Search')}</button>
+      </form>
+      <div class="row">
+        <${FormatChoice} formats=${formats} />
+        ${newest && html`<label class="check"><input type="checkbox" checked=${asked.live} onChange=${(event) => setLive(event.target.checked)} />${t('Live')}</label>`}
         <label class="check" title=${t('Also shows messages of aborted and open transactions (read_uncommitted).')}><input type="checkbox" name="uncommitted" checked=${!!asked.uncommitted} onChange=${(event) => change({ uncommitted: event.target.checked })} />${t('Read uncommitted')}</label>
         <span class="grow"></span>
         <button type="button" class="button" onClick=${() => setDraft({})}>${t('Produce message…')}</button>
-      </form>
+      </div>
       ${found.progress && html`<${Progress} of=${found.progress} isOver=${found.over} hasFailed=${found.error} isOldestFirst=${asked.from} onStop=${found.stop} />`}
       ${found.over && found.progress?.found > found.messages.length && html`<p class="small soft">${asked.from
         ? t('The first {shown} matches are shown.', { shown: number(found.messages.length) })
@@ -244,10 +238,10 @@ export const Messages = ({ topic, partitions }) => {
                   <td class="nowrap soft">${time(message.time)} <${Status} of=${message} /></td>
                   <td class="wide-only num soft">${message.partition}</td>
                   <td class="wide-only num soft">${message.offset}</td>
-                  <td class="wide-only mono nowrap"><${Preview} of=${{ ...message.key, text: message.key.text.slice(0, 40) }} /></td>
+                  <td class="wide-only mono nowrap"><${Preview} of=${message.key} maxChars=${40} /></td>
                   <td class="value mono"><span class="preview"><${Preview} of=${message.value} /></span></td>
                 </tr>
-                ${isOpen && html`<${Detail} topic=${topic} message=${message} columns="5" onResend=${resend} onCopy=${setCopied} />`}<//>`;
+                ${isOpen && html`<${Detail} topic=${topic} message=${message} formats=${formats.values} onResend=${resend} onCopy=${setCopied} />`}<//>`;
             })}</tbody>
           </table></div>
           ${Object.keys(found.next ?? {}).length > 0 && html`<div><button class="button" onClick=${found.more}>${t('Load more')}</button></div>`}`
@@ -256,5 +250,5 @@ export const Messages = ({ topic, partitions }) => {
             ${!found.progress && asked.live && html` ${t('Waiting for new ones.')}`}</div>`}
     </div>
     ${copied && html`<${CopyDialog} topic=${topic} message=${copied} onClose=${() => setCopied(null)} />`}
-    ${draft && html`<${SendDialog} topic=${topic} partitions=${partitions} original=${draft.original} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
+    ${draft && html`<${SendDialog} topic=${topic} partitions=${partitions} formats=${formats.values} original=${draft.original} onClose=${() => setDraft(null)} onSent=${() => !asked.live && found.again()} />`}`;
 };

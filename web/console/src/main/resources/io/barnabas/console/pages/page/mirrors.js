@@ -1,4 +1,5 @@
 import { bytes, duration, number } from '../format.js';
+import { ListSearch, Pager, useList } from '../list.js';
 import { t } from '../text.js';
 import { Bar, Head, html, Loaded, Tip } from '../ui.js';
 import { useCurrent } from './current.js';
@@ -56,20 +57,22 @@ const Card = ({ link: { name, source, pace, topics, problems, waitsFor, notCopie
       <thead><tr><th>${t('Topic')}</th><th><${Tip} text=${t('Only a promoted topic takes writes.')}>${t('State')}<//></th>
         <th class="num">${t('Partitions')}</th><th>${t('Progress')}</th>
         <th class="num"><${Tip} text=${t('Offsets of the source that are not yet copied.')}>${t('Lag')}<//></th>
-        <th class="num"><${Tip} text=${t('The copy has all that the source had this long ago.')}>${t('Lag time')}<//></th></tr></thead>
+        <th class="num"><${Tip} text=${t('The copy has all that the source had this long ago.')}>${t('Time lag')}<//></th></tr></thead>
       <tbody>${topics.shown.map((topic) => html`<${Row} key=${topic.name} topic=${topic} />`)}</tbody>
     </table></div>`}
-    ${(notCopied.count > 0 || topics.count > topics.shown.length) && html`<div class="body stack">
-      <${More} of=${topics} /><${Notice} title=${t('Not copied')} lines=${notCopied} kind="warn" /></div>`}
+    ${notCopied.count > 0 && html`<div class="body stack">
+      <${Notice} title=${t('Not copied')} lines=${notCopied} kind="warn" /></div>`}
   </section>`;
 
 export const Mirrors = () => {
-  const loaded = useCurrent('/api/mirrors', 3000);
+  const loaded = useList('/api/mirrors', { everyMs: 3000, load: useCurrent });
   return html`
     <${Head} title=${t('Mirrors')} tip=${t('Links copy topics from other clusters, with their offsets. Change them with kafka-cluster-mirrors.sh.')} />
     <${Loaded} of=${loaded}>${(/** @type {Link[]} */ links) => html`
       <div class="stack">
         ${links.length === 0 && html`<div class="card empty">${t('No links found. Create one with kafka-cluster-mirrors.sh.')}</div>`}
+        ${links.length > 0 && html`<div class="row"><${ListSearch} list=${loaded} label=${t('Search topics')} /></div>`}
         ${links.map((link) => html`<${Card} key=${link.name} link=${link} />`)}
+        <${Pager} list=${loaded} total=${Math.max(0, ...links.map((link) => link.topics.count))} />
       </div>`}<//>`;
 };

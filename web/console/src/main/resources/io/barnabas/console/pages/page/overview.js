@@ -3,14 +3,15 @@ import { Chart } from '../chart.js';
 import { brief, bytes, number, rate } from '../format.js';
 import { t } from '../text.js';
 import { Bar, follow, Head, html, Loaded, Tip } from '../ui.js';
-import { placeOf, textOf } from './alerts.js';
+import { Fold, placeOf, textOf } from './alerts.js';
 
 // What is wrong, and what to do about it.
 const sentences = {
   WITHOUT_LEADER: {
     bad: true,
-    what: ({ count, about }) => t('Offline partitions: {count}, some of them in {about}.', { count, about }),
-    then: t('They can be neither written nor read. Start the brokers that have their replicas.'),
+    what: ({ count, about }) => (count === 1 ? t('One partition of topic {about} is offline.', { about })
+      : t('{count} partitions are offline, for example in topic {about}.', { count: number(count), about })),
+    then: t('An offline partition can be neither written nor read. Start the brokers that have its replicas.'),
   },
   DIRECTORY_FAILED: {
     bad: true,
@@ -22,28 +23,29 @@ const sentences = {
     then: t('Reduce retention, delete a topic, or add disk space.'),
   },
   UNDER_REPLICATED: {
-    what: ({ count, about }) => t('Under-replicated partitions: {count}, some of them in {about}.', { count, about }),
+    what: ({ count, about }) => (count === 1 ? t('One partition of topic {about} is under-replicated.', { about })
+      : t('{count} partitions are under-replicated, for example in topic {about}.', { count: number(count), about })),
     then: t('A broker is down, or slow to replicate.'),
   },
   TOO_FEW_RACKS: {
-    what: ({ count, about }) => t('Partitions in too few racks: {count}, some of them in {about}.', { count, about }),
-    then: t('The balancer moves them, or barnabas cluster balance does.'),
+    what: ({ count, about }) => (count === 1 ? t('One partition of topic {about} spans too few racks.', { about })
+      : t('{count} partitions span too few racks, for example in topic {about}.', { count: number(count), about })),
+    then: t('The balancer reassigns such partitions; so does barnabas cluster balance.'),
   },
 };
 
-const Trouble = ({ trouble }) => {
+const Trouble = ({ troubles: [trouble, ...others] }) => {
   const { bad, what, then } = sentences[trouble.kind];
   return html`
-    <div class="notice ${bad ? 'bad' : ''}">
+    <a class="notice ${bad ? 'bad' : ''}" href=${placeOf(trouble)}>
       <span class="dot ${bad ? 'bad' : 'warn'}"></span>
-      <div><b>${what(trouble)}</b> <span class="soft">${then}</span></div>
-    </div>`;
+      <div><b>${what(trouble)} ${others.length > 0 && t('There are {n} alerts of this kind.', { n: others.length + 1 })}</b> <span class="soft">${then}</span></div>
+    </a>`;
 };
 
 const remedies = {
   QUORUM_LOST: t('Start a majority of its nodes.'),
   BROKER_GONE: t('Check its process and its log.'),
-  GROUP_BEHIND: t('Check its consumers. An open transaction also holds back those that read committed.'),
 };
 
 const News = ({ alert }) => html`
@@ -114,18 +116,20 @@ const Content = ({ data, isStale }) => {
   const { traffic } = data;
   const troubles = [...data.troubles, ...(data.inTooFewRacks?.count ? [{ kind: 'TOO_FEW_RACKS', ...data.inTooFewRacks }] : [])];
   const unread = [...data.status.unknown, ...(data.inTooFewRacks ? [] : ['RACKS'])];
-  const [title, tone] = verdict({ ...data, troubles, status: { unknown: unread } }, isStale);
+  const [title, tone] = verdict({ alerts: [...data.alerts, ...data.folded.flatMap(({ examples }) => examples)], troubles, status: { unknown: unread } }, isStale);
   const lacks = (part) => data.status.unknown.includes(part);
   const lacksSizes = lacks('TOPICS') || lacks('LOG_DIRECTORIES') || [...data.troubles, ...data.alerts].some(({ kind }) => kind === 'WITHOUT_LEADER');
   const unknown = html`<dd class="soft">${t('unknown')}</dd>`;
   const messagesIn = traffic.messagesIn.at(-1) ?? null;
-  const news = (isCritical) => data.alerts.filter((alert) => alert.isCritical === isCritical).map((alert) => html`<${News} alert=${alert} />`);
+  const news = (isCritical) => html`
+    ${data.folded.filter(({ kind, examples }) => examples[0].isCritical === isCritical && !troubles.some((trouble) => trouble.kind === kind)).map((fold) => html`<${Fold} fold=${fold} />`)}
+    ${data.alerts.filter((alert) => alert.isCritical === isCritical).map((alert) => html`<${News} alert=${alert} />`)}`;
   return html`
     <${Head} title=${title} note=${!isStale && nodes(data)}
       above=${html`<span class="crumb"><span class="dot ${tone}"></span> ${t('Overview')}</span>`} />
     <div class="stack">
       ${news(true)}
-      ${troubles.map((trouble) => html`<${Trouble} trouble=${trouble} />`)}
+      ${Object.values(Object.groupBy(troubles, ({ kind }) => kind)).map((same) => html`<${Trouble} troubles=${same} />`)}
       ${news(false)}
       ${unread.length > 0 && html`
         <div class="notice plain"><span class="dot"></span><div>${unread.map((part) => unknowns[part]).join(' ')}</div></div>`}
@@ -176,6 +180,6 @@ const Content = ({ data, isStale }) => {
 };
 
 export const Overview = () => {
-  const overview = useData('/api/overview', 5000, true);
+  const overview = useData('/api/overview?fold=true', 5000, true);
   return html`<${Loaded} of=${overview}>${(data) => html`<${Content} data=${data} isStale=${!!overview.stale} />`}<//>`;
 };

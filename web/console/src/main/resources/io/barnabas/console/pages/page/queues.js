@@ -1,6 +1,7 @@
 import { useState } from '../lib/hooks.js';
 import { send } from '../api.js';
 import { number } from '../format.js';
+import { ListSearch, Pager, useList } from '../list.js';
 import { t } from '../text.js';
 import { Dialog, Head, html, Loaded, tell, Tip } from '../ui.js';
 import { useCurrent } from './current.js';
@@ -11,7 +12,7 @@ import { GroupState } from './groups.js';
  * @typedef {{ inFlight: number, retrying: number, archiving: number, isBlocked: boolean }} Deliveries
  * @typedef {{ topic: string, partition: number, lag: number, deliveries?: Deliveries }} Partition
  * @typedef {{ topic: string, exists: boolean, unsent: number }} DeadLetters
- * @typedef {{ group: string, state: string, members: number, partitions: Partition[], deadLetters?: DeadLetters, failure: string }} Queue
+ * @typedef {{ group: string, state: string, members: number, topics: string[], total: number, rows: Partition[], deadLetters?: DeadLetters, failure: string }} Queue
  */
 
 /** @param {number | undefined} value negative if it is not known */
@@ -48,21 +49,26 @@ const Dead = ({ dead, onResend }) => (dead.exists
       ${dead.unsent > 0 && html`<button class="button" onClick=${onResend}>${t('Resend…')}</button>`}</div>`
   : html`<span class="tag bad">${t('The dead-letter topic {topic} does not exist', { topic: dead.topic })}</span>`);
 
-/** @param {{ queue: Queue, onResend: () => void }} props */
-const Card = ({ queue, onResend }) => html`
+/** @param {string} group */
+export const queuePath = (group) => `/queues/${encodeURIComponent(group)}`;
+
+/** @param {{ queue: Queue, isInList: boolean, onResend: () => void }} props */
+const Card = ({ queue, isInList, onResend }) => html`
   <section class="card">
     <header>
-      <div class="row"><h2>${queue.group}</h2><${GroupState} state=${queue.state} />
+      <div class="row"><h2><a href=${queuePath(queue.group)}>${queue.group}</a></h2><${GroupState} state=${queue.state} />
         <span class="soft">${t('Members: {n}', { n: count(queue.members) })}</span></div>
       ${queue.deadLetters && html`<${Dead} dead=${queue.deadLetters} onResend=${onResend} />`}
     </header>
-    ${queue.failure ? html`<div class="body"><${Note}>${queue.failure}<//></div>` : html`<${Partitions} partitions=${queue.partitions} />`}
+    ${queue.failure ? html`<div class="body"><${Note}>${queue.failure}<//></div>` : html`<${Partitions} partitions=${queue.rows} />`}
+    ${isInList && queue.total > queue.rows.length && html`
+      <div class="body"><a class="ref" href=${queuePath(queue.group)}>${t('Show all {n} partitions', { n: number(queue.total) })}</a></div>`}
   </section>`;
 
 /** @param {{ queue: Queue, onDone: () => void, onClose: () => void }} props */
 const ResendDialog = ({ queue, onDone, onClose }) => {
   const from = queue.deadLetters?.topic;
-  const to = [...new Set(queue.partitions.map((one) => one.topic))];
+  const to = queue.topics;
   const resend = async () => {
     const result = await send('POST', `/api/queues/${encodeURIComponent(queue.group)}/resend`, { from, to });
     onDone();
@@ -79,16 +85,22 @@ const ResendDialog = ({ queue, onDone, onClose }) => {
       <p class="soft">${t('Every group that reads there gets them. They also stay in {from}.', { from })}</p><//>`;
 };
 
-export const Queues = () => {
-  const loaded = useCurrent('/api/queues', 3000);
+/** All share groups, or one with all its partitions. @param {{ parts: string[] }} props */
+export const Queues = ({ parts: [group] }) => {
+  const loaded = useList(group ? `/api${queuePath(group)}` : '/api/queues', { everyMs: 3000, rows: group ? 50 : 10, load: useCurrent });
   const [resent, setResent] = useState(null);
+  /** @param {Queue} queue */
+  const card = (queue) => html`<${Card} key=${queue.group} queue=${queue} isInList=${!group} onResend=${() => setResent(queue)} />`;
   return html`
-    <${Head} title=${t('Share groups')} tip=${t('Queues (KIP-932): members share partitions and acknowledge each record.')} />
-    <${Loaded} of=${loaded}>${(/** @type {{ queues: Queue[], unread: number }} */ { queues, unread }) => html`
-      <div class="stack">
-        ${unread > 0 && html`<${Note}>${t('{n} more share groups are not shown. List them with kafka-share-groups.sh.', { n: number(unread) })}<//>`}
-        ${queues.length === 0 && html`<div class="card empty">${t('No share groups found.')}</div>`}
-        ${queues.map((queue) => html`<${Card} key=${queue.group} queue=${queue} onResend=${() => setResent(queue)} />`)}
-      </div>`}<//>
+    ${group
+      ? html`<${Head} title=${group} above=${html`<a class="crumb" href="/queues">${t('Share groups')}</a>`} />`
+      : html`<${Head} title=${t('Share groups')} tip=${t('Queues (KIP-932): members share partitions and acknowledge each record.')} />`}
+    <div class="stack">
+      <div class="row"><${ListSearch} list=${loaded} label=${group ? t('Search topics') : t('Search groups')} /></div>
+      <${Loaded} of=${loaded}>${() => html`
+        ${!group && loaded.data.total === 0 && html`<div class="card empty">${t('No share groups found.')}</div>`}
+        ${group ? card(loaded.data) : loaded.data.rows.map(card)}
+        <${Pager} list=${loaded} total=${loaded.data.total} />`}<//>
+    </div>
     ${resent && html`<${ResendDialog} queue=${resent} onDone=${loaded.reload} onClose=${() => setResent(null)} />`}`;
 };

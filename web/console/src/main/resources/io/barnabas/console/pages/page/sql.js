@@ -4,7 +4,7 @@ import { listen, query as path, useData } from '../api.js';
 import { brief, bytes, fullTime, number, time } from '../format.js';
 import { laidOut, visible } from '../payload.js';
 import { t } from '../text.js';
-import { Head, html, Tip } from '../ui.js';
+import { Head, html, setQuery, Tip } from '../ui.js';
 import { CsvLink } from './csv.js';
 import { Gaps, Note, offsetsTip, Undecoded } from './gaps.js';
 
@@ -34,7 +34,7 @@ const useQuery = () => {
   const run = (query) => {
     stop();
     setState({ query, columns: [], rows: [], progress: { read: 0, total: 0, bytes: 0 } });
-    source.current = listen(path('/api/sql', { query, zone }), {
+    source.current = listen(path('/api/sql', { query, zone, formats: 'saved' }), {
       columns: (columns) => set({ columns }),
       rows: (result) => (result.progress.isOver ? end(result) : set(result)),
       broken: (broken) => end({ broken }),
@@ -85,7 +85,7 @@ const Rows = ({ columns, rows }) => {
 const Caveats = ({ state: { progress, over, isTruncated, rows, caveats = {}, undecoded } }) => html`
   ${over && !progress.isOver && rows.length > 0 && html`<${Note}>${t('The result is incomplete: these rows are of the messages read so far.')}<//>`}
   ${progress.isOver && isTruncated && html`<${Note}>${t('Only the first {n} rows are shown. Add a limit to get more.', { n: number(rows.length) })}<//>`}
-  ${caveats.BINARY > 0 && html`<${Note}>${t('{n} binary keys, values or headers were read as hexadecimal digits.', { n: number(caveats.BINARY) })}<//>`}
+  ${caveats.BINARY > 0 && html`<${Note}>${t('{n} binary keys, values or headers were read as hexadecimal digits. Choose a format on the topic’s page to decode keys and values.', { n: number(caveats.BINARY) })}<//>`}
   ${caveats.UNDECODABLE > 0 && html`<${Note}>${t('The schema does not fit {n} values; their fields are null.', { n: number(caveats.UNDECODABLE) })}<//>`}
   ${caveats.NOT_A_NUMBER > 0 && html`<${Note}>${t('{n} values are not numbers, and were left out of sums and comparisons.', { n: number(caveats.NOT_A_NUMBER) })}<//>`}
   <${Undecoded} of=${undecoded} />
@@ -96,7 +96,7 @@ const Progress = ({ of, query, rows, over, onStop }) => html`
     <div class="row spread small soft">
       <${Tip} text=${offsetsTip}>${t('Rows: {rows}. Scanned {read} of {total} offsets, {size}.', { rows: number(rows), read: brief(of.read), total: brief(of.total), size: bytes(of.bytes) })}<//>
       ${!over && html`<button class="button quiet" onClick=${onStop}>${t('Stop')}</button>`}
-      ${of.isOver && html`<${CsvLink} path="/api/sql" values=${{ query, zone }} />`}</div>
+      ${of.isOver && html`<${CsvLink} path="/api/sql" values=${{ query, zone, formats: 'saved' }} />`}</div>
     <div class="progress"><i style=${{ width: `${of.isOver || !of.total ? 100 : (of.read / of.total) * 100}%` }}></i></div>
   </div>`;
 
@@ -107,22 +107,23 @@ const Past = ({ onChoose }) => {
       <ul class="past">${queries.map((query) => html`<li><button class="mono" onClick=${() => onChoose(query)}>${query}</button></li>`)}</ul></section>`;
 };
 
-const Help = () => html`
+const Help = ({ topic }) => html`
   <details class="soft small"><summary>${t('Syntax')}</summary>
     <p>${t('Columns are partition, offset, time, key, value and headers.')} <code>value.customer.name</code> ${t('or')} <code>JSON("msg",'customer.name')</code> ${t('is a field of a JSON, Avro or Protobuf value, and')} <code>header('name')</code> ${t('a header.')}</p>
-    <p><code>select value.article, count(*) n, sum(value.cents) from "orders" where time > '2026-01-31 14:00' group by value.article order by n desc</code></p>
+    <p><code>select value.article, count(*) n, sum(value.cents) from "${topic ?? 'orders'}" where time > '2026-01-31 14:00' group by value.article order by n desc</code></p>
     <p>${t('There are and, or, not, in, like, between, is null; distinct, having; count, sum, avg, min, max. Without an order the newest messages come first.')}</p>
   </details>`;
 
 export const Sql = ({ query: asked }) => {
-  const [text, setText] = useState(asked.get('query') ?? kept()[0] ?? '');
+  const [text, setText] = useState(asked.get('query') ?? kept()[0]);
   const topics = useData('/api/topics?sort=perSecond&down=true&rows=1');
   const { state, run, stop } = useQuery();
   const example = topics.data?.rows[0]?.name;
-  const shown = text || (example ? exampleOf(example) : '');
+  const shown = text ?? (example ? exampleOf(example) : '');
   const start = (query) => {
     setText(query);
     keep(query);
+    setQuery({ query }, true);
     run(query);
   };
   const submit = (event) => {
@@ -135,7 +136,7 @@ export const Sql = ({ query: asked }) => {
       <form class="stack query" onSubmit=${submit}>
         <textarea name="query" aria-label=${t('Query')} spellcheck="false" rows="3" value=${shown} onInput=${(event) => setText(event.target.value)}
           onKeyDown=${(event) => event.key === 'Enter' && (event.ctrlKey || event.metaKey) && submit(event)}></textarea>
-        <div class="row spread"><${Help} /><button class="button main" title="Ctrl+Enter" disabled=${!shown.trim()}>${t('Run')}</button></div>
+        <div class="row spread"><${Help} topic=${example} /><button class="button main" title="Ctrl+Enter" disabled=${!shown.trim()}>${t('Run')}</button></div>
       </form>
       ${state?.broken && html`<${Broken} query=${state.query} broken=${state.broken} />`}
       ${state && !state.broken && html`<${Progress} of=${state.progress} query=${state.query} rows=${state.rows.length} over=${state.over} onStop=${stop} />`}

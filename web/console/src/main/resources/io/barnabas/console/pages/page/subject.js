@@ -5,8 +5,9 @@ import { diff } from '../diff.js';
 import { number } from '../format.js';
 import { visible, Whole } from '../payload.js';
 import { t } from '../text.js';
-import { follow, go, Head, html, Loaded, tell } from '../ui.js';
+import { follow, go, Head, html, Loaded, Tabs, tell } from '../ui.js';
 import { NewSchema, readable, versionPath } from './compatibility.js';
+import { CompatibilityDialog, DeleteSchemaDialog } from './subject-changes.js';
 import { subjectPath, TopicLink } from './subjects.js';
 
 /**
@@ -26,16 +27,17 @@ const References = ({ references }) =>
         <div><a class="ref name" href=${query(subjectPath(subject), { version })}>${subject} v${version}</a> <span class="soft small">${name}</span></div>`)
     : html`<span class="faint">–</span>`;
 
-/** @param {{ subject: string, version: number }} props */
-const Text = ({ subject, version }) => html`
+/** @param {{ subject: string, version: number, onDelete: (version: number) => void }} props */
+const Text = ({ subject, version, onDelete }) => html`
   <${Loaded} of=${useData(versionPath(subject, version), 0, true)}>${(/** @type {Version} */ shown) => html`
     <section class="card schema">
-      <header><h2>${t('Version {version}', { version: shown.version })} <span class="soft">· ID ${shown.id}</span></h2></header>
+      <header><h2>${t('Version {version}', { version: shown.version })} <span class="soft">· ID ${shown.id}</span></h2>
+        <button class="button quiet danger" onClick=${() => onDelete(shown.version)}>${t('Delete version…')}</button></header>
       <div class="body"><${Whole} of=${{ kind: shown.text.type === 'PROTOBUF' ? 'text' : 'json', text: shown.text.schema }} /></div>
     </section>`}<//>`;
 
-/** @param {{ subject: string, versions: Row[], hasOlder: boolean, chosen: number, onMore: () => void }} props */
-const Versions = ({ subject, versions, hasOlder, chosen, onMore }) => html`
+/** @param {{ subject: string, versions: Row[], hasOlder: boolean, chosen: number, onMore: () => void, onDelete: (version: number) => void }} props */
+const Versions = ({ subject, versions, hasOlder, chosen, onMore, onDelete }) => html`
   <div class="stack versions">
     <div class="card scroll"><table>
       <thead><tr><th>${t('Version')}</th><th class="num">ID</th><th>${t('Format')}</th><th>${t('References')}</th><th></th></tr></thead>
@@ -51,7 +53,7 @@ const Versions = ({ subject, versions, hasOlder, chosen, onMore }) => html`
           </tr>`;
       })}</tbody>
     </table>${hasOlder && html`<div class="body"><button class="button" onClick=${onMore}>${t('Older versions')}</button></div>`}</div>
-    <${Text} subject=${subject} version=${chosen} />
+    <${Text} subject=${subject} version=${chosen} onDelete=${onDelete} />
   </div>`;
 
 /** References are a part of a schema, so they are compared too. @param {Version} version */
@@ -96,8 +98,8 @@ const Diff = ({ subject, versions, hasOlder, from, to, onMore }) => {
     </div>`;
 };
 
-/** @param {{ page: Page, tab: string, asked: URLSearchParams, onRegistered: () => void }} props */
-const Tab = ({ page, tab, asked, onRegistered }) => {
+/** @param {{ page: Page, tab: string, asked: URLSearchParams, onRegistered: () => void, onDelete: (version: number) => void }} props */
+const Tab = ({ page, tab, asked, onRegistered, onDelete }) => {
   const { subject } = page;
   const [{ versions, hasOlder }, setKnown] = useState(page);
   const more = () =>
@@ -113,7 +115,7 @@ const Tab = ({ page, tab, asked, onRegistered }) => {
   }
   return tab === 'check'
     ? html`<${NewSchema} subject=${subject} versions=${versions} onRegistered=${onRegistered} />`
-    : html`<${Versions} ...${known} chosen=${chosen} />`;
+    : html`<${Versions} ...${known} chosen=${chosen} onDelete=${onDelete} />`;
 };
 
 /** @param {{ parts: string[], query: URLSearchParams }} props */
@@ -121,6 +123,8 @@ export const Subject = ({ parts: [name, tab = ''], query: asked }) => {
   const loaded = useData(`/api/subjects/${encodeURIComponent(name)}`, 0, true);
   /** @type {Page | null} */
   const page = loaded.data;
+  const [open, setOpen] = useState(null);
+  const close = () => setOpen(null);
   const registered = () => {
     loaded.reload();
     go(subjectPath(name));
@@ -130,10 +134,14 @@ export const Subject = ({ parts: [name, tab = ''], query: asked }) => {
     ${t('Versions: {n}', { n: number(page.total) })} · ${t('Compatibility: {level}', { level: page.compatibility })}
     ${page.topic && html` · ${t('Topic')} <${TopicLink} topic=${page.topic} />`}`;
   return html`
-    <${Head} title=${name} above=${html`<a class="crumb" href="/schemas">${t('Schemas')}</a>`} note=${note} />
+    <${Head} title=${name} above=${html`<a class="crumb" href="/schemas">${t('Schemas')}</a>`} note=${note}>
+      ${page && html`<button class="button" onClick=${() => setOpen({ level: page.compatibility })}>${t('Compatibility')}…</button>
+        <button class="button danger" onClick=${() => setOpen({})}>${t('Delete subject…')}</button>`}<//>
     <${Loaded} of=${loaded}>${() => html`
-      <nav class="tabs" aria-label=${t('Parts of the subject')}>
-        ${tabs.map(([part, title]) => html`<a href=${subjectPath(name) + (part && `/${part}`)} aria-current=${part === tab ? 'page' : undefined}>${title}</a>`)}
-      </nav>
-      <${Tab} key=${page?.versions[0].version} page=${page} tab=${tab} asked=${asked} onRegistered=${registered} />`}<//>`;
+      <${Tabs} label=${t('Parts of the subject')} path=${subjectPath(name)} tabs=${tabs} current=${tab} />
+      <${Tab} key="${page?.versions[0].version} ${page?.total}" page=${page} tab=${tab} asked=${asked} onRegistered=${registered}
+        onDelete=${(/** @type {number} */ version) => setOpen({ version })} />`}<//>
+    ${open && (open.level
+      ? html`<${CompatibilityDialog} subject=${name} current=${open.level} onDone=${loaded.reload} onClose=${close} />`
+      : html`<${DeleteSchemaDialog} subject=${name} version=${open.version} onDone=${open.version && page?.total !== 1 ? registered : () => go('/schemas')} onClose=${close} />`)}`;
 };

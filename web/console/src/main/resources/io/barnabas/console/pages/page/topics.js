@@ -1,13 +1,14 @@
 import { useState } from '../lib/hooks.js';
-import { query, send, useData } from '../api.js';
+import { send } from '../api.js';
+import { Check, Input, Select, useTyped } from '../form.js';
 import { brief, bytes, number, rate } from '../format.js';
+import { Column, ListSearch, Table, useList } from '../list.js';
 import { t } from '../text.js';
-import { Dialog, dotted, Field, follow, go, Head, html, Icon, Loaded, Search, Sorted, tell } from '../ui.js';
-import { checked, preview } from './configs.js';
+import { settingsOf, topicOf, wholeOf } from '../typed.js';
+import { Dialog, dotted, follow, go, Head, html, Icon, tell } from '../ui.js';
+import { checked, editable, preview } from './configs.js';
 import { CsvLink } from './csv.js';
 import { Note, offsetsTip } from './gaps.js';
-
-const rows = 50;
 
 const policies = [
   ['', t('Broker default')],
@@ -16,121 +17,87 @@ const policies = [
   ['compact,delete', t('Compact and delete')],
 ];
 
-const NewTopic = ({ onClose, onDone }) => {
-  const [name, setName] = useState('');
-  const [partitions, setPartitions] = useState('');
-  const [replicas, setReplicas] = useState('');
-  const [minInSync, setMinInSync] = useState('');
-  const [retention, setRetention] = useState('');
-  const [chosenPolicy, setPolicy] = useState('');
-  const hasRetention = retention.trim() !== '';
+/** These describe the state of one topic, such as a reassignment under way, and are not cloned. */
+const unclonedConfigs = /\.replication\.throttled\.replicas$|^read\.only$/;
+
+/** With `original`, the page of another topic, the form starts with that topic's configuration. */
+export const NewTopic = ({ original, onClose }) => {
+  const { 'min.insync.replicas': firstMinInSync = '', 'retention.ms': firstRetention = '', 'cleanup.policy': firstPolicy = '', ...firstOthers } = Object.fromEntries(
+    (original?.settings ?? []).filter((it) => it.source === 'topic' && it.value !== null && !unclonedConfigs.test(it.name)).map((it) => [it.name, editable(it)]));
+  const name = useTyped('', topicOf);
+  const partitions = useTyped(String(original?.topic.partitions ?? ''), (typed) => wholeOf(typed, 1, 2 ** 31 - 1));
+  const replicas = useTyped(String(original?.topic.replicationFactor ?? ''), (typed) => wholeOf(typed, 1, 32767));
+  const minInSync = useTyped(firstMinInSync, (typed) => String(wholeOf(typed, 1, replicas.value)));
+  const retention = useTyped(firstRetention, (typed) => checked('retention.ms', typed));
+  const [chosenPolicy, setPolicy] = useState(firstPolicy.split(',').map((part) => part.trim()).sort().join());
   // The broker's default may be one that ignores the retention.
-  const policy = chosenPolicy || (hasRetention ? 'delete' : '');
-  const isIdle = hasRetention && policy === 'compact';
+  const policy = chosenPolicy || (retention.value && !original ? 'delete' : '');
+  const named = Object.entries({ 'retention.ms': retention.value, 'min.insync.replicas': minInSync.value, 'cleanup.policy': policy }).filter(([, value]) => value);
+  const lines = (pairs) => pairs.map((pair) => pair.join('=')).join('\n');
+  const others = useTyped(lines(Object.entries(firstOthers)),
+    (typed) => Object.entries(settingsOf(`${lines(named)}\n${typed}`)).slice(named.length).map(([config, value]) => [config, checked(config, value)]));
+  const isIdle = retention.value && policy === 'compact' && retention.typed !== firstRetention;
   const create = async () => {
-    const settings = {};
-    if (/^\s*\+?\d{1,4}\s*$/.test(retention.normalize('NFKC'))) {
-      throw new Error(t('Give the retention a unit: a number alone means milliseconds.'));
-    }
-    if (hasRetention) {
-      settings['retention.ms'] = checked('retention.ms', retention);
-    }
-    if (minInSync) {
-      settings['min.insync.replicas'] = minInSync;
-    }
-    if (policy) {
-      settings['cleanup.policy'] = policy;
-    }
-    await send('POST', '/api/topics', { name, partitions: partitions ? Number(partitions) : null, replicas: replicas ? Number(replicas) : null, settings });
-    tell(t('Topic {name} created.', { name }));
-    onDone();
-    go(`/topics/${encodeURIComponent(name)}`);
+    const settings = Object.fromEntries([...named, ...(others.value ?? [])]);
+    await send('POST', '/api/topics', { name: name.value, partitions: partitions.value, replicas: replicas.value, settings });
+    tell(t('Topic {name} created.', { name: name.value }));
+    go(`/topics/${encodeURIComponent(name.value)}`);
   };
+  const isReady = name.value && !isIdle && ![partitions, replicas, minInSync, retention, others].some(({ error }) => error);
   return html`
-    <${Dialog} title=${t('Create topic')} action=${t('Create')} ready=${name && !isIdle} onDo=${create} onClose=${onClose}>
-      <${Field} name=${t('Name')} tip=${t('Letters, digits, dots, dashes and underscores.')}>
-        <input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value.trim())} /><//>
-      <${Field} name=${t('Partitions')} tip=${t('A consumer group has at most one active member for each partition; a share group may have more.')}>
-        <input name="partitions" type="number" placeholder=${t('Broker default')} min="1" value=${partitions} onInput=${(event) => setPartitions(event.target.value)} /><//>
+    <${Dialog} title=${t('Create topic')} action=${t('Create')} ready=${isReady} onDo=${create} onClose=${onClose}>
+      ${original && html`<p class="soft">${t('The new topic gets the configuration of {topic}, but not its messages, ACLs or schemas.', { topic: original.topic.name })}</p>`}
+      <${Input} of=${name} name="name" data-first label=${t('Name')} tip=${t('Letters, digits, dots, dashes and underscores.')} />
+      <${Input} of=${partitions} name="partitions" inputmode="numeric" placeholder=${t('Broker default')} label=${t('Partitions')}
+        tip=${t('A consumer group has at most one active member for each partition; a share group may have more.')} />
       <div class="fields">
-        <${Field} name=${t('Replication factor')}>
-          <input name="replicas" type="number" placeholder=${t('Broker default')} min="1" value=${replicas} onInput=${(event) => setReplicas(event.target.value)} /><//>
-        <${Field} name="min.insync.replicas">
-          <input name="minInSync" type="number" placeholder=${t('Broker default')} min="1" max=${replicas} value=${minInSync} onInput=${(event) => setMinInSync(event.target.value)} /><//>
+        <${Input} of=${replicas} name="replicas" inputmode="numeric" placeholder=${t('Broker default')} label=${t('Replication factor')} />
+        <${Input} of=${minInSync} name="minInSync" inputmode="numeric" placeholder=${t('Broker default')} label="min.insync.replicas" />
       </div>
-      <${Field} name=${t('Cleanup policy')} tip=${t('Compaction keeps the latest value of each key, until a tombstone deletes it.')}>
-        <select name="policy" value=${policy} onChange=${(event) => setPolicy(event.target.value)}>
-          ${policies.map(([value, title]) => html`<option value=${value}>${title}</option>`)}</select><//>
-      <${Field} name=${t('Retention')} note=${preview('retention.ms', retention)}>
-        <input name="retention" autocomplete="off" placeholder=${t('Broker default')} value=${retention} onInput=${(event) => setRetention(event.target.value)} /><//>
+      <${Select} name="policy" label=${t('Cleanup policy')} value=${policy} options=${policies} onChange=${setPolicy}
+        tip=${t('Compaction keeps the latest value of each key, until a tombstone deletes it.')} />
+      <${Input} of=${retention} name="retention" placeholder=${t('Broker default')} label=${t('Retention')} note=${preview('retention.ms', retention.typed)} />
       ${isIdle && html`<${Note}>${t('Retention has no effect under compaction alone. Clear it, or choose “Compact and delete”.')}<//>`}
+      <${Input} as="textarea" of=${others} name="configs" placeholder="max.message.bytes=2 MiB" label=${t('Other configs')}
+        note=${others.value ? html`<pre>${lines(others.value)}</pre>` : t('One per line, as name=value.')} />
     <//>`;
 };
 
-export const Topics = ({ query: asked }) => {
+const row = (topic) => {
+  const path = `/topics/${encodeURIComponent(topic.name)}`;
+  return html`
+    <tr class="link" key=${topic.name} onClick=${follow(path)}>
+      <td><a class="name" href=${path}>${dotted(topic.name)}</a>
+        ${topic.withoutLeader > 0 && html` <span class="tag bad">${t('Offline')}</span>`}
+        ${topic.underReplicated > 0 && html` <span class="tag warn">${t('Under-replicated')}</span>`}</td>
+      <td class="num">${number(topic.partitions)}</td>
+      <td class="num">${topic.replicationFactor}</td>
+      <td class="num">${topic.uncounted ? t('unknown') : brief(topic.messages)}</td>
+      <td class="num">${topic.uncounted ? t('unknown') : bytes(topic.bytes)}</td>
+      <td class="num ${topic.perSecond > 0 ? '' : 'faint'}">${topic.perSecond < 0 ? t('unknown') : topic.perSecond ? rate(topic.perSecond) : '–'}</td>
+    </tr>`;
+};
+
+export const Topics = () => {
   const [creating, setCreating] = useState(false);
-  const order = { by: asked.get('sort') ?? 'name', down: asked.get('down') === 'true' };
-  const page = Number(asked.get('page') ?? 0);
-  const state = {
-    search: asked.get('search') ?? '',
-    sort: order.by,
-    down: order.down,
-    internal: asked.get('internal') === 'true',
-  };
-  const topics = useData(query('/api/topics', { ...state, page: page || '', rows }), 5000);
-  const change = (changed) => {
-    const next = { ...state, ...changed };
-    go(query('/topics', { ...next, sort: next.sort === 'name' ? '' : next.sort }), 'search' in changed);
-  };
-  const sort = (by) => change({ sort: by.by, down: by.down });
-  const turn = (to) => go(query('/topics', { ...state, page: to || '' }));
+  const topics = useList('/api/topics', { sort: 'name', filters: ['internal'] });
   return html`
     <${Head} title=${t('Topics')}>
-      <${CsvLink} path="/api/topics" values=${state} />
+      <${CsvLink} path="/api/topics" values=${topics.values} />
       <button class="button main" onClick=${() => setCreating(true)}><${Icon} name="plus" />${t('Create topic')}</button>
     <//>
     <div class="stack">
       <div class="row">
-        <${Search} value=${state.search} label=${t('Search topics')} onInput=${(search) => change({ search })} />
-        <label class="check soft"><input type="checkbox" checked=${state.internal} onChange=${(event) => change({ internal: event.target.checked })} />
-          ${t('Show internal topics')}</label>
+        <${ListSearch} list=${topics} label=${t('Search topics')} />
+        <${Check} name="internal" checked=${topics.values.internal === 'true'} onChange=${(internal) => topics.change({ internal })}>${t('Show internal topics')}<//>
       </div>
-      <${Loaded} of=${topics}>${(data) =>
-        data.total
-          ? html`
-            <div class="card scroll"><table>
-              <thead><tr>
-                <${Sorted} by="name" name=${t('Topic')} order=${order} onSort=${sort} />
-                <${Sorted} num by="partitions" name=${t('Partitions')} order=${order} onSort=${sort} />
-                <${Sorted} num by="replicationFactor" name=${t('Replication factor')} order=${order} onSort=${sort} />
-                <${Sorted} num by="messages" name=${t('Messages')} tip=${offsetsTip} order=${order} onSort=${sort} />
-                <${Sorted} num by="bytes" name=${t('Size')} tip=${t('On the leaders’ disks; other replicas are not counted.')} order=${order} onSort=${sort} />
-                <${Sorted} num by="perSecond" name=${t('Messages in')} order=${order} onSort=${sort} />
-              </tr></thead>
-              <tbody>${data.rows.map((topic) => {
-                const path = `/topics/${encodeURIComponent(topic.name)}`;
-                return html`
-                  <tr class="link" key=${topic.name} onClick=${follow(path)}>
-                    <td><a class="name" href=${path}>${dotted(topic.name)}</a>
-                      ${topic.withoutLeader > 0 && html` <span class="tag bad">${t('Offline')}</span>`}
-                      ${topic.underReplicated > 0 && html` <span class="tag warn">${t('Under-replicated')}</span>`}</td>
-                    <td class="num">${number(topic.partitions)}</td>
-                    <td class="num">${topic.replicationFactor}</td>
-                    <td class="num">${topic.uncounted ? t('unknown') : brief(topic.messages)}</td>
-                    <td class="num">${topic.uncounted ? t('unknown') : bytes(topic.bytes)}</td>
-                    <td class="num ${topic.perSecond > 0 ? '' : 'faint'}">${topic.perSecond < 0 ? t('unknown') : topic.perSecond ? rate(topic.perSecond) : '–'}</td>
-                  </tr>`;
-              })}</tbody>
-            </table></div>
-            <div class="row spread small soft">
-              <span>${t('{from}–{to} of {total}', { from: page * rows + 1, to: page * rows + data.rows.length, total: number(data.total) })}</span>
-              ${data.total > rows && html`<span class="row">
-                <button class="button" disabled=${!page} onClick=${() => turn(page - 1)}>${t('Previous')}</button>
-                <button class="button" disabled=${(page + 1) * rows >= data.total} onClick=${() => turn(page + 1)}>${t('Next')}</button></span>`}
-            </div>`
-          : html`<div class="card empty">${state.search
-              ? t('No topics found.')
-              : html`${t('No topics yet.')}`}</div>`}<//>
+      <${Table} list=${topics} row=${row} empty=${topics.values.search ? t('No topics found.') : t('No topics yet.')}>
+        <${Column} list=${topics} by="name" name=${t('Topic')} />
+        <${Column} list=${topics} num by="partitions" name=${t('Partitions')} />
+        <${Column} list=${topics} num by="replicationFactor" name=${t('Replication factor')} />
+        <${Column} list=${topics} num by="messages" name=${t('Messages')} tip=${offsetsTip} />
+        <${Column} list=${topics} num by="bytes" name=${t('Size')} tip=${t('On the leaders’ disks; other replicas are not counted.')} />
+        <${Column} list=${topics} num by="perSecond" name=${t('Messages in')} /><//>
     </div>
-    ${creating && html`<${NewTopic} onClose=${() => setCreating(false)} onDone=${topics.reload} />`}`;
+    ${creating && html`<${NewTopic} onClose=${() => setCreating(false)} />`}`;
 };

@@ -1,7 +1,12 @@
 import { useState } from '../lib/hooks.js';
 import { send, useData } from '../api.js';
+import { Effect, Input, Matches, parsed, useTyped } from '../form.js';
+import { number } from '../format.js';
+import { Column, ListSearch, Rows, useList } from '../list.js';
 import { t } from '../text.js';
+import { patternOf, userOf } from '../typed.js';
 import { Dialog, Field, Head, html, Icon, Loaded } from '../ui.js';
+import { Note } from './gaps.js';
 
 const roleNames = { ADMINISTRATOR: t('Administrator'), DEVELOPER: t('Developer'), GUEST: t('Guest') };
 const kinds = { CLUSTER: t('Cluster'), TOPIC: t('Topics'), GROUP: t('Groups'), TRANSACTIONAL_ID: t('Transactional IDs') };
@@ -18,14 +23,18 @@ const linesOf = (rules) =>
     }))
     .sort((a, b) => Object.keys(kinds).indexOf(a.type) - Object.keys(kinds).indexOf(b.type) || a.names.localeCompare(b.names));
 
-const rulesOf = ({ type, names, denies, operations }) => {
-  const prefixed = names.length > 1 && names.endsWith('*');
-  return operations.map((operation) => ({ operation, type, prefixed, denies, name: prefixed ? names.slice(0, -1) : names }));
+/** The user of a name: null if there is none, undefined while that is not known. */
+export const useUser = (name) => {
+  const found = useData(name && !/^\.+$/.test(name) ? pathOf(name) : '', 0, true);
+  return found.isCurrent && found.data ? (found.data[0] ?? null) : undefined;
 };
+
+const rulesOf = ({ type, names, denies, operations }) => operations.map((operation) => ({ operation, type, denies, ...patternOf(type, names) }));
 
 const emptyLine = (type) => ({ type, names: type === 'CLUSTER' ? 'kafka-cluster' : '*', denies: false, operations: [] });
 
 const LineEditor = ({ line, operations, onChange }) => {
+  const pattern = parsed(line.names, (typed) => patternOf(line.type, typed));
   const toggle = (operation, on) =>
     onChange({ ...line, operations: on ? [...line.operations, operation] : line.operations.filter((it) => it !== operation) });
   return html`
@@ -34,13 +43,16 @@ const LineEditor = ({ line, operations, onChange }) => {
         <select aria-label=${t('Type')} value=${line.type} onChange=${(event) => onChange({ ...emptyLine(event.target.value), denies: line.denies })}>
           ${Object.entries(kinds).map(([id, name]) => html`<option value=${id}>${name}</option>`)}</select>
         ${line.type !== 'CLUSTER' && html`<input class="grow mono" name=${line.type} aria-label=${t('Name')} value=${line.names}
-          onInput=${(event) => onChange({ ...line, names: event.target.value.trim() })} />`}
+          onInput=${(event) => onChange({ ...line, names: event.target.value })} />`}
         <label class="check"><input type="checkbox" name="${line.type} denies" checked=${line.denies}
           onChange=${(event) => onChange({ ...line, denies: event.target.checked })} />${t('Deny')}</label>
       </div>
       <div class="row small">${['ALL', ...operations[line.type]].map((operation) => html`
         <label class="check"><input type="checkbox" name="${line.type} ${operation}" checked=${line.operations.includes(operation)}
           onChange=${(event) => toggle(operation, event.target.checked)} />${t(operation)}</label>`)}</div>
+      <div class="small soft">${!line.operations.length
+        ? html`<span class="idle">${t('Without an operation, this rule is removed.')}</span>`
+        : pattern.value ? line.type !== 'CLUSTER' && html`<${Matches} type=${line.type} pattern=${pattern.value} />` : html`<span class="refused">${pattern.error}</span>`}</div>
     </div>`;
 };
 
@@ -48,23 +60,37 @@ const RoleDialog = ({ role, page, onClose }) => {
   const [lines, setLines] = useState(linesOf(page.roles[role]));
   return html`
     <${Dialog} title=${roleNames[role]} action=${t('Save')} onClose=${onClose} onDo=${() => send('POST', `/api/roles/${role}`, lines.flatMap(rulesOf))}>
-      <p class="soft">${t('* stands for all names, shop.* for those that begin so. The console is for those who may describe the cluster.')}</p>
+      <p class="soft">${t('* stands for all names, and shop.* for those that begin with “shop.”.')} ${t('A user needs DESCRIBE on the cluster to log in to the console.')}</p>
       ${lines.map((line, at) => html`<${LineEditor} line=${line} operations=${page.operations} onChange=${(changed) => setLines(lines.with(at, changed))} />`)}
       <div><button type="button" class="button" onClick=${() => setLines([...lines, emptyLine('TOPIC')])}><${Icon} name="plus" />${t('Add rule')}</button></div>
+      <${Effect}>${t('Users with this role: {n}. Their ACLs change at once.', { n: number(page.holders[role] ?? 0) })}<//>
     <//>`;
 };
 
-const UserDialog = ({ user, onClose }) => {
-  const [name, setName] = useState(user?.name ?? '');
+const UserDialog = ({ user: given, onClose }) => {
+  const [user, setUser] = useState(given);
+  const name = useTyped('', userOf);
+  const existing = useUser(!user && name.value);
   const [role, setRole] = useState(user ? (user.role ?? '') : 'GUEST');
   const [password, setPassword] = useState('');
+  const edit = () => {
+    setUser(existing);
+    setRole(existing.role ?? '');
+    setPassword('');
+  };
+  const save = () => send('POST', user ? pathOf(user.name) : `${pathOf(name.value)}?create=true`, { role: role || null, password });
   return html`
-    <${Dialog} title=${user?.name ?? t('Add user')} action=${t('Save')} ready=${name} onClose=${onClose} onDo=${() => send('POST', pathOf(name), { role: role || null, password })}>
-      ${!user && html`<${Field} name=${t('Username')}><input name="name" data-first autocomplete="off" value=${name} onInput=${(event) => setName(event.target.value)} /><//>`}
+    <${Dialog} title=${user?.name ?? t('Add user')} action=${t('Save')} ready=${!!(user || (name.value && !existing && (role || password)))} onClose=${onClose} onDo=${save}>
+      ${!user && html`<${Input} of=${name} name="name" data-first label=${t('Username')} note=${name.value && `${t('Principal')}: User:${name.value}`} />`}
+      ${existing && html`<div class="notice bad" role="alert"><div class="grow">${t('The user {name} exists already.', { name: existing.name })}</div>
+        ${!existing.isSuper && html`<button type="button" class="button" onClick=${edit}>${t('Edit this user')}</button>`}</div>`}
       <${Field} name=${t('Role')}><select name="role" value=${role} onChange=${(event) => setRole(event.target.value)}>
         ${Object.entries({ ...roleNames, '': t('No role') }).map(([id, title]) => html`<option value=${id}>${title}</option>`)}</select><//>
-      <${Field} name=${t('New password')} note=${t('For SCRAM and for this console. Left empty, the user logs in as before.')}>
+      <${Field} name=${t('New password')} note=${user
+        ? t('For SCRAM and for this console. Left empty, the user logs in as before.')
+        : t('For SCRAM and for this console. Leave it empty for a user who authenticates in another way.')}>
         <input name="password" type="password" autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
+      ${user?.hasPassword && password && html`<${Note}>${t('Clients that use the old password will fail to authenticate.')}<//>`}
     <//>`;
 };
 
@@ -98,7 +124,7 @@ const RoleCard = ({ role, page, open }) => html`
   </section>`;
 
 export const Users = () => {
-  const state = useData('/api/users', 5000);
+  const state = useList('/api/users', { sort: 'name' });
   const [dialog, setDialog] = useState(null);
   const close = () => {
     setDialog(null);
@@ -112,10 +138,10 @@ export const Users = () => {
     <//>
     <${Loaded} of=${state}>${(page) => hasRoles
       ? html`<div class="stack">
-          <div class="card scroll"><table>
-            <thead><tr><th>${t('Username')}</th><th>${t('Role')}</th><th class="wide-only">${t('Password')}</th><th class="num wide-only">${t('Other ACLs')}</th><th></th></tr></thead>
-            <tbody>${page.users.map((user) => html`<${UserRow} key=${user.name} user=${user} open=${open} />`)}</tbody>
-          </table></div>
+          <div class="row"><${ListSearch} list=${state} /></div>
+          <${Rows} list=${state} empty=${t('No users found.')} row=${(user) => html`<${UserRow} key=${user.name} user=${user} open=${open} />`}>
+            <${Column} list=${state} by="name" name=${t('Username')} /><${Column} list=${state} by="role" name=${t('Role')} />
+            <th class="wide-only">${t('Password')}</th><th class="num wide-only">${t('Other ACLs')}</th><th></th><//>
           <div class="three">${Object.keys(page.roles).map((role) => html`<${RoleCard} role=${role} page=${page} open=${open} />`)}</div>
         </div>`
       : html`<div class="card empty">${t('This cluster keeps no ACLs. Unless an authorizer has rules of its own, every client may do everything. To enable ACLs:')}<br /><code>bin/barnabas secure</code></div>`}<//>

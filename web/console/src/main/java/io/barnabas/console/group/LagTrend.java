@@ -1,0 +1,18 @@
+package io.barnabas.console.group;
+
+import io.barnabas.environment.Internal;
+
+/** What a group's lag has done in the last minute, from harmless to urgent. */
+@Internal
+public enum LagTrend {
+  /** There is no lag, or the group keeps up with it. */
+  STEADY,
+  /** A partition has unread messages, no consumer, and no commits. */
+  STOPPED,
+  /** The group commits, but more slowly than producers write. */
+  GROWING,
+  /** The group has read everything before an open transaction. */
+  WAITING,
+  /** A partition has unread messages and a consumer, but no commits. */
+  STALLED
+}

@@ -1,0 +1,84 @@
+package io.barnabas.console.schema;
+
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Json;
+import io.barnabas.console.web.Request;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Remembers the formats that each user chose for a topic. The choice of a user who may alter the
+ * topic's configs is also the default for the others. Any thread.
+ */
+@Internal
+public final class SavedFormats {
+  private static final Logger log = LoggerFactory.getLogger(SavedFormats.class);
+
+  /** Beyond this, the oldest choices are forgotten. */
+  private static final int MAX_CHOICES = 50_000;
+
+  private static final String EVERYBODY = "";
+
+  private final Path file;
+  private List<Choice> choices = List.of();
+
+  record Choice(String topic, String user, Formats formats) {}
+
+  SavedFormats(Path file) {
+    this.file = file;
+    try {
+      if (Files.exists(file)) {
+        choices = List.of(Json.read(Files.readAllBytes(file), Choice[].class));
+      }
+    } catch (IOException | BadRequestException e) {
+      log.warn(
+          "{} can't be read; choose the formats of keys and values again: {}",
+          file,
+          e.getMessage());
+    }
+  }
+
+  /**
+   * Saved formats apply only with {@code formats=saved}, so that no choice on a page changes what a
+   * script gets.
+   */
+  public Formats of(String topic, Request request) {
+    return (request.text("formats").equals("saved") ? saved(topic, request.user()) : Formats.AUTO)
+        .overriddenBy(request);
+  }
+
+  public synchronized Formats saved(String topic, String user) {
+    return Stream.of(user, EVERYBODY)
+        .flatMap(
+            who -> choices.stream().filter(it -> topic.equals(it.topic()) && who.equals(it.user())))
+        .map(Choice::formats)
+        .findFirst()
+        .orElse(Formats.AUTO);
+  }
+
+  /** Saves the formats in the request's body. */
+  public synchronized void save(String topic, Request request) throws IOException {
+    Formats formats = request.body(Formats.class);
+    List<String> users =
+        request.permit().allows(Operation.ALTER_CONFIGS, ResourceType.TOPIC, topic)
+            ? List.of(request.user(), EVERYBODY)
+            : List.of(request.user());
+    List<Choice> changed =
+        Stream.concat(
+                users.stream().map(it -> new Choice(topic, it, formats)),
+                choices.stream()
+                    .filter(it -> !(topic.equals(it.topic()) && users.contains(it.user()))))
+            .limit(MAX_CHOICES)
+            .toList();
+    Schemas.replace(file, changed);
+    choices = changed;
+  }
+}

@@ -1,0 +1,85 @@
+package io.barnabas.console.alert;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.console.group.GroupLag;
+import io.barnabas.console.group.LagTrend;
+import io.barnabas.console.group.PartitionLag;
+import io.barnabas.console.group.TransactionWaits.Wait;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Growing, stalled, stopped and waiting groups are told apart. */
+class LagTrendTest {
+  private final GroupCheck check = new GroupCheck(List.of(), List.of());
+  private long committed = 100;
+  private long end = 105;
+  private long lagMs = 60_364_000;
+  private String member;
+  private Wait wait;
+
+  /** Takes samples, between which so many messages are written and read. Returns the last alert. */
+  private String after(int samples, int written, int read) {
+    List<Finding> found = List.of();
+    for (int i = 0; i < samples; i++) {
+      end += written;
+      committed += read;
+      var partition = new PartitionLag("orders", 0, committed, end, end - committed, lagMs, member);
+      found =
+          check.add(
+              List.of(new GroupLag("mail", "", "", List.of(), List.of(partition))),
+              _ -> wait == null ? Map.of() : Map.of(partition, wait));
+    }
+    return found.isEmpty() ? "" : AlertText.of(found.getFirst(), false);
+  }
+
+  @Test
+  void oneWriteToAStoppedGroupsTopicRaisesNoAlert() {
+    assertThat(List.of(after(10, 0, 0), after(1, 1, 0), after(10, 0, 0))).containsOnly("");
+    assertThat(check.trendOf("mail")).isEqualTo(LagTrend.STOPPED);
+  }
+
+  @Test
+  void aGroupThatStopsUnderTrafficAlertsUntilItCommitsAgain() {
+    assertThat(after(6, 1, 0)).contains("is stopped", "16 h 46 min old");
+    assertThat(after(20, 0, 0)).contains("is stopped");
+    member = "one";
+    assertThat(after(1, 0, 0)).doesNotContain("stalled");
+    assertThat(after(1, 0, 3)).isEmpty();
+  }
+
+  @Test
+  void aGrowingLagThatBecomesConstantIsNoLongerGrowing() {
+    assertThat(after(6, 5, 1)).contains("is growing");
+    assertThat(after(6, 5, 5)).isEmpty();
+  }
+
+  @Test
+  void aMemberThatCommitsNothingIsStalled() {
+    member = "one";
+    assertThat(after(5, 0, 0)).isEmpty();
+    assertThat(after(1, 0, 0)).contains("is stalled");
+  }
+
+  @Test
+  void markersAndAbortedMessagesStallNobody() {
+    member = "one";
+    lagMs = 0;
+    assertThat(after(10, 0, 0)).isEmpty();
+    lagMs = 1_000;
+    wait = new Wait(-1, "");
+    assertThat(after(10, 0, 0)).isEmpty();
+  }
+
+  @Test
+  void anOpenTransactionIsNamedToThoseWhoMaySeeIt() {
+    member = "one";
+    wait = new Wait(7, "payments-1");
+    String text = after(6, 1, 0);
+    assertThat(Alert.withTransactionIf("payments-1"::equals, text))
+        .contains("waits for an open transaction")
+        .endsWith("payments-1");
+    assertThat(Alert.withTransactionIf(_ -> false, text)).endsWith("old.");
+  }
+}
