@@ -122,7 +122,7 @@ public enum Metric {
   CONSOLE_CLOSED_CPU("10,000 topics and 5,000 groups, no console open: CPU", "% of a core", 1),
   CONSOLE_OPEN_CPU("… five consoles open", "% of a core", 1),
   CONSOLE_FIRST("… their slowest response in the first minute", "ms", 0),
-  CONSOLE_SLOWEST("… in the second minute", "ms", 0),
+  CONSOLE_SLOWEST("… in the third minute", "ms", 0),
   CONSOLE_LARGEST("… their largest response, before compression", "KB", 0),
   HTTP_RATE("HTTP proxy: 1,000 kept-alive clients, one record a request", "requests/s", 0),
   HTTP_CPU("HTTP proxy: the broker's CPU time for each", "µs", 0),

@@ -65,6 +65,7 @@ record ConsoleRow() implements Row {
       fill(broker, admin);
       Window _ = run(broker, admin, port, List.of());
       Window first = run(broker, admin, port, PAGES);
+      Window _ = run(broker, admin, port, PAGES);
       Window open = run(broker, admin, port, PAGES);
       session.record(Metric.CONSOLE_CLOSED_CPU, run(broker, admin, port, List.of()).cpuPercent());
       session.record(Metric.CONSOLE_OPEN_CPU, open.cpuPercent());

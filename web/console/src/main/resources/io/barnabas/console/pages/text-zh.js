@@ -808,4 +808,5 @@ export const zh = {
   'The browser did not allow copying. Select the text and copy it.': '浏览器不允许复制，请选中文本后手动复制。',
   'Nobody can log in yet. Set a password with bin/barnabas password, on the machine that the broker runs on.': '目前还没有人能登录。请在 Broker 所在的机器上用 bin/barnabas password 设置密码。',
   'The first directory of log.dirs': 'log.dirs 中的第一个目录',
+  'as a number:': '作为数字：',
 };

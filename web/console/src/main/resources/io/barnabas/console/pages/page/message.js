@@ -55,8 +55,11 @@ const Positions = ({ path }) => {
       <th><${Tip} text=${t('A group has passed a message when its committed offset is higher. It may have skipped the message.')}>${t('This message')}<//></th><//>`;
 };
 
+/** @param {import('./send.js').Payload} payload */
+const noteOf = ({ note }) => note.replace('as a number:', t('as a number:'));
+
 /** @param {{ of: import('./send.js').Payload }} props */
-const Noted = ({ of }) => html`<${Inline} of=${of} />${of.note && html`<div class="soft">${of.note}</div>`}`;
+const Noted = ({ of }) => html`<${Inline} of=${of} />${of.note && html`<div class="soft">${noteOf(of)}</div>`}`;
 
 /** @param {{ topic: string, message: Message, formats: import('./formats.js').Formats, onResend: (whole: Message) => void, onCopy: (message: Message) => void }} props */
 export const Detail = ({ topic, message, formats, onResend, onCopy }) => {
@@ -86,7 +89,7 @@ export const Detail = ({ topic, message, formats, onResend, onCopy }) => {
           <dt>${t('Offset')}</dt><dd>${message.offset}</dd>
           <dt>${t('Value size')}</dt><dd>${bytes(message.value.bytes)}</dd>
           <dt>${t('Key')}</dt><dd class="mono"><${Noted} of=${shown.key} /></dd>
-          ${shown.value.note && html`<dt>${t('Value')}</dt><dd>${shown.value.note}</dd>`}
+          ${shown.value.note && html`<dt>${t('Value')}</dt><dd>${noteOf(shown.value)}</dd>`}
           ${[shown.key, shown.value].map(({ undecoded }) => undecoded && html`<dt>${t('Not decoded')}</dt><dd>${undecoded}</dd>`)}
         </dl>
       </div>

@@ -124,7 +124,7 @@ const RoleCard = ({ role, page, open }) => html`
   </section>`;
 
 export const Users = () => {
-  const state = useList('/api/users', { sort: 'name' });
+  const state = useList('/api/users', { sort: 'name', rows: 15 });
   const [dialog, setDialog] = useState(null);
   const close = () => {
     setDialog(null);
