@@ -108,7 +108,7 @@ final class ConsumerRoutes {
             group.id(),
             group.protocol(),
             -1,
-            record.filter(ShareRecord.FINISHED::equals).isPresent(),
+            record.filter(ShareRecord::isFinished).isPresent(),
             record.orElse(null),
             "");
       }

@@ -112,13 +112,10 @@ final class GroupRoutes {
     String trend = request.text("trend");
     List<GroupLag> found =
         Sight.of(request)
-            .groups(
-                all().stream()
-                    .filter(
-                        it ->
-                            paging.matches(it.id())
-                                && (trend.isEmpty() || rowOf(it).trend().name().equals(trend)))
-                    .toList());
+            .groups(all().stream().filter(it -> paging.matches(it.id())).toList())
+            .stream()
+            .filter(it -> trend.isEmpty() || rowOf(it).trend().name().equals(trend))
+            .toList();
     return Csv.isWanted(request)
         ? LagCsv.of(found)
         : Answer.json(GroupRow.page(paging, found.stream().map(this::rowOf)));

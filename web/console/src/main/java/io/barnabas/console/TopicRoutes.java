@@ -158,7 +158,11 @@ final class TopicRoutes {
   private Map<String, String> meanings(String topic) {
     Map<String, String> known = meanings;
     if (known == null) {
-      known = clients.ask(client -> new ConfigAdmin(client).meanings(ConfigResource.topic(topic)));
+      known =
+          clients.ask(
+              client ->
+                  new ConfigAdmin(client)
+                      .meanings(ConfigResource.topic(client.topic(topic).name())));
       meanings = known;
     }
     return known;

@@ -31,6 +31,11 @@ public record ShareRecord(State state, int deliveries) {
     UNKNOWN
   }
 
+  /** Whether the record will never be delivered again. */
+  public boolean isFinished() {
+    return state == State.FINISHED || state == State.ACKNOWLEDGED || state == State.ARCHIVED;
+  }
+
   public ByteBuffer toBytes() {
     byte[] name = state.name().getBytes(UTF_8);
     return ByteBuffer.allocate(Integer.BYTES + name.length).putInt(deliveries).put(name).flip();

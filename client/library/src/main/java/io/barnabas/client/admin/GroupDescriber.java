@@ -147,16 +147,21 @@ public final class GroupDescriber {
         group.protocolData(),
         coordinator,
         null,
-        group.members().stream().map(GroupDescriber::memberOf).toList());
+        group.members().stream()
+            .map(it -> memberOf(it, group.protocolType().equals("consumer")))
+            .toList());
   }
 
-  private static GroupMember memberOf(DescribeGroupsResponse.DescribedGroupMember member) {
+  private static GroupMember memberOf(
+      DescribeGroupsResponse.DescribedGroupMember member, boolean isConsumer) {
     return new GroupMember(
         member.memberId(),
         member.groupInstanceId(),
         member.clientId(),
         member.clientHost(),
-        ClientAssignment.read(member.memberAssignment()).stream().sorted().toList(),
+        isConsumer
+            ? ClientAssignment.read(member.memberAssignment()).stream().sorted().toList()
+            : List.of(),
         null);
   }
 }

@@ -3,6 +3,7 @@ package io.barnabas.conformance.console;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.Map;
 import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.apache.kafka.common.quota.ClientQuotaFilter;
@@ -112,6 +113,16 @@ class FormsTest extends BrowsedBroker {
           principalOf('User:USER： alice ')   | "User:alice"
           principalOf('*')                    | "User:*"
           principalOf('CN=a b, OU=c')         | "User:CN=a b,OU=c"
+          principalOf('User:alice User:bob')  | refused
+          principalOf('User alice')           | "User:alice"
+          principalOf('"User=alice"')         | "User:alice"
+          principalOf('cn=alice, ou=x')       | "User:CN=alice,OU=x"
+          principalOf('/CN=alice/O=x')        | refused
+          patternOf('GROUP', 'ok, slow')      | refused
+          patternOf('GROUP', 'bill-[0-9]+')   | refused
+          patternOf('GROUP', 'bill-.*')       | refused
+          propertiesOf('a=b,\\\\\\n  c')          | {"a":"b,c"}
+          propertiesOf('a=b\\\\\\\\.c')       | {"a":"b\\\\.c"}
           principalOf('Usr:alice')            | refused
           principalOf('User:svc-*')           | refused
           principalOf('alice, bob')           | refused
@@ -137,5 +148,32 @@ class FormsTest extends BrowsedBroker {
                 "return import('/typed.js').then(it => JSON.stringify(it.%s)).catch(e => e.name === 'Error' ? 'refused' : e.message)"
                     .formatted(call)))
         .isEqualTo(meaning);
+  }
+
+  @Test
+  void aFormatThatContradictsTheTopicSendsNothing() throws Exception {
+    fill("numbers", 1, 3);
+    for (String format : List.of("auto", "string", "integer", "hex")) {
+      assertThat(call("POST", "/api/topics/numbers/messages?keyFormat=" + format, "{'key':'42'}"))
+          .contains("nothing was sent", "Long or Double");
+    }
+    call(
+        "POST",
+        "/api/subjects/typed-value/versions",
+        "{'type':'PROTOBUF','schema':'message A {}'}");
+    assertThat(call("POST", "/api/topics/typed/messages?valueFormat=json", "{'value':'{}'}"))
+        .contains("nothing was sent", "have a schema");
+    assertThat(call("GET", "/api/sql?query=select sum(key) from numbers", "")).contains("[[3]]");
+  }
+
+  @Test
+  void enterInAFieldNeverAppliesAPreview() throws IOException {
+    open("/topics/shop.orders/partitions");
+    browser.click("Change replication factor…");
+    browser.type("factor", "\n");
+    browser.see("Preview only");
+    browser.type("factor", "\n");
+    assertThat(call("GET", "/api/audit?rows=9&search=reassign", "")).doesNotContain("shop.orders");
+    browser.see("Preview only");
   }
 }

@@ -50,7 +50,7 @@ final class AlertText {
           case STALLED ->
               "Consumer group %1$s is stalled: it has members, but a committed offset does not advance.";
           case STOPPED ->
-              "Consumer group %1$s is stopped: partitions with unread messages have no consumer.";
+              "Consumer group %1$s is stopped: partitions with unread messages have no consumer. If it no longer reads a topic, delete its offsets for that topic.";
           case WAITING -> "Consumer group %1$s waits for an open transaction.";
         }
         + " Its lag is %2$,d, and its oldest unread message is %3$s old.%5$s";

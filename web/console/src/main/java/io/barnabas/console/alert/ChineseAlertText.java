@@ -48,7 +48,7 @@ final class ChineseAlertText {
                 case STEADY -> "消费组 %1$s 的积压超过阈值 %4$s。";
                 case GROWING -> "消费组 %1$s 的积压持续增长。";
                 case STALLED -> "消费组 %1$s 已停滞：有成员，但已提交的偏移量没有前进。";
-                case STOPPED -> "消费组 %1$s 已停止：有未读消息的分区没有消费者。";
+                case STOPPED -> "消费组 %1$s 已停止：有未读消息的分区没有消费者。如果它不再读取某个主题，请删除它在该主题的位移。";
                 case WAITING -> "消费组 %1$s 正在等待未结束的事务。";
               }
               + "积压 %2$,d 条消息，最早的一条在 %3$s前。%5$s";

@@ -18,6 +18,7 @@ import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the groups that lag: by their threshold, and by their trend where they have none. */
 final class GroupCheck {
@@ -69,11 +70,7 @@ final class GroupCheck {
       List<GroupLag> groups, Function<List<PartitionLag>, Map<PartitionLag, Wait>> explain) {
     window.add(groups);
     List<PartitionLag> stalled =
-        groups.stream()
-            .flatMap(it -> window.of(it.id()).stream())
-            .filter(it -> it.trend() == LagTrend.STALLED)
-            .map(LagWindow.Track::latest)
-            .toList();
+        groups.stream().flatMap(this::mayWait).map(LagWindow.Track::latest).toList();
     Map<PartitionLag, Wait> waits = stalled.isEmpty() ? Map.of() : explain.apply(stalled);
     Map<String, LagTrend> now = new HashMap<>();
     List<Finding> found = new ArrayList<>();
@@ -92,6 +89,16 @@ final class GroupCheck {
     trends = now;
     firing = byGroup(found);
     return bounded(found);
+  }
+
+  /**
+   * A consumer that assigns its own partitions is no member, so it looks stopped while it waits.
+   */
+  private Stream<LagWindow.Track> mayWait(GroupLag group) {
+    boolean isWritten = window.isStillWritten(group.id());
+    return window.of(group.id()).stream()
+        .filter(
+            it -> it.trend() == LagTrend.STALLED || (isWritten && it.trend() == LagTrend.STOPPED));
   }
 
   LagTrend trendOf(String group) {
@@ -119,11 +126,7 @@ final class GroupCheck {
               .findFirst();
       case STOPPED ->
           Optional.of(trend.name())
-              .filter(
-                  _ ->
-                      before.isPresent()
-                          || tracks.stream()
-                              .anyMatch(it -> it.trend() == trend && it.isStillWritten()));
+              .filter(_ -> before.isPresent() || window.isStillWritten(group.id()));
       // After a restart or an outage, an alert stays until the window can judge it again.
       case STEADY ->
           before

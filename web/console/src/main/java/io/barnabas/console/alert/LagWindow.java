@@ -13,8 +13,17 @@ import java.util.stream.IntStream;
 
 /** Follows each lagging partition over the last samples, and derives its {@link LagTrend}. */
 final class LagWindow {
+  /** At a sample every ten seconds, twice the minute between the commits of Kafka Connect. */
+  private static final int MIN_IDLE_SAMPLES = 12;
+
+  private static final int MAX_IDLE_SAMPLES = 180;
+
+  /** A message of this age was written since the previous sample. */
+  private static final long FRESH_MS = 15_000;
+
   private final int samples;
   private Map<String, Map<TopicPartition, Track>> groups = Map.of();
+  private long taken;
 
   /**
    * @param samples how many decide
@@ -25,7 +34,12 @@ final class LagWindow {
 
   /** One group's position in one partition, since the lag was last zero. */
   final class Track {
+    // Only samples that follow a commit count, because every lag grows between two commits.
     private final long[] lags = new long[samples];
+    private final long[] ends = new long[samples];
+    private int commits;
+
+    private int idleLimit = MIN_IDLE_SAMPLES;
     private PartitionLag latest;
     private int seen;
     private boolean isGrowing;
@@ -34,6 +48,7 @@ final class LagWindow {
     private int idleSamples;
     private int assignedSamples;
     private int writtenSamples;
+    private long writtenAt;
 
     private Track(PartitionLag first) {
       latest = first;
@@ -41,14 +56,34 @@ final class LagWindow {
 
     private void add(PartitionLag now) {
       boolean hasMoved = now.committed() != latest.committed();
+      if (hasMoved || seen == 0) {
+        addCommit(now);
+      }
       idleSamples = hasMoved ? 1 : idleSamples + 1;
       assignedSamples = (hasMoved ? 0 : assignedSamples) + (now.member() == null ? 0 : 1);
-      writtenSamples = hasMoved ? 0 : writtenSamples + (now.end() > latest.end() ? 1 : 0);
+      boolean isWritten =
+          seen == 0 ? now.lagMs() > 0 && now.lagMs() < FRESH_MS : now.end() > latest.end();
+      writtenSamples = hasMoved ? 0 : writtenSamples + (isWritten ? 1 : 0);
+      writtenAt = isWritten ? taken : writtenAt;
       latest = now;
       seen++;
-      System.arraycopy(lags, 1, lags, 0, samples - 1);
-      lags[samples - 1] = now.lag();
-      isGrowing = seen >= samples && now.lag() > lags[0] && (isGrowing || neverShrank());
+    }
+
+    private void addCommit(PartitionLag now) {
+      // A consumer that commits rarely, as Flink does at checkpoints, gets twice its last interval.
+      idleLimit = Math.clamp(2L * idleSamples, MIN_IDLE_SAMPLES, MAX_IDLE_SAMPLES);
+      push(lags, now.lag());
+      push(ends, now.end());
+      commits++;
+      // The lag of a consumer that keeps up drifts too, as its commits shift against the samples.
+      boolean isBehind = now.committed() < ends[samples / 2];
+      isGrowing =
+          commits >= samples && now.lag() > lags[0] && (isGrowing || (isBehind && neverShrank()));
+    }
+
+    private void push(long[] series, long value) {
+      System.arraycopy(series, 1, series, 0, samples - 1);
+      series[samples - 1] = value;
     }
 
     private boolean neverShrank() {
@@ -60,30 +95,26 @@ final class LagWindow {
     }
 
     LagTrend trend() {
-      if (idleSamples < samples) {
+      if (idleSamples < idleLimit) {
         return isGrowing ? LagTrend.GROWING : LagTrend.STEADY;
       }
       // A lag that has no age and does not grow consists of transaction markers.
-      if (latest.lagMs() == 0 && !isStillWritten()) {
+      if (latest.lagMs() == 0 && writtenSamples < 2) {
         return LagTrend.STEADY;
       }
-      return latest.member() != null && assignedSamples >= samples
+      return latest.member() != null && assignedSamples >= idleLimit
           ? LagTrend.STALLED
           : LagTrend.STOPPED;
     }
 
-    /** Whether producers have written repeatedly since the last commit. */
-    boolean isStillWritten() {
-      return writtenSamples > 1;
-    }
-
     boolean isNew() {
-      return seen < samples;
+      return seen < MIN_IDLE_SAMPLES;
     }
   }
 
   /** Adds a sample of all groups. */
   void add(List<GroupLag> sample) {
+    taken++;
     Map<String, Map<TopicPartition, Track>> next = new HashMap<>();
     for (GroupLag group : sample) {
       Map<TopicPartition, Track> before = groups.getOrDefault(group.id(), Map.of());
@@ -101,5 +132,15 @@ final class LagWindow {
 
   Collection<Track> of(String group) {
     return groups.getOrDefault(group, Map.of()).values();
+  }
+
+  /** Whether producers have written to the group's stopped partitions in more than one sample. */
+  boolean isStillWritten(String group) {
+    List<Track> written =
+        of(group).stream()
+            .filter(it -> it.trend() == LagTrend.STOPPED && it.writtenSamples > 0)
+            .toList();
+    return written.stream()
+        .anyMatch(it -> it.writtenSamples > 1 || it.writtenAt != written.getFirst().writtenAt);
   }
 }

@@ -49,6 +49,10 @@ record ConnectClient(ConnectAddress address) {
   /** Unlike a PUT, this never replaces an existing connector. */
   void create(ConnectorConfig config) {
     String name = config.required("name");
+    if (name.matches(".*[/\\\\%].*")) {
+      throw new BadRequestException(
+          "choose a connector name without /, \\ and %: Kafka Connect could create this connector, but not pause or delete it");
+    }
     if (send(request("GET", BodyPublishers.noBody()), pathOf(name) + "/config").statusCode() / 100
         == 2) {
       throw new BadRequestException(

@@ -22,6 +22,7 @@ import io.barnabas.metadata.acl.ResourceType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -186,37 +187,52 @@ public final class MessageRoutes {
   private Answer send(Request request) throws IOException {
     Encoding encoding = encoding(request);
     Sending.Draft draft = request.body(Sending.Draft.class);
-    refuseTextAmongNumbers(request, "key", draft.key(), ConsumerRecord::key);
-    refuseTextAmongNumbers(request, "value", draft.value(), ConsumerRecord::value);
+    refuseMisfitAmongNumbers(request, "key", draft.key(), ConsumerRecord::key);
+    refuseMisfitAmongNumbers(request, "value", draft.value(), ConsumerRecord::value);
     return done(
         client ->
             Sending.send(client, target(client, request, request.name("topic")), draft, encoding));
   }
 
   /**
-   * Digits as text would break every consumer that expects a binary number. Only pages send the
-   * format {@code auto}.
+   * Text, or a number of another size, would break every consumer that expects a binary number.
+   * Scripts that name no format are not checked.
    */
-  private void refuseTextAmongNumbers(
+  private void refuseMisfitAmongNumbers(
       Request request,
       String part,
       @Nullable String text,
       Function<ConsumerRecord<ByteBuffer, ByteBuffer>, @Nullable ByteBuffer> payload) {
-    if (text == null
-        || !request.text(part + "Format").equals("auto")
-        || PayloadFormat.DOUBLE.encode(text).isEmpty()) {
+    String chosen = request.text(part + "Format");
+    if (text == null || chosen.isEmpty() || request.flag("plain")) {
       return;
     }
+    PayloadFormat format = PayloadFormat.named(chosen);
     Decoding decoding = decoding(request);
-    Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> isNumber =
-        it ->
-            Payload.numberOf(payload.apply(it)) != null
-                && !((part.equals("key") ? decoding.key(it) : decoding.value(it))
-                    instanceof Decoded.AsJson);
-    if (clients.ask(it -> new RecentMessages(it, request.name("topic")).anyMatch(isNumber))) {
+    Set<Integer> sizes = new HashSet<>();
+    Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> isNoNumber =
+        it -> {
+          ByteBuffer bytes = payload.apply(it);
+          if (bytes == null) {
+            return false;
+          }
+          sizes.add(bytes.remaining());
+          return Payload.numberOf(bytes) == null
+              || (format.usesSchemas()
+                  && (part.equals("key") ? decoding.key(it) : decoding.value(it))
+                      instanceof Decoded.AsJson);
+        };
+    boolean hasNumbers =
+        !clients.ask(it -> new RecentMessages(it, request.name("topic")).anyMatch(isNoNumber))
+            && sizes.size() == 1;
+    if (hasNumbers
+        && format
+            .encode(text)
+            .filter(it -> !format.isBinary() || !sizes.contains(it.remaining()))
+            .isPresent()) {
       throw new BadRequestException(
-          "nothing was sent: recent %ss of this topic are binary numbers. Choose the %s format Integer, Long or Double, or choose plain text"
-              .formatted(part, part));
+          "nothing was sent: recent %ss of this topic are binary numbers. Choose the %s format %s, or choose plain text"
+              .formatted(part, part, sizes.contains(Integer.BYTES) ? "Integer" : "Long or Double"));
     }
   }
 

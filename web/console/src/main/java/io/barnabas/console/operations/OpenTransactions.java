@@ -46,7 +46,7 @@ record OpenTransactions(List<Transaction> rows, int undescribed) {
             .flatMap(List::stream)
             .map(ListedTransaction::transactionalId)
             .filter(id -> permit.allows(Operation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id))
-            .filter(paging::matches)
+            .filter(it -> !paging.isWanted() || paging.matches(it))
             .distinct()
             .toList();
     return new OpenTransactions(

@@ -53,6 +53,18 @@ public record SubjectEncoder(ShownRegistry registry, Permit permit) {
     }
   }
 
+  /** Whether the subject has a version. */
+  public boolean exists(String subject) {
+    try {
+      SchemaCatalog catalog = registry.catalog();
+      return !catalog.versions(catalog.targetOf(subject)).isEmpty();
+    } catch (IOException e) {
+      throw new BadRequestException(
+          "nothing was sent: the schema registry can't tell whether %s exists: %s. Plain text needs no registry"
+              .formatted(subject, e.getMessage()));
+    }
+  }
+
   private String requireSeen(String subject) {
     if (!Subjects.isSeen(subject, permit)) {
       throw new BadRequestException("the subject " + subject + " needs DESCRIBE on its topic");

@@ -64,6 +64,9 @@ public record Encoding(
                     new BadRequestException(
                         "nothing was sent: the %s must be %s, because its format is %s"
                             .formatted(isKey ? "key" : "value", format.expected(), format)));
+    if (format != PayloadFormat.HEX) {
+      refuseAmongSchemas(format, isKey);
+    }
     // A UUID is text, as Kafka's serializer writes it, unless the topic's messages have it in
     // binary.
     boolean isText =
@@ -73,6 +76,20 @@ public record Encoding(
                     (isKey ? it.key() : it.value()) instanceof ByteBuffer other
                         && other.remaining() == bytes.remaining());
     return isText ? ByteBuffer.wrap(text.strip().toLowerCase(Locale.ROOT).getBytes(UTF_8)) : bytes;
+  }
+
+  /** A format that was chosen for reading must not let a record bypass the topic's schema. */
+  private void refuseAmongSchemas(PayloadFormat format, boolean isKey) {
+    String part = isKey ? "key" : "value";
+    Decoding bySchema = decoding.in(Formats.AUTO);
+    if ((!isKey && !schemaFile.isEmpty())
+        || encoder.filter(it -> it.exists(topic + "-" + part)).isPresent()
+        || (format != PayloadFormat.LONG
+            && recent.anyMatch(it -> bySchema.hasSchemaId(it, isKey)))) {
+      throw new BadRequestException(
+          "nothing was sent: the %ss of %s have a schema, which the format %s would ignore. Choose the format Automatic, or choose plain text to send it anyway"
+              .formatted(part, topic, format));
+    }
   }
 
   /** Subjects may be named after records, or lie in a registry that the console does not know. */

@@ -62,6 +62,10 @@ public enum PayloadFormat {
     return this == AUTO || this == SCHEMA;
   }
 
+  public boolean isBinary() {
+    return this == INTEGER || this == LONG || this == DOUBLE || this == HEX;
+  }
+
   /** Decodes without a schema. */
   Decoded decode(ByteBuffer payload) {
     ByteBuffer at = payload.slice();

@@ -43,9 +43,12 @@ final class Evaluation {
    */
   private static @Nullable Object beside(Expression other, Expression operand, Row row) {
     return other instanceof Expression.Literal(Number _)
-            && row.binaryNumber(operand) instanceof Long number
-        ? number
+        ? preferringNumber(operand, row)
         : of(operand, row);
+  }
+
+  static @Nullable Object preferringNumber(Expression operand, Row row) {
+    return row.binaryNumber(operand) instanceof Long number ? number : of(operand, row);
   }
 
   private static @Nullable Object compare(

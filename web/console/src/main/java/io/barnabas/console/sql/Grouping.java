@@ -66,7 +66,8 @@ final class Grouping implements Result {
       Accumulator accumulator = group.get(aggregate);
       if (accumulator != null) {
         long before = accumulator.heldBytes();
-        accumulator.add(value == null ? true : Evaluation.of(value, message), message.caveats());
+        accumulator.add(
+            value == null ? true : Evaluation.preferringNumber(value, message), message.caveats());
         size.add(accumulator.heldBytes() - before);
       }
     }

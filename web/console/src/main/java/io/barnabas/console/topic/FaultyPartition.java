@@ -34,7 +34,8 @@ public record FaultyPartition(String topic, @JsonUnwrapped PartitionState state)
     Stream<FaultyPartition> found =
         switch (request.text("fault")) {
           case "WITHOUT_LEADER" -> all.filter(it -> it.state.leader() < 0);
-          case "UNDER_REPLICATED" -> all.filter(it -> it.state.isUnderReplicated());
+          case "UNDER_REPLICATED" ->
+              all.filter(it -> it.state.leader() >= 0 && it.state.isUnderReplicated());
           case "UNDER_MIN_ISR" -> underMinIsr(client, all);
           case "TOO_FEW_RACKS" -> {
             RackGoal goal = new Racks(client).goal();

@@ -60,20 +60,28 @@ public record TopicProducer(
                 unavailable.put(at.partition(), String.valueOf(e.getMessage()));
               }
             });
-    Paging.Page<Found> page =
-        new Paging(request)
-            .page(found.stream(), it -> Long.toString(it.producer().producerId()), COLUMNS);
+
     Map<Long, String> ids =
         new TransactionAdmin(cluster)
             .idsOf(
-                page.rows().stream()
+                found.stream()
                     .map(Found::producer)
                     .filter(it -> it.hasOpenTransaction() || it.coordinatorEpoch() >= 0)
                     .map(ActiveProducer::producerId)
+                    .distinct()
                     .toList());
     ids.values()
         .removeIf(
             id -> !request.permit().allows(Operation.DESCRIBE, ResourceType.TRANSACTIONAL_ID, id));
+    Paging.Page<Found> page =
+        new Paging(request)
+            .page(
+                found.stream(),
+                it ->
+                    it.producer().producerId()
+                        + " "
+                        + ids.getOrDefault(it.producer().producerId(), ""),
+                COLUMNS);
     return new Page(page.map(it -> of(it.partition(), it.producer(), ids)), unavailable);
   }
 

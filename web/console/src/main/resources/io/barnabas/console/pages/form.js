@@ -84,7 +84,7 @@ export const Matches = ({ type, pattern }) => {
 /**
  * A dialog whose change is first previewed by the server. An edit discards the preview.
  * @template T
- * @param {{ action: string, wish: object | null, ask: (apply: boolean) => Promise<T>, show: (preview: T) => unknown, onDone: () => void, children: unknown }} props
+ * @param {{ action: string, wish: object | null, ask: (apply: boolean) => Promise<T>, show: (preview: T) => unknown, onDone: (result: T) => void, children: unknown }} props
  */
 export const PreviewDialog = ({ action, wish, ask, show, onDone, children, ...dialog }) => {
   const [preview, setPreview] = useState(null);
@@ -92,13 +92,19 @@ export const PreviewDialog = ({ action, wish, ask, show, onDone, children, ...di
   const submit = async () => {
     const result = await ask(isShown);
     if (isShown) {
-      return onDone();
+      return onDone(result);
     }
     setPreview({ of: JSON.stringify(wish), result });
     return false;
   };
+  // A second Enter would apply the change before anybody has read its preview.
+  const ignoreEnter = (/** @type {KeyboardEvent} */ event) => {
+    if (isShown && event.key === 'Enter' && (event.repeat || !(event.target instanceof HTMLButtonElement))) {
+      event.preventDefault();
+    }
+  };
   return html`
-    <${Dialog} ...${dialog} action=${isShown ? action : t('Preview')} ready=${wish} onDo=${submit}>
+    <${Dialog} ...${dialog} onKeyDown=${ignoreEnter} action=${isShown ? action : t('Preview')} ready=${wish} onDo=${submit}>
       ${children}
       ${isShown && html`${show(preview.result)}<p class="small soft">${t('Preview only: nothing has been changed yet.')}</p>`}
     <//>`;

@@ -76,20 +76,25 @@ export const patternOf = (type, typed, isPrefix = false) => {
     return { name: '*', prefixed: false };
   }
   const name = text.replace(/\*$/, '');
-  if (!name || text === '.*' || /[*\\|]|^\^|\$$/.test(name)) {
-    throw new Error(t('Type a name, a prefix with one * at its end, or * alone. Other wildcards and regular expressions never match.'));
+  if (!name || text === '.*' || /[*\\|?,，]|^\^|[$+]$|\[\w-\w/.test(name) || /[-_]\.\*$/.test(text)) {
+    throw new Error(t('Type a name, a prefix with one * at its end, or * alone. Lists, other wildcards and regular expressions never match.'));
   }
   return { name: type === 'TOPIC' ? topicOf(name) : name, prefixed: isPrefix || name !== text };
 };
 
+const unquoted = (/** @type {string} */ typed) => trimmed(typed).replace(/^["'“‘](.*)["'”’]$/, '$1');
+
 /** A user's name, without `User:`. @param {string} typed */
 export const userOf = (typed) => {
-  const name = trimmed(trimmed(typed).replace(/^(user\s*[:：]\s*)+/i, ''));
+  const name = trimmed(unquoted(typed).replace(/^(user\s*[:：=\s]\s*)+/i, ''));
+  if (/^\/[A-Za-z]+=/.test(name)) {
+    throw new Error(t('Type a certificate’s subject as brokers write it, such as CN=alice,O=shop.'));
+  }
   if (/^[A-Za-z]+=/.test(name) && !name.endsWith('*')) {
     // A broker writes the subject of a certificate without spaces between its parts.
-    return name.replace(/(?<!\\),\s+(?=[A-Za-z]+=)/g, ',');
+    return name.replace(/(?<!\\),\s+(?=[A-Za-z]+=)/g, ',').replace(/(^|(?<!\\),)[a-z]+=/gi, (part) => part.toUpperCase());
   }
-  if (!name || /[*＊,，;]/.test(name)) {
+  if (!name || /[*＊,，;]|\suser\s*[:：]/i.test(name)) {
     throw new Error(t('Type the name of one user. Lists and wildcards never match.'));
   }
   return name;
@@ -100,7 +105,7 @@ export const userOf = (typed) => {
  * @param {boolean} isVerbatim for the types and names of a custom principal builder
  */
 export const principalOf = (typed, isVerbatim = false) => {
-  const [, user, rest] = /** @type {string[]} */ (/^((?:user\s*[:：]\s*)*)(.*)$/is.exec(trimmed(typed)));
+  const [, user, rest] = /** @type {string[]} */ (/^((?:user\s*[:：]\s*)*)(.*)$/is.exec(unquoted(typed)));
   if (isVerbatim) {
     return typed;
   }
@@ -156,4 +161,21 @@ export const settingsOf = (typed) => {
     throw new Error(t('{name} is set twice.', { name: twice[0] }));
   }
   return Object.fromEntries(pairs);
+};
+
+/** @type {Record<string, string>} */
+const escapes = { t: '\t', n: '\n', r: '\r', f: '\f' };
+
+/**
+ * A pasted `.properties` file, with its continued lines and escapes. A backslash that Java would drop is refused.
+ * @param {string} typed
+ */
+export const propertiesOf = (typed) => {
+  const joined = typed.replace(/^\s*[#!].*/gm, '').replace(/\\(?:\\|\r?\n[ \t]*)/g, (found) => (found === '\\\\' ? found : ''));
+  return Object.fromEntries(Object.entries(settingsOf(joined)).map(([name, value]) => [name, value.replace(/\\(u[\da-fA-F]{4}|.?)/g, (_, escaped) => {
+    if (!/^(u.{4}|[tnrf\\:=#!"' ])$/.test(escaped)) {
+      throw new Error(t('{name} has a single backslash. Write it twice, as in a .properties file.', { name }));
+    }
+    return escaped.length > 1 ? String.fromCharCode(parseInt(escaped.slice(1), 16)) : (escapes[escaped] ?? escaped);
+  })]));
 };

@@ -194,7 +194,7 @@ export const Dialog = ({ title, action, danger, wide, onDo, onClose, children, .
   };
   return html`
     <dialog ref=${dialog} class=${wide && 'wide'} onClose=${onClose} aria-label=${title}>
-      <form onSubmit=${submit}>
+      <form onSubmit=${submit} onKeyDown=${more.onKeyDown}>
         <h2>${title}</h2>
         ${children}
         ${failure && html`<div class="notice bad" role="alert"><div>${failure}</div></div>`}

@@ -79,14 +79,14 @@ class AlertingTest {
     try (Alerting before = new Alerting(file(), "")) {
       before.alerts.silence(silence, 0);
       before.groupCheck.set(threshold);
-      for (int lag = 1; lag <= 6; lag++) {
+      for (int lag = 1; lag <= 12; lag++) {
         before.report(before.groupCheck.add(List.of(group("mail", lag)), _ -> Map.of()), _ -> true);
       }
     }
     try (Alerting after = new Alerting(file(), "")) {
       assertThat(after.alerts.silences()).containsExactly(silence);
       assertThat(after.groupCheck.thresholds()).containsExactly(threshold);
-      after.report(after.groupCheck.add(List.of(group("mail", 6)), _ -> Map.of()), _ -> true);
+      after.report(after.groupCheck.add(List.of(group("mail", 12)), _ -> Map.of()), _ -> true);
       assertThat(after.outbox.notices()).extracting(Notice::isResolved).containsExactly(false);
       after.report(after.groupCheck.add(List.of(group("mail", 0)), _ -> Map.of()), _ -> true);
       assertThat(names(after)).isEmpty();

@@ -6,6 +6,7 @@ import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.LagTrend;
 import io.barnabas.console.group.PartitionLag;
 import io.barnabas.console.group.TransactionWaits.Wait;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -36,13 +37,13 @@ class LagTrendTest {
 
   @Test
   void oneWriteToAStoppedGroupsTopicRaisesNoAlert() {
-    assertThat(List.of(after(10, 0, 0), after(1, 1, 0), after(10, 0, 0))).containsOnly("");
+    assertThat(List.of(after(15, 0, 0), after(1, 1, 0), after(15, 0, 0))).containsOnly("");
     assertThat(check.trendOf("mail")).isEqualTo(LagTrend.STOPPED);
   }
 
   @Test
   void aGroupThatStopsUnderTrafficAlertsUntilItCommitsAgain() {
-    assertThat(after(6, 1, 0)).contains("is stopped", "16 h 46 min old");
+    assertThat(after(12, 1, 0)).contains("is stopped", "16 h 46 min old");
     assertThat(after(20, 0, 0)).contains("is stopped");
     member = "one";
     assertThat(after(1, 0, 0)).doesNotContain("stalled");
@@ -58,7 +59,7 @@ class LagTrendTest {
   @Test
   void aMemberThatCommitsNothingIsStalled() {
     member = "one";
-    assertThat(after(5, 0, 0)).isEmpty();
+    assertThat(after(11, 0, 0)).isEmpty();
     assertThat(after(1, 0, 0)).contains("is stalled");
   }
 
@@ -66,20 +67,61 @@ class LagTrendTest {
   void markersAndAbortedMessagesStallNobody() {
     member = "one";
     lagMs = 0;
-    assertThat(after(10, 0, 0)).isEmpty();
+    assertThat(after(15, 0, 0)).isEmpty();
     lagMs = 1_000;
     wait = new Wait(-1, "");
-    assertThat(after(10, 0, 0)).isEmpty();
+    assertThat(after(15, 0, 0)).isEmpty();
   }
 
   @Test
   void anOpenTransactionIsNamedToThoseWhoMaySeeIt() {
     member = "one";
     wait = new Wait(7, "payments-1");
-    String text = after(6, 1, 0);
+    String text = after(12, 1, 0);
     assertThat(Alert.withTransactionIf("payments-1"::equals, text))
         .contains("waits for an open transaction")
         .endsWith("payments-1");
     assertThat(Alert.withTransactionIf(_ -> false, text)).endsWith("old.");
+  }
+
+  @Test
+  void aConsumerThatKeepsUpIsNotGrowingWhileItsCommitsDrift() {
+    for (int i = 0; i < 30; i++) {
+      assertThat(after(1, 50, 49)).isEmpty();
+    }
+  }
+
+  @Test
+  void aSinkThatCommitsOnceAMinuteIsHealthy() {
+    member = "one";
+    for (int i = 1; i < 100; i++) {
+      assertThat(after(1, 50, i % 7 == 0 ? 349 : 0)).isEmpty();
+    }
+  }
+
+  @Test
+  void aConsumerThatCommitsEveryFiveMinutesAlertsOnlyOnce() {
+    after(29, 50, 0);
+    for (int i = 0; i < 200; i++) {
+      assertThat(after(1, 50, i % 30 == 0 ? 1_500 : 0)).isEmpty();
+    }
+    assertThat(after(60, 50, 0)).contains("is stopped");
+  }
+
+  @Test
+  void aConsumerWithoutMembershipWaitsForATransactionToo() {
+    wait = new Wait(7, "payments-1");
+    assertThat(after(12, 1, 0)).contains("waits for an open transaction");
+  }
+
+  @Test
+  void singleWritesToManyPartitionsOfAStoppedGroupAlert() {
+    List<PartitionLag> written = new ArrayList<>();
+    List<Finding> found = List.of();
+    for (int i = 0; i < 14; i++) {
+      written.add(new PartitionLag("orders", i, 0, 1, 1, 5_000, null));
+      found = check.add(List.of(new GroupLag("mail", "", "", List.of(), written)), _ -> Map.of());
+    }
+    assertThat(found).map(Finding::trend).containsExactly(LagTrend.STOPPED);
   }
 }

@@ -3,7 +3,7 @@ import { useEffect, useState } from '../lib/hooks.js';
 import { send, useData } from '../api.js';
 import { Check, Input, Select, useTyped } from '../form.js';
 import { t } from '../text.js';
-import { settingsOf, trimmed } from '../typed.js';
+import { propertiesOf, trimmed } from '../typed.js';
 import { Dialog, html, tell } from '../ui.js';
 
 /** @typedef {{ name: string, isImportant: boolean, isSecret: boolean, defaultValue: string, documentation: string, recommended: string[], errors: string[] }} Definition */
@@ -49,7 +49,7 @@ export const NewConnector = ({ onDone, onClose }) => {
   const [showsAll, setShowsAll] = useState(false);
   /** @type {[{ fields: Definition[], of?: Record<string, string>, failure?: string }, Function]} */
   const [checked, setChecked] = useState({ fields: [] });
-  const pasted = useTyped('', (typed) => (trimmed(typed).startsWith('{') ? jsonConfigOf(typed) : settingsOf(typed)));
+  const pasted = useTyped('', (typed) => (trimmed(typed).startsWith('{') ? jsonConfigOf(typed) : propertiesOf(typed)));
   /** @type {Record<string, string>} */
   const values = Object.fromEntries(Object.entries({ ...pasted.value, ...edited }).filter(([name]) => edited[name] !== ''));
   const className = values['connector.class'] ?? '';

@@ -32,6 +32,6 @@ export const useFormats = (topic) => {
 
 /** @param {{ formats: ReturnType<typeof useFormats> }} props */
 export const FormatChoice = ({ formats: { values, choose } }) => [['keyFormat', t('Key format')], ['valueFormat', t('Value format')]].map(([name, label]) => html`
-  <label class="check soft">${label}
+  <label class="check soft" title=${t('The console remembers this choice. If you may alter the topic’s configs, it becomes the default for other users.')}>${label}
     <select name=${name} value=${values[name]} onChange=${(/** @type {{ target: HTMLSelectElement }} */ event) => choose({ ...values, [name]: event.target.value })}>
       ${Object.entries(formatNames).map(([id, title]) => html`<option value=${id}>${title}</option>`)}</select></label>`);

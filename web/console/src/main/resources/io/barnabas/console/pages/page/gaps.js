@@ -26,5 +26,5 @@ export const Gaps = ({ unavailable = {}, unstable = 0, skipped = 0 }) => {
 /** @param {{ of?: { count: number, reason: string } }} props */
 export const Undecoded = ({ of }) =>
   of && of.count > 0 && html`
-    <${Note}><b>${t('The result may be incomplete: {n} keys or values could not be decoded.', { n: number(of.count) })}</b>
+    <${Note}><b>${t('The result may be incomplete. Keys or values that could not be decoded: {n}.', { n: number(of.count) })}</b>
       <div class="small">${of.reason}</div><//>`;

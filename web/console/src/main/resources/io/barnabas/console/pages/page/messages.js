@@ -195,6 +195,7 @@ export const Messages = ({ topic, partitions, formats }) => {
   const resend = (original) => setDraft({ original });
   return html`
     <div class="stack">
+      ${asked.in === 'exactKey' && asked.text !== asked.text.trim() && html`<div class="small idle">${t('The searched key begins or ends with a space.')}</div>`}
       <form class="row" onSubmit=${search}>
         <${Search} value=${typed} label=${asked.in === 'field' ? 'customer.id = 42' : t('Search')}
           onInput=${(value) => (value || !asked.text ? setTyped(value) : (setTyped(''), change({ text: '' })))} />

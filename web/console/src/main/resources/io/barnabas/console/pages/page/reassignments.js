@@ -54,7 +54,11 @@ export const ReassignTopicDialog = ({ topic, isMove, onClose }) => {
     ${moves.length > 0 && html`<div class="scroll preview-rows"><table>
       <thead><tr><th>${t('Partition')}</th><th>${t('Original replicas')}</th><th>${t('Target replicas')}</th></tr></thead>
       <tbody>${moves.map(({ partition, from, to }) => html`<tr><td>${partition}</td><td>${from.join(', ')}</td><td>${to.join(', ')}</td></tr>`)}</tbody></table></div>`}`;
-  const done = () => {
+  const done = (/** @type {{ moves: unknown[] }} */ { moves }) => {
+    if (!moves.length) {
+      tell(t('No partition had to move.'));
+      return;
+    }
     tell(t('The reassignment of {topic} has started.', { topic: topic.name }));
     go('/reassignments');
   };
