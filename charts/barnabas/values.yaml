@@ -76,6 +76,10 @@ portForward:
 
 console:
   passwordSecret: ''  # a Secret with the key "password", for a cluster without auth.adminSecret
+  oidc:
+    issuer: ''  # turns single sign-on on
+    clientId: ''
+    secret: ''  # a Secret with the key "client-secret"
   ingress:
     host: ''  # turns the Ingress on
     className: ''

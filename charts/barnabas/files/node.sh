@@ -94,6 +94,10 @@ if [[ $PROTOCOL == *SSL ]]; then
   join_key_and_certificate
   while sleep 10; do join_key_and_certificate || :; done &
 fi
+if [ -v OIDC_CLIENT_SECRET ]; then
+  printf %s "$OIDC_CLIENT_SECRET" > "$run/oidc-secret"
+  unset OIDC_CLIENT_SECRET
+fi
 if [ -v BACKUP_KEY ]; then
   printf %s "$BACKUP_KEY" > "$run/backup-key"
 fi

@@ -49,6 +49,10 @@
 {{- $_ := set $defaults "console.public.url" (printf "%s://%s" (ternary "http" "https" (empty $values.console.ingress.tlsSecret)) .) }}
 {{- end }}
 
+{{- with and $isBroker ($values.console.oidc).issuer $values.console.oidc }}
+{{- $_ := merge $fixed (dict "console.oidc.issuer" .issuer "console.oidc.client.id" .clientId "console.oidc.client.secret" "${dir:/run/barnabas:oidc-secret}") }}
+{{- end }}
+
 {{- if and $isBroker $values.registry.enabled }}
 {{- $_ := merge $fixed (dict "schema.registry.host" "0.0.0.0" "schema.registry.port" 8081 "schema.registry.listener.name" "CLIENT") }}
 {{- end }}

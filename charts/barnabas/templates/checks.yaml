@@ -24,6 +24,10 @@
     (and $external.sourceRanges (ne $external.type "LoadBalancer"))
   "console.ingress needs a login: set auth.adminSecret or console.passwordSecret"
     (and .console.ingress.host (not $auth) (not .console.passwordSecret))
+  "console.oidc needs issuer, clientId and secret"
+    (has (default dict .console.oidc | values | compact | len) (list 1 2))
+  "console.oidc needs ACLs: set auth.adminSecret"
+    (and (.console.oidc).issuer (not $auth))
   "console.ingress.host is missing"
     (and (values .console.ingress | compact) (not .console.ingress.host))
   "console.passwordSecret has no effect with auth.adminSecret, whose users log in to the console"

@@ -119,6 +119,9 @@ spec:
             {{- if eq $.Values.external.type "NodePort" }}
             - {name: FIRST_NODE_PORT, value: {{ int $.Values.external.firstNodePort | quote }}}
             {{- end }}
+            {{- with ($.Values.console.oidc).secret }}
+            - {name: OIDC_CLIENT_SECRET, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: client-secret}}}
+            {{- end }}
             {{- with $.Values.console.passwordSecret }}
             - {name: CONSOLE_PASSWORD, valueFrom: {secretKeyRef: {name: {{ quote . }}, key: password}}}
             {{- end }}

@@ -79,10 +79,12 @@ public final class EmbeddedServer {
     config.warnings().forEach(warnings);
     budget.warnings(budget.config()).forEach(warnings);
     HttpServers http = new HttpServers(config, warnings);
+    RegistryFeature schemas = new RegistryFeature(config);
     BrokerProcess process = null;
     try {
-      process = BrokerProcess.start(budget, HOST, stop);
-      http.start(process, config);
+      process = BrokerProcess.start(budget, HOST, stop, schemas);
+      schemas.onStarted(process);
+      http.start(process, schemas);
       if (config.metrics().isPresent()) {
         http.startMetrics(
             new Probes(process.observed(), http::whyNotReady, true), Optional.empty());
@@ -92,6 +94,7 @@ public final class EmbeddedServer {
     } finally {
       try {
         http.close();
+        schemas.closeRegistry();
       } finally {
         if (process != null) {
           process.stop();

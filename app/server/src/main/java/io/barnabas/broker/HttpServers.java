@@ -3,14 +3,12 @@ package io.barnabas.broker;
 import io.barnabas.broker.console.MetricsPort;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
-import io.barnabas.environment.StateMemory;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.registry.Registry;
 import io.barnabas.registry.api.RegistryApi;
 import io.barnabas.registry.http.HttpFront;
 import io.barnabas.registry.proxy.HttpProxy;
-import io.barnabas.registry.store.StoreConfig;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -56,27 +54,15 @@ final class HttpServers {
     return Stream.concat(registryFront.stream(), proxyFront.stream());
   }
 
-  void start(BrokerProcess process, BrokerConfig config) {
+  void start(BrokerProcess process, RegistryFeature schemas) {
     registryFront.ifPresent(
         front ->
             startRegistry(
-                front, process.accessAt(front.endpoint().listener()), process.stateMemory()));
+                front, process.accessAt(front.endpoint().listener()), schemas.registry()));
     proxyFront.ifPresent(front -> startProxy(front, process.accessAt(front.endpoint().listener())));
   }
 
-  private void startRegistry(HttpFront front, ListenerAccess access, StateMemory memory) {
-    BrokerConfig config = access.config();
-    Registry started =
-        Registry.start(
-            access.connect("schema-registry", 2_000),
-            new StoreConfig(
-                config.schemaRegistryWritesExisting(),
-                config.coordinator().offsetsTopicReplicationFactor(),
-                Runtime.getRuntime().maxMemory()),
-            memory.of(StateMemory.Kind.SCHEMAS),
-            access::mirroredEndOffset,
-            access::schemaDeletions);
-    closers.add(started::close);
+  private void startRegistry(HttpFront front, ListenerAccess access, Registry started) {
     registry = Optional.of(started);
     front.start(RegistryApi.routes(started), RegistryApi.MEDIA_TYPE, access);
   }

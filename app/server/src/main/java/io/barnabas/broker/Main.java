@@ -7,12 +7,12 @@ import io.barnabas.broker.takeover.TakeoverRefusedException;
 import io.barnabas.console.Console;
 import io.barnabas.console.Probes;
 import io.barnabas.console.figures.OpenJmxPort;
+import io.barnabas.console.login.LoginConfig;
 import io.barnabas.console.metrics.KafkaBeans;
 import io.barnabas.environment.Volume;
 import io.barnabas.environment.real.NioVolume;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.text.ShellWord;
-import io.barnabas.http.Site;
 import io.barnabas.log.LogException;
 import io.barnabas.log.directory.DirectorySurvey;
 import io.barnabas.log.directory.MetaProperties;
@@ -74,18 +74,21 @@ public final class Main {
           .forEach(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
       var _ = ConsoleStart.connect(config); // refused before any log is opened
       var _ = ConsoleStart.outsideRegistry(config);
-      var _ = Site.of("console", config);
+      var _ = LoginConfig.of(config);
       Optional<HttpServers> http = openHttp(config, logging);
-      BrokerProcess process = BrokerProcess.start(budget);
+      RegistryFeature schemas = new RegistryFeature(config);
+      BrokerProcess process = BrokerProcess.start(budget, schemas);
+      schemas.onStarted(process);
       // Clients are served from here on, so a signal must find the hook while the console starts.
       CompletableFuture<Optional<Console>> console = new CompletableFuture<>();
       Runtime.getRuntime()
-          .addShutdownHook(new Thread(() -> shutDown(process, console, http, logging), "shutdown"));
+          .addShutdownHook(
+              new Thread(() -> shutDown(process, schemas, console, http, logging), "shutdown"));
       OpenJmxPort.warning(System.getProperties())
           .ifPresent(warning -> print(logging, LogLevel.WARN, "Warning: " + warning));
       config.notes().forEach(note -> print(logging, LogLevel.WARN, "Note: " + note));
       if (http.isPresent()) {
-        http.get().start(process, config);
+        http.get().start(process, schemas);
       }
       Probes probes =
           new Probes(
@@ -165,6 +168,7 @@ public final class Main {
 
   private static void shutDown(
       BrokerProcess process,
+      RegistryFeature schemas,
       CompletableFuture<Optional<Console>> console,
       Optional<HttpServers> http,
       BrokerLogging logging) {
@@ -174,6 +178,7 @@ public final class Main {
       if (http.isPresent()) {
         http.get().close();
       }
+      schemas.closeRegistry();
       process.stop();
       logging.keep(LogLevel.INFO, "Shutdown complete");
     } finally {

@@ -143,7 +143,8 @@ public final class Broker {
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
     BrokerParts parts = parts(config, member, access, listeners, coordination);
-    ApiTable apis = ServedApis.of(parts).with(member.features().attach(parts.forFeatures()));
+    ApiTable apis =
+        ServedApis.of(parts).with(member.features().attach(parts.forFeatures()), member.features());
     BrokerMetrics metrics =
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());

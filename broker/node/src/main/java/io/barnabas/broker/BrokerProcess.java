@@ -1,5 +1,6 @@
 package io.barnabas.broker;
 
+import io.barnabas.broker.feature.NodeFeature;
 import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.metrics.ProcessMetrics;
 import io.barnabas.broker.security.SecuredNetwork;
@@ -20,6 +21,7 @@ import io.barnabas.network.ProcessResources;
 import io.barnabas.observability.http.ListenerAccess;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -48,12 +50,18 @@ public final class BrokerProcess {
     return start(BrokerBudget.of(config, ProcessResources.budget(1)));
   }
 
-  static BrokerProcess start(BrokerBudget fitted) {
-    return start(fitted, AdvertisedHost.of(fitted.config()), new CompletableFuture<>());
+  static BrokerProcess start(BrokerBudget fitted, NodeFeature.Factory... ofServer) {
+    return start(fitted, AdvertisedHost.of(fitted.config()), new CompletableFuture<>(), ofServer);
   }
 
   /** Once {@code abandoned} completes, a start that waits for other nodes fails. */
-  static BrokerProcess start(BrokerBudget fitted, String hostName, CompletionStage<?> abandoned) {
+  static BrokerProcess start(
+      BrokerBudget fitted,
+      String hostName,
+      CompletionStage<?> abandoned,
+      NodeFeature.Factory... ofServer) {
+    List<NodeFeature.Factory> features = new ArrayList<>(NodeFeatures.assembled());
+    features.addAll(List.of(ofServer));
     BrokerConfig config = fitted.config();
     BrokerConfig.checkStart(config);
     ResourceBudget budget = fitted.resources();
@@ -75,7 +83,7 @@ public final class BrokerProcess {
       NetworkLimits limits = new NetworkLimits(fitted, shards);
       network = new SecuredNetwork(config, limits.transport());
       Broker broker =
-          Broker.start(config, shards.all(), network, hostName, NodeFeatures.assembled(), abandoned)
+          Broker.start(config, shards.all(), network, hostName, features, abandoned)
               .toCompletableFuture()
               .join();
       broker.follow(network::follow);

@@ -21,6 +21,7 @@ import io.barnabas.log.retention.LogRetention;
 import io.barnabas.log.segment.Segments;
 import io.barnabas.log.write.LogAppender;
 import io.barnabas.log.write.ShardJournal;
+import io.barnabas.record.BatchRule;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.TransactionMarker;
 import java.nio.ByteBuffer;
@@ -284,6 +285,13 @@ public final class PartitionLog {
   public CompletionStage<AppendResult> appendVerified(
       ByteBuffer batch, int leaderEpoch, Verification verification) {
     return appending(appender -> appender.appendOfClient(batch.slice(), leaderEpoch, verification));
+  }
+
+  /** Appends a client's batches if a rule lets them pass. What the rule throws may be thrown. */
+  @Internal
+  public CompletionStage<AppendResult> appendChecked(
+      ByteBuffer batches, int leaderEpoch, @Nullable Verification verification, BatchRule rule) {
+    return appending(it -> it.appendOfClient(batches.slice(), leaderEpoch, verification, rule));
   }
 
   private CompletionStage<AppendResult> appending(

@@ -1,5 +1,6 @@
 package io.barnabas.record;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.List;
@@ -42,7 +43,8 @@ public final class InvalidBatchException extends RefusedException {
   private Defect defect = Defect.OTHER;
   private transient List<RecordError> recordErrors = List.of();
 
-  InvalidBatchException(Reason reason, List<RecordError> recordErrors) {
+  @Internal
+  public InvalidBatchException(Reason reason, List<RecordError> recordErrors) {
     this(reason, recordErrors.getFirst().message());
     this.recordErrors = List.copyOf(recordErrors);
   }

@@ -155,6 +155,28 @@ public final class RecordInput implements AutoCloseable {
     }
   }
 
+  /** The first eight of so many consumed bytes, big-endian and padded with zeros. */
+  long head(long from, int bytes) {
+    if (bytes >= Long.BYTES && from >= windowStart) {
+      return window.getLong((int) (from - windowStart));
+    }
+    ByteBuffer head = ByteBuffer.allocate(Long.BYTES);
+    copy(from, Math.min(bytes, Long.BYTES), head::put);
+    return head.getLong(0);
+  }
+
+  /**
+   * Consumed bytes, valid until more are read. They are copied only if they have left the window.
+   */
+  ByteBuffer slice(long from, int bytes) {
+    if (from >= windowStart) {
+      return window.slice((int) (from - windowStart), bytes);
+    }
+    ByteBuffer copy = ByteBuffer.allocate(bytes);
+    copy(from, bytes, copy::put);
+    return copy.flip();
+  }
+
   private RecordInput followerBefore(long position) {
     for (RecordInput follower : followers) {
       if (follower.position() <= position) {

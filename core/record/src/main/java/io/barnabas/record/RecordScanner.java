@@ -60,6 +60,28 @@ public abstract class RecordScanner implements AutoCloseable {
     in.copy(valueStart, valueBytes, sink);
   }
 
+  /** The first eight bytes of the key or value, big-endian and padded with zeros. */
+  @Internal
+  public final long head(boolean ofKey) {
+    return ofKey ? in.head(keyStart, keyBytes) : in.head(valueStart, valueBytes);
+  }
+
+  /** The beginning of a key or value that is not null. Valid until {@link #next}. */
+  @Internal
+  public final ByteBuffer prefix(boolean ofKey, int maxBytes) {
+    return in.slice(
+        ofKey ? keyStart : valueStart, Math.min(ofKey ? keyBytes : valueBytes, maxBytes));
+  }
+
+  /**
+   * The value of the last header with this name; null if it is absent or null. Valid until {@link
+   * #next}.
+   */
+  @Internal
+  public @Nullable ByteBuffer lastHeader(byte[] name) {
+    return null;
+  }
+
   /** The whole key in a new array. */
   @Internal
   public final @Nullable ByteBuffer keyCopy() {

@@ -2,12 +2,14 @@ package io.barnabas.record;
 
 import static io.barnabas.record.InvalidBatchException.require;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.record.InvalidBatchException.Defect;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /** Validates every record of a produced batch, as Kafka's {@code LogValidator} does. */
 public final class RecordValidator {
@@ -33,13 +35,20 @@ public final class RecordValidator {
    * @throws InvalidBatchException if one is malformed or beyond the limits
    */
   public static RecordValidator validate(RecordBatch batch, RecordLimits limits) {
+    return validate(batch, limits, null);
+  }
+
+  /** The same, and shows each record to a rule. */
+  @Internal
+  public static RecordValidator validate(
+      RecordBatch batch, RecordLimits limits, @Nullable BatchRule rule) {
     batch.requireV2();
     RecordValidator validator = new RecordValidator(batch, limits);
-    validator.scan();
+    validator.scan(rule);
     return validator;
   }
 
-  private void scan() {
+  private void scan(@Nullable BatchRule rule) {
     boolean hasCreateTime = batch.timestampType() == TimestampType.CREATE_TIME;
     int maxRecordBytes = batch.isCompressed() ? limits.maxRecordBytes() : Integer.MAX_VALUE;
     long baseOffset = batch.baseOffset();
@@ -53,6 +62,8 @@ public final class RecordValidator {
         } else if (hasCreateTime && !limits.allowsTimestamp(record.timestampMs())) {
           reason = Reason.INVALID_TIMESTAMP;
           reject(index, () -> outOfBounds(record.timestampMs()));
+        } else if (rule != null) {
+          rule.check(index, record);
         }
       }
     }

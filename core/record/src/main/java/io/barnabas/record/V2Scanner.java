@@ -2,12 +2,17 @@ package io.barnabas.record;
 
 import static io.barnabas.record.RecordInput.require;
 
+import io.barnabas.protocol.primitive.Varint;
 import io.barnabas.record.InvalidBatchException.Reason;
 import java.nio.ByteBuffer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Scans the records of message format v2. */
 final class V2Scanner extends RecordScanner {
+  /** Larger headers are not searched, because compressed ones would have to be copied. */
+  private static final int MAX_SEARCHED_BYTES = 4 << 20;
+
   private final long baseOffset;
   private final long baseTimestampMs;
   private final boolean hasAppendTime;
@@ -88,5 +93,29 @@ final class V2Scanner extends RecordScanner {
   @Override
   protected void copyHeaders(Consumer<ByteBuffer> sink) {
     in.copy(headersStart, headersBytes(), sink);
+  }
+
+  @Override
+  public @Nullable ByteBuffer lastHeader(byte[] name) {
+    int bytes = headersBytes();
+    return bytes <= name.length || bytes > MAX_SEARCHED_BYTES
+        ? null
+        : lastIn(in.slice(headersStart, bytes), name);
+  }
+
+  private static @Nullable ByteBuffer lastIn(ByteBuffer headers, byte[] name) {
+    ByteBuffer found = null;
+    for (int count = Varint.readSigned(headers); count > 0; count--) {
+      int nameBytes = Varint.readSigned(headers);
+      boolean matches =
+          nameBytes == name.length
+              && headers.slice(headers.position(), nameBytes).equals(ByteBuffer.wrap(name));
+      int valueBytes = Varint.readSigned(headers.position(headers.position() + nameBytes));
+      if (matches) {
+        found = valueBytes < 0 ? null : headers.slice(headers.position(), valueBytes);
+      }
+      headers.position(headers.position() + Math.max(0, valueBytes));
+    }
+    return found;
   }
 }

@@ -11,6 +11,7 @@ import io.barnabas.log.PartitionLog;
 import io.barnabas.log.producer.Verification;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
+import io.barnabas.record.BatchRule;
 import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.TransactionMarker;
 import io.barnabas.replication.Subscription.Advice;
@@ -174,6 +175,16 @@ public final class PartitionLeader implements Role {
   public CompletionStage<AppendResult> appendVerified(
       ByteBuffer batch, Acknowledgement acks, Verification verification) {
     return append(acks, () -> log().appendVerified(batch, leaderEpoch(), verification));
+  }
+
+  /** See {@link PartitionLog#appendChecked}. */
+  @Internal
+  public CompletionStage<AppendResult> appendChecked(
+      ByteBuffer batches,
+      Acknowledgement acks,
+      @Nullable Verification verification,
+      BatchRule rule) {
+    return append(acks, () -> log().appendChecked(batches, leaderEpoch(), verification, rule));
   }
 
   /**

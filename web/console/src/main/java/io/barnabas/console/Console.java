@@ -3,12 +3,14 @@ package io.barnabas.console;
 import io.barnabas.console.figures.ConsoleHost;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.login.Administrator;
+import io.barnabas.console.login.LoginConfig;
 import io.barnabas.console.login.Logins;
 import io.barnabas.console.remote.ClusterAddress;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.WebServer;
+import io.barnabas.environment.Internal;
 import io.barnabas.http.Site;
 import java.io.IOException;
 import java.time.InstantSource;
@@ -28,7 +30,11 @@ public final class Console implements AutoCloseable {
   private final OtherClusters others;
 
   private Console(
-      ConsoleConfig config, Site site, ConsoleHost host, List<ClusterAddress> configured)
+      ConsoleConfig config,
+      Site site,
+      ConsoleHost host,
+      List<ClusterAddress> configured,
+      LoginConfig login)
       throws IOException {
     server = WebServer.open(config, site);
     logins =
@@ -36,7 +42,8 @@ public final class Console implements AutoCloseable {
             new Administrator(config.file(Administrator.FILE)),
             host.accounts(),
             InstantSource.system(),
-            host::note);
+            host::note,
+            login);
     own =
         host instanceof ObservedBroker broker
             ? Optional.of(new ShownCluster("", broker, host, config))
@@ -58,8 +65,14 @@ public final class Console implements AutoCloseable {
 
   /** As {@link #start(ConsoleConfig, ObservedBroker)}, behind reverse proxies. */
   public static Console start(ConsoleConfig config, Site site, Probes probes) throws IOException {
+    return start(config, site, probes, LoginConfig.DEFAULT);
+  }
+
+  @Internal
+  public static Console start(ConsoleConfig config, Site site, Probes probes, LoginConfig login)
+      throws IOException {
     ObservedBroker broker = probes.broker();
-    Console console = new Console(config, site, broker, List.of());
+    Console console = new Console(config, site, broker, List.of(), login);
     // Not every proxy shows. Where scrapes have a port of their own, none needs to.
     boolean isPublic = site.isBehindProxy() && probes.hasOwnPort();
     return console.serve(
@@ -93,7 +106,8 @@ public final class Console implements AutoCloseable {
   /** As {@link #startAlone(ConsoleConfig, List)}, behind reverse proxies. */
   public static Console startAlone(ConsoleConfig config, Site site, List<ClusterAddress> clusters)
       throws IOException {
-    return new Console(config, site, new LoneHost(), clusters).serve(new Routes());
+    return new Console(config, site, new LoneHost(), clusters, LoginConfig.DEFAULT)
+        .serve(new Routes());
   }
 
   private Console serve(Routes forAll) {

@@ -17,6 +17,7 @@ import io.barnabas.console.topic.TopicChanges;
 import io.barnabas.console.topic.TopicPage;
 import io.barnabas.console.topic.TopicProducer;
 import io.barnabas.console.topic.TopicTable;
+import io.barnabas.console.topic.ValidationPage;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Paging;
@@ -73,6 +74,9 @@ final class TopicRoutes {
                 : Answer.json(
                     TopicTable.of(seenCluster(request), traffic::messagesPerSecond, request)));
     routes.get("/api/topics/{topic}", this::topic);
+    routes.get(
+        "/api/topics/{topic}/validation",
+        request -> Answer.json(clients.ask(it -> ValidationPage.of(it, request))));
     routes.get(
         "/api/topics/{topic}/defaults",
         request -> Answer.json(clients.ask(it -> TopicPage.defaults(it, request.name("topic")))));

@@ -1,5 +1,6 @@
 package io.barnabas.http;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.observability.guard.BrowserGuard;
@@ -90,6 +91,12 @@ public final class Site {
   /** The guard of a server that listens on this address, and whose settings have this prefix. */
   public BrowserGuard guard(InetAddress address, String server) {
     return new BrowserGuard(address, origin, server);
+  }
+
+  /** Without a trailing slash; empty for none. */
+  @Internal
+  public String publicUrl() {
+    return origin + prefix;
   }
 
   /** The public URL's path, such as {@code /kafka}; empty for none. */

@@ -6,6 +6,7 @@ import io.barnabas.console.Probes;
 import io.barnabas.console.connect.ConnectAddress;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.history.HistoryAddress;
+import io.barnabas.console.login.LoginConfig;
 import io.barnabas.console.post.Channel;
 import io.barnabas.console.registry.RegistrySource;
 import io.barnabas.console.web.BadRequestException;
@@ -111,7 +112,8 @@ public final class ConsoleStart {
               alertChannels(settings),
               connect(settings),
               registries);
-      return Optional.of(Console.start(config, Site.of("console", settings), probes));
+      return Optional.of(
+          Console.start(config, Site.of("console", settings), probes, LoginConfig.of(settings)));
     } catch (IOException | InvalidTlsException e) {
       System.err.printf(
           "Warning: there is no web console: %s:%d is not available (%s)%n",

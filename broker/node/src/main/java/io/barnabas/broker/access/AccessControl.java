@@ -8,6 +8,7 @@ import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.plugin.Asker;
@@ -33,6 +34,7 @@ public final class AccessControl {
   private final boolean trustsBrokers;
   private final @Nullable AuditLog audit;
   private final Plugins plugins;
+  private final Supplier<UserGroups> groups;
   private final Optional<ExternalAuthorizer> external;
 
   private AccessControl(
@@ -40,7 +42,14 @@ public final class AccessControl {
       Supplier<ClusterImage> image,
       boolean trustsBrokers,
       @Nullable AuditLog audit) {
-    this(authorizer, image, trustsBrokers, audit, Plugins.NONE, Optional.empty());
+    this(
+        authorizer,
+        image,
+        trustsBrokers,
+        audit,
+        Plugins.NONE,
+        Optional.empty(),
+        () -> UserGroups.NONE);
   }
 
   private AccessControl(
@@ -49,7 +58,9 @@ public final class AccessControl {
       boolean trustsBrokers,
       @Nullable AuditLog audit,
       Plugins plugins,
-      Optional<ExternalAuthorizer> external) {
+      Optional<ExternalAuthorizer> external,
+      Supplier<UserGroups> groups) {
+    this.groups = groups;
     this.plugins = plugins;
     this.external = external;
     this.authorizer = authorizer;
@@ -87,13 +98,23 @@ public final class AccessControl {
 
   /** The same for requests that no broker has checked. */
   public AccessControl ofClients() {
-    return new AccessControl(authorizer, image, false, audit, plugins, external);
+    return new AccessControl(authorizer, image, false, audit, plugins, external, groups);
   }
 
   /** Adds a node's plugins, and the authorizer that decides in place of the ACLs. */
   @Internal
   public AccessControl with(Plugins loaded, Optional<ExternalAuthorizer> deciding) {
-    return new AccessControl(authorizer, image, trustsBrokers, audit, loaded, deciding);
+    return new AccessControl(authorizer, image, trustsBrokers, audit, loaded, deciding, groups);
+  }
+
+  /** The same for one connection, whose groups may change when it re-authenticates. */
+  @Internal
+  public AccessControl withGroups(Supplier<UserGroups> current) {
+    return new AccessControl(authorizer, image, trustsBrokers, audit, plugins, external, current);
+  }
+
+  boolean hasGroupDenials() {
+    return groups.get().areDeniedAnything(image.get().acls());
   }
 
   @Internal
@@ -153,11 +174,12 @@ public final class AccessControl {
       return deciding.isSuperUser(requester);
     }
     Acls acls = current.acls();
-    return deciding.allows(acls, requester, operation, type, name)
+    return deciding.allows(acls, requester, groups.get(), operation, type, name)
         || (trustsBrokers
             && deciding.allows(
                 acls,
                 requester,
+                groups.get(),
                 Operation.CLUSTER_ACTION,
                 ResourceType.CLUSTER,
                 ResourceType.CLUSTER_NAME));
@@ -169,6 +191,7 @@ public final class AccessControl {
             .allows(
                 image.get().acls(),
                 requester,
+                groups.get(),
                 Operation.CLUSTER_ACTION,
                 ResourceType.CLUSTER,
                 ResourceType.CLUSTER_NAME);
@@ -176,7 +199,9 @@ public final class AccessControl {
 
   boolean allowsSome(Requester requester, Operation operation, ResourceType type) {
     return authorizer.isEmpty()
-        || authorizer.get().allowsSome(image.get().acls(), requester, operation, type);
+        || authorizer
+            .get()
+            .allowsSome(image.get().acls(), requester, groups.get(), operation, type);
   }
 
   /** The name of a topic that a request gives by name or by id. */

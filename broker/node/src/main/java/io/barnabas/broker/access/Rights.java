@@ -274,6 +274,12 @@ public final class Rights {
         && !requester.principal().equals(Principal.ANONYMOUS);
   }
 
+  /** Whether an ACL denies something to one of the client's groups. */
+  @Internal
+  public boolean haveGroupDenials() {
+    return control.hasGroupDenials();
+  }
+
   /** Tells the audit log of a change that needs no ACL. */
   public void noteChange(String what) {
     control.audit(Kind.CHANGED, requester, "%s (%s)".formatted(what, api.apiName()));

@@ -151,7 +151,7 @@ final class BrokerIdentity {
   private List<Feature> features() {
     return Stream.of(
             FeatureRange.ofThisRelease(),
-            List.of(JOURNAL, ClusterState.FEATURE),
+            List.of(JOURNAL, ClusterState.FEATURE, FeatureRange.groupAcls()),
             optionalFeatures,
             diskFeatures,
             new FailureDetection(config).features())

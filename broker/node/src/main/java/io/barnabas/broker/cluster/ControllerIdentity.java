@@ -62,7 +62,12 @@ public final class ControllerIdentity {
                 .features(
                     Stream.concat(
                             FeatureRange.ofThisRelease().stream(),
-                            Stream.of(Tiering.FEATURE, MirrorLink.FEATURE, ClusterState.FEATURE))
+                            Stream.of(
+                                Tiering.FEATURE,
+                                MirrorLink.FEATURE,
+                                ClusterState.FEATURE,
+                                FeatureRange.groupAcls(),
+                                FeatureRange.schemaValidation()))
                         .map(ControllerIdentity::feature)
                         .toList()));
     quorum.addListener((_, _, _) -> identity.begin());

@@ -6,9 +6,11 @@ import io.barnabas.broker.security.Entrance;
 import io.barnabas.broker.security.PendingHandler;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.store.SharedStore;
 import io.barnabas.plugin.Asker;
 import io.barnabas.protocol.ApiKey;
@@ -17,6 +19,7 @@ import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RequestFrame;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +34,13 @@ public record SharedListener(
     implements Entrance.Service {
   @Override
   public FrameHandler serve(Connection connection, Principal principal) {
+    return serve(connection, principal, () -> UserGroups.NONE);
+  }
+
+  @Override
+  @Internal
+  public FrameHandler serve(
+      Connection connection, Principal principal, Supplier<UserGroups> groups) {
     return new FrameHandler() {
       private @Nullable FrameHandler chosen;
 
@@ -40,8 +50,9 @@ public record SharedListener(
           chosen =
               new PendingHandler(
                   connection,
-                  isForController(exchange, principal)
-                      .thenApply(it -> (it ? controller : broker).serve(connection, principal)));
+                  isForController(exchange, principal, groups)
+                      .thenApply(
+                          it -> (it ? controller : broker).serve(connection, principal, groups)));
         }
         chosen.onFrame(exchange);
       }
@@ -56,14 +67,18 @@ public record SharedListener(
   }
 
   /** Only who may act for the cluster gets past the quotas. */
-  private CompletionStage<Boolean> isForController(Exchange first, Principal principal) {
+  private CompletionStage<Boolean> isForController(
+      Exchange first, Principal principal, Supplier<UserGroups> groups) {
     if (!asksForController(first)) {
       return CompletableFuture.completedStage(false);
     }
     Requester who = Requester.of(principal, first.connection().remoteAddress().getAddress());
     Rights rights =
-        access.of(
-            Asker.of(who, ApiKey.API_VERSIONS, SharedStore.CLIENT_ID), first.connection().shard());
+        access
+            .withGroups(groups)
+            .of(
+                Asker.of(who, ApiKey.API_VERSIONS, SharedStore.CLIENT_ID),
+                first.connection().shard());
     return rights.decide(() -> rights.coverCluster(Operation.CLUSTER_ACTION));
   }
 

@@ -3,6 +3,7 @@ package io.barnabas.broker.feature;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.request.ProduceRule;
 import io.barnabas.broker.request.RequestHook;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -18,7 +19,7 @@ import java.util.concurrent.CompletionStage;
  * An optional part of a node, in a module of its own. The node calls it on the home shard, in the
  * order of the methods below. Features start in the order of the assembly, and stop in reverse.
  */
-public interface NodeFeature {
+public interface NodeFeature extends ProduceRule {
   /** The assembly lists the factories in {@code META-INF/services}. */
   interface Factory {
     /**

@@ -3,24 +3,30 @@ package io.barnabas.broker.feature;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.cluster.NodeTransports;
 import io.barnabas.broker.cluster.TopicTerms;
+import io.barnabas.broker.request.Call;
+import io.barnabas.broker.request.ProduceRule;
 import io.barnabas.broker.request.RequestHook;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.record.BatchRule;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.ServiceLoader;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The features of one node. Calls them in the order that {@link NodeFeature} promises. */
-public final class NodeFeatures {
+public final class NodeFeatures implements ProduceRule {
   /** Threads that read metrics iterate over it too. */
   private final List<NodeFeature> all = new CopyOnWriteArrayList<>();
 
@@ -88,6 +94,19 @@ public final class NodeFeatures {
 
   public void onTopic(ClusterImage image, TopicImage topic, TopicTerms terms) {
     all.forEach(it -> it.onTopic(image, topic, terms));
+  }
+
+  /** The rule of the first feature that has one. The controller lets no topic have two. */
+  @Override
+  public @Nullable BatchRule forBatch(
+      Call<?> call, TopicPartition partition, Map<String, String> topicConfigs) {
+    for (NodeFeature feature : all) {
+      BatchRule rule = feature.forBatch(call, partition, topicConfigs);
+      if (rule != null) {
+        return rule;
+      }
+    }
+    return null;
   }
 
   public void onTopicDeleted(TopicImage topic) {

@@ -25,6 +25,7 @@ import io.barnabas.log.AppendResult;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.protocol.ApiKey;
@@ -37,6 +38,7 @@ import io.barnabas.protocol.message.ProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.PartitionProduceResponse;
 import io.barnabas.protocol.message.ProduceResponse.TopicProduceResponse;
 import io.barnabas.protocol.primitive.Uuid;
+import io.barnabas.record.BatchRule;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
@@ -46,6 +48,7 @@ import io.barnabas.replication.RequiredAcks;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -89,7 +92,8 @@ public final class Produce {
     static final Operation ON_TRANSACTION = operationOn(TRANSACTIONAL_ID, ApiKey.PRODUCE);
   }
 
-  private record ShardQueues(RecompressionQueue recompression, VerificationQueues verification) {}
+  private record ShardQueues(
+      RecompressionQueue recompression, VerificationQueues verification, RuleQueues rules) {}
 
   /**
    * Answers produce requests without naming other leaders.
@@ -117,7 +121,8 @@ public final class Produce {
                 shard ->
                     new ShardQueues(
                         new RecompressionQueue(shard, partitions),
-                        new VerificationQueues(shard, partitions, enrollment)))
+                        new VerificationQueues(shard, partitions, enrollment),
+                        new RuleQueues(shard, partitions)))
             .toList();
     return call -> new Produce(call, image.get(), partitions, queues, hints).start();
   }
@@ -197,7 +202,8 @@ public final class Produce {
       return refused(
           ErrorCode.INVALID_TOPIC_EXCEPTION, "Cannot append to internal topic " + topic.name());
     }
-    if (TopicLock.isOn(image, topic.name())) {
+    Map<String, String> configs = image.configs(ConfigResource.ofTopic(topic.name()));
+    if (TopicLock.isOn(configs)) {
       return refused(
           ErrorCode.POLICY_VIOLATION,
           "The topic %s is read-only, as after a cutover to another cluster. Write there, or unlock it with kafka-configs.sh --alter --topic %s --delete-config %s"
@@ -210,7 +216,11 @@ public final class Produce {
       Acknowledgement wanted =
           new Acknowledgement(acks, call.request().timeoutMs(), () -> lent.tellWritten(owner));
       ShardQueues own = queues.get(owner.index());
-      RecompressionQueue.Append append = appendOf(partition, batches, own.verification());
+      BatchRule rule =
+          configs.isEmpty() ? null : call.apis().produceRule().forBatch(call, partition, configs);
+      LogAppend last =
+          rule == null ? LogAppend.DIRECT : own.rules().checking(rule, call.connection());
+      RecompressionQueue.Append append = appendOf(partition, batches, own.verification(), last);
       lent.append = leader -> own.recompression().append(leader, batches, wanted, append);
       return appends.askToAppend(partition, batches.remaining(), lent);
     } catch (RefusedException e) {
@@ -236,11 +246,14 @@ public final class Produce {
    * Without a transactional id there is no coordinator to ask, and the log begins no transaction.
    */
   private RecompressionQueue.Append appendOf(
-      TopicPartition partition, ByteBuffer batches, VerificationQueues verification) {
+      TopicPartition partition,
+      ByteBuffer batches,
+      VerificationQueues verification,
+      LogAppend last) {
     RecordBatch first = RecordBatch.at(batches, batches.position());
     String id = call.request().transactionalId();
     if (id == null || !first.isTransactional()) {
-      return (leader, acks) -> leader.append(batches, acks);
+      return (leader, acks) -> last.to(leader, batches, acks, null);
     }
     call.rights().require(Needed.ON_TRANSACTION, TRANSACTIONAL_ID, id);
     TransactionalProducer producer =
@@ -248,7 +261,7 @@ public final class Produce {
     Enrollment.Terms terms = Enrollment.Terms.ofProduce(call.version());
     return (leader, acks) ->
         verification.append(
-            leader, new TransactionalAppend(partition, producer, batches, acks, terms));
+            leader, new TransactionalAppend(partition, producer, batches, acks, terms, last));
   }
 
   /** Notes when one partition's log needs the request's memory no more. */

@@ -24,7 +24,8 @@ record TransactionalAppend(
     TransactionalProducer producer,
     ByteBuffer batch,
     Acknowledgement acks,
-    Enrollment.Terms terms) {
+    Enrollment.Terms terms,
+    LogAppend append) {
 
   /**
    * @param verification what the coordinator has confirmed, null if it was not asked
@@ -33,7 +34,7 @@ record TransactionalAppend(
   CompletionStage<AppendResult> to(
       PartitionLeader leader, @Nullable Verification verification, int lowestRefused) {
     if (verification == null) {
-      return leader.append(batch, acks);
+      return append.to(leader, batch, acks, null);
     }
     // A log that does not know the producer would take any sequence, and then refuse the retry of
     // an earlier batch for ever. Under KIP-890 each transaction begins with sequence 0.
@@ -44,7 +45,7 @@ record TransactionalAppend(
               "Producer %d begins a transaction with sequence number %d where %d is expected"
                   .formatted(producer.producerId(), sequence(), expected)));
     }
-    return leader.appendVerified(batch, acks, verification);
+    return append.to(leader, batch, acks, verification);
   }
 
   int sequence() {

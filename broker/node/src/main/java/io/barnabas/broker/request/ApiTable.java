@@ -24,6 +24,7 @@ public final class ApiTable {
   private final Map<Place, CallTurns> turns = new ConcurrentHashMap<>();
   private final AccessControl access;
   private final ClientQuotas quotas;
+  private final ProduceRule produceRule;
 
   private record Place(ApiKey api, Shard shard) {}
 
@@ -39,6 +40,15 @@ public final class ApiTable {
    */
   public ApiTable(
       Collection<? extends ServedApi<?>> apis, AccessControl access, ClientQuotas quotas) {
+    this(apis, access, quotas, ProduceRule.NONE);
+  }
+
+  private ApiTable(
+      Collection<? extends ServedApi<?>> apis,
+      AccessControl access,
+      ClientQuotas quotas,
+      ProduceRule produceRule) {
+    this.produceRule = produceRule;
     this.access = access;
     this.quotas = quotas;
     for (ServedApi<?> api : apis) {
@@ -50,17 +60,22 @@ public final class ApiTable {
 
   /** The same APIs for who may do everything. */
   public ApiTable forEverybody() {
-    return new ApiTable(apis.values());
+    return new ApiTable(apis.values(), AccessControl.NONE, ClientQuotas.none(), produceRule);
   }
 
   /** The same APIs behind the hooks of features. The first hook of an API sees a request first. */
   @Internal
-  public ApiTable with(List<RequestHook<?>> hooks) {
+  public ApiTable with(List<RequestHook<?>> hooks, ProduceRule rule) {
     Map<ApiKey, ServedApi<?>> hooked = new EnumMap<>(apis);
     for (RequestHook<?> hook : hooks.reversed()) {
       hooked.computeIfPresent(hook.key(), (_, api) -> hook.around(api));
     }
-    return new ApiTable(hooked.values(), access, quotas);
+    return new ApiTable(hooked.values(), access, quotas, rule);
+  }
+
+  @Internal
+  public ProduceRule produceRule() {
+    return produceRule;
   }
 
   AccessControl access() {

@@ -1,10 +1,13 @@
 package io.barnabas.broker.request;
 
+import io.barnabas.broker.access.AccessControl;
 import io.barnabas.broker.metrics.ShardMetrics;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.Requester;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.MalformedMessageException;
 import io.barnabas.protocol.Message;
@@ -12,6 +15,7 @@ import io.barnabas.protocol.Principal;
 import io.barnabas.protocol.RequestFrame;
 import io.barnabas.protocol.primitive.MessageReader;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -38,6 +42,7 @@ public final class RequestDispatcher implements FrameHandler {
   private final CallContext context;
   private final Connection connection;
   private final Requester requester;
+  private final AccessControl access;
   private final @Nullable AuthorizerGate gate;
 
   /**
@@ -48,7 +53,18 @@ public final class RequestDispatcher implements FrameHandler {
    */
   public RequestDispatcher(
       ApiTable apis, Connection connection, Principal principal, ShardMetrics metrics) {
+    this(apis, connection, principal, () -> UserGroups.NONE, metrics);
+  }
+
+  @Internal
+  public RequestDispatcher(
+      ApiTable apis,
+      Connection connection,
+      Principal principal,
+      Supplier<UserGroups> groups,
+      ShardMetrics metrics) {
     this.apis = apis;
+    this.access = apis.access().withGroups(groups);
     this.maxElements = connection.shard().budget().heapBytes() / 4 / BYTES_PER_ELEMENT;
     this.connection = connection;
     this.gate =
@@ -120,7 +136,7 @@ public final class RequestDispatcher implements FrameHandler {
             frame.correlationId(),
             clientId == null ? "" : clientId,
             requester);
-    Call<Q> call = new Call<>(exchange, info, request, context, apis.access());
+    Call<Q> call = new Call<>(exchange, info, request, context, access);
     if (gate == null) {
       admit(api, call);
     } else {

@@ -6,21 +6,32 @@ import io.barnabas.broker.request.ApiTable;
 import io.barnabas.broker.request.RequestDispatcher;
 import io.barnabas.console.figures.AuditEvent.Kind;
 import io.barnabas.environment.Connection;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.metadata.acl.Requester;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.protocol.Principal;
 import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** Serves a broker's clients, and tells the audit log who has come in and who has not. */
 public record ClientService(ApiTable apis, Function<Shard, ShardMetrics> metrics, AuditLog audit)
     implements Entrance.Service {
   @Override
   public FrameHandler serve(Connection connection, Principal principal) {
+    return serve(connection, principal, () -> UserGroups.NONE);
+  }
+
+  @Override
+  @Internal
+  public FrameHandler serve(
+      Connection connection, Principal principal, Supplier<UserGroups> groups) {
     if (!principal.equals(Principal.ANONYMOUS)) {
       audit.add(Kind.LOGGED_IN, requester(connection, principal), "login");
     }
-    return new RequestDispatcher(apis, connection, principal, metrics.apply(connection.shard()));
+    return new RequestDispatcher(
+        apis, connection, principal, groups, metrics.apply(connection.shard()));
   }
 
   @Override

@@ -5,9 +5,14 @@ import io.barnabas.console.web.Permit;
 import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Requester;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.Listener;
+import io.barnabas.metadata.config.PluginSettings;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.oidc.OidcSettings;
 import io.barnabas.protocol.Principal;
 import java.net.InetAddress;
 import java.util.List;
@@ -123,6 +128,64 @@ public final class ConsoleAccounts implements Accounts {
                 (operation, type, name) ->
                     it.allows(image.get().acls(), who, operation, type, name))
         .orElse(Permit.EVERYTHING);
+  }
+
+  /**
+   * Without an ACL on the cluster, allow.everyone.if.no.acl.found would admit all of a public
+   * provider's users.
+   */
+  @Override
+  @Internal
+  public Permit permitOfSignOn(String user, UserGroups groups, String address) {
+    Requester who = Requester.of(Principal.ofUser(user), InetAddress.ofLiteral(address));
+    Authorizer strict = new Authorizer(superUsers(), false);
+    return (operation, type, name) ->
+        (type == ResourceType.CLUSTER ? strict : authorizer.orElse(strict))
+            .allows(image.get().acls(), who, groups, operation, type, name);
+  }
+
+  @Override
+  @Internal
+  public boolean isLocalName(String user) {
+    Principal principal = Principal.ofUser(user);
+    return principal.equals(Principal.ANONYMOUS)
+        || superUsers().contains(principal.toString())
+        || !image.get().users().credentials(user).isEmpty()
+        || listeners.stream().anyMatch(it -> it.get().configuredUsers().contains(user))
+        || (hasUnlistedUsers()
+            && image.get().acls().byId().values().stream()
+                .anyMatch(it -> it.allows() && it.principal().equals(principal)));
+  }
+
+  /**
+   * Certificates, tickets, plugins and other issuers have users that are known only by their ACLs.
+   */
+  private boolean hasUnlistedUsers() {
+    return OidcSettings.of(config)
+        .filter(
+            oidc ->
+                oidc.userPrefix().isEmpty()
+                    && config.listeners().bound().stream()
+                        .anyMatch(it -> hasUnlistedUsers(it, oidc)))
+        .isPresent();
+  }
+
+  private boolean hasUnlistedUsers(Listener listener, OidcSettings oidc) {
+    String name = listener.name();
+    PluginSettings plugins = new PluginSettings(config);
+    if (plugins.principalBuilder(name).isPresent()) {
+      return true;
+    }
+    if (!listener.protocol().hasLogin()) {
+      return listener.protocol().isEncrypted()
+          && !"none".equalsIgnoreCase(config.textOf(name, "ssl.client.auth"));
+    }
+    return Mechanisms.enabled(config, name).stream()
+        .anyMatch(
+            it ->
+                it.equals(Mechanisms.BEARER)
+                    ? !oidc.namesUsersAs(config, name)
+                    : (it.equals("GSSAPI") || plugins.serverHandler(name, it).isPresent()));
   }
 
   @Override

@@ -1,10 +1,13 @@
 package io.barnabas.broker.security;
 
+import io.barnabas.broker.security.token.TokenGroups;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.network.login.InvalidLoginException;
+import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.HashMap;
 import java.util.Map;
@@ -58,5 +61,19 @@ final class CurrentMechanisms {
       }
     }
     return mechanisms;
+  }
+
+  /** The groups of a bearer token that has been verified. */
+  UserGroups groupsOf(String token) throws LoginRefusedException {
+    if (started.authorizer().isEmpty()) {
+      return UserGroups.NONE;
+    }
+    String claim =
+        started.textOf(listener, Mechanisms.BEARER, "sasl.oauthbearer.groups.claim.name");
+    UserGroups groups = TokenGroups.of(token, claim == null ? "" : claim.strip());
+    if (!groups.isComplete() && groups.areDeniedAnything(image.get().acls())) {
+      throw new LoginRefusedException("Authentication failed: " + UserGroups.WHY_UNKNOWN);
+    }
+    return groups;
   }
 }

@@ -2,8 +2,10 @@ package io.barnabas.broker.security;
 
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.config.Listener;
@@ -38,6 +40,13 @@ public final class Entrance {
   @FunctionalInterface
   public interface Service {
     FrameHandler serve(Connection connection, Principal principal);
+
+    /** Serves a client whose token may name groups. */
+    @Internal
+    default FrameHandler serve(
+        Connection connection, Principal principal, Supplier<UserGroups> groups) {
+      return serve(connection, principal);
+    }
 
     /** Hears of a client that was not let in. */
     default void onRefused(Connection connection, String why) {}

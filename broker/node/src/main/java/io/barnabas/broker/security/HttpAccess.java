@@ -14,6 +14,7 @@ import io.barnabas.metadata.acl.Authorizer;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.Listener;
 import io.barnabas.metadata.config.TopicConfig;
@@ -176,6 +177,13 @@ public final class HttpAccess implements ListenerAccess {
 
   @Override
   public boolean allows(Requester who, Operation operation, ResourceType type, String name) {
+    return allows(who, UserGroups.NONE, operation, type, name);
+  }
+
+  @Override
+  @Internal
+  public boolean allows(
+      Requester who, UserGroups groups, Operation operation, ResourceType type, String name) {
     Optional<ExternalAuthorizer> plugin = network.plugins().authorizer();
     if (plugin.isPresent()) {
       Requester known =
@@ -183,7 +191,13 @@ public final class HttpAccess implements ListenerAccess {
       return plugin.get().allowsOverHttp(known, PROXY_CLIENT_ID, operation, type, name);
     }
     return authorizer.isEmpty()
-        || authorizer.get().allows(member.image().get().acls(), who, operation, type, name);
+        || authorizer.get().allows(member.image().get().acls(), who, groups, operation, type, name);
+  }
+
+  @Override
+  @Internal
+  public UserGroups groupsOf(String token) throws LoginRefusedException {
+    return mechanisms.orElseThrow().groupsOf(token);
   }
 
   @Override

@@ -21,6 +21,7 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -49,6 +50,7 @@ final class Mechanisms {
 
   private final Map<String, Mechanism> byName = new HashMap<>();
   private final List<String> names;
+  private final Set<String> configuredUsers = new HashSet<>();
 
   /**
    * One of them.
@@ -111,7 +113,7 @@ final class Mechanisms {
         .filter(_ -> listener.equalsIgnoreCase(config.interBrokerListener()));
   }
 
-  private static Mechanism mechanism(
+  private Mechanism mechanism(
       String name,
       BrokerConfig config,
       String listener,
@@ -129,6 +131,7 @@ final class Mechanisms {
     }
     if (name.equals(PLAIN)) {
       Map<String, String> passwords = passwords(config, listener);
+      configuredUsers.addAll(passwords.keySet());
       BiPredicate<String, String> known =
           (user, password) -> matches(passwords.get(user), password);
       return new Mechanism(() -> new PlainServer(known), known);
@@ -142,6 +145,7 @@ final class Mechanisms {
                             .formatted(listener, name)));
     TokenAccounts tokens = new TokenAccounts(config.tokens(), scram, image);
     OwnAccount own = OwnAccount.of(config, listener, scram);
+    Optional.ofNullable(own.user()).ifPresent(configuredUsers::add);
     Function<String, @Nullable ScramCredential> credentials =
         user -> {
           ScramCredential known = image.get().users().find(user, scram);
@@ -266,6 +270,11 @@ final class Mechanisms {
   /** In the order of the configuration. */
   List<String> names() {
     return names;
+  }
+
+  /** The users whose passwords are in JAAS settings. */
+  Set<String> configuredUsers() {
+    return configuredUsers;
   }
 
   boolean havePasswords() {

@@ -3,6 +3,7 @@ package io.barnabas.broker.security;
 import io.barnabas.console.login.Accounts;
 import io.barnabas.console.web.Permit;
 import io.barnabas.metadata.acl.Requester;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.observability.http.PluginLogins.Login;
 import io.barnabas.plugin.ListenerPlugins;
 import io.barnabas.plugin.Origin;
@@ -68,6 +69,18 @@ record PluginAccounts(
             it ->
                 (operation, type, name) -> it.allowsOverHttp(who, "console", operation, type, name))
         .orElseGet(() -> builtIn.permitOf(who));
+  }
+
+  @Override
+  public Permit permitOfSignOn(String user, UserGroups groups, String address) {
+    return plugins.authorizer().isPresent()
+        ? permitOf(user, address)
+        : builtIn.permitOfSignOn(user, groups, address);
+  }
+
+  @Override
+  public boolean isLocalName(String user) {
+    return builtIn.isLocalName(user);
   }
 
   @Override

@@ -2,12 +2,14 @@ package io.barnabas.broker.security;
 
 import io.barnabas.broker.access.AuditLog;
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.security.token.TokenGroups;
 import io.barnabas.environment.Connection;
 import io.barnabas.environment.Exchange;
 import io.barnabas.environment.Outbound;
 import io.barnabas.environment.Timers.Timer;
 import io.barnabas.environment.Transport.FrameHandler;
 import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.plugin.Origin;
 import io.barnabas.plugin.PluginExchange;
 import io.barnabas.plugin.PluginExchange.Step;
@@ -57,6 +59,10 @@ final class SaslLogin implements FrameHandler {
   private @Nullable FrameHandler served;
   private @Nullable Session session;
   private State state = new Greeting(2);
+  private byte @Nullable [] bearerMessage;
+
+  /** Other shards read it while they serve requests of this connection. */
+  private volatile UserGroups groups = UserGroups.NONE;
 
   private sealed interface State {}
 
@@ -191,6 +197,7 @@ final class SaslLogin implements FrameHandler {
   private void evaluate(Exchange exchange, Answering login, ByteBuffer lent, Consumer<Step> then) {
     byte[] token = new byte[lent.remaining()];
     lent.get(lent.position(), token);
+    bearerMessage = login.mechanism().equals(Mechanisms.BEARER) ? token : null;
     if (!(login.exchange() instanceof PluginExchange plugin)) {
       then.accept(() -> login.exchange().answer(token));
       return;
@@ -242,8 +249,12 @@ final class SaslLogin implements FrameHandler {
               .formatted(session.principal(), principal));
     }
     long lifetimeMs = lifetimeMs(login, principal);
+    if (bearerMessage != null) {
+      groups = terms.current().groupsOf(TokenGroups.tokenIn(bearerMessage));
+      bearerMessage = null;
+    }
     if (served == null) {
-      served = service.serve(connection, principal);
+      served = service.serve(connection, principal, () -> groups);
       connection.trust();
       deadline.cancel();
     }

@@ -2,6 +2,7 @@ package io.barnabas.console.login;
 
 import io.barnabas.console.web.Permit;
 import io.barnabas.environment.Internal;
+import io.barnabas.metadata.acl.UserGroups;
 import java.util.Optional;
 import java.util.Set;
 
@@ -22,6 +23,21 @@ public interface Accounts {
   @Internal
   default Optional<Accounts> logIn(String user, String password, String address) {
     return accepts(user, password) ? Optional.of(this) : Optional.empty();
+  }
+
+  /** What a user of the console's identity provider may do. */
+  @Internal
+  default Permit permitOfSignOn(String user, UserGroups groups, String address) {
+    return Permit.NOTHING;
+  }
+
+  /**
+   * Whether the name is, or may be, that of a user who does not come from the console's identity
+   * provider.
+   */
+  @Internal
+  default boolean isLocalName(String user) {
+    return true;
   }
 
   /** Whether plugins have a say in logins, so that no stamp tells when a password changes. */

@@ -6,8 +6,10 @@ import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -62,6 +64,18 @@ public interface ListenerAccess {
   }
 
   boolean allows(Requester who, Operation operation, ResourceType type, String name);
+
+  @Internal
+  default boolean allows(
+      Requester who, UserGroups groups, Operation operation, ResourceType type, String name) {
+    return allows(who, operation, type, name);
+  }
+
+  /** The groups of a bearer token that has been verified. */
+  @Internal
+  default UserGroups groupsOf(String token) throws LoginRefusedException {
+    return UserGroups.NONE;
+  }
 
   void audit(AuditEvent.Kind kind, Requester who, String what);
 

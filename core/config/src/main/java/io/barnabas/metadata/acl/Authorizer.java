@@ -1,5 +1,7 @@
 package io.barnabas.metadata.acl;
 
+import io.barnabas.environment.Internal;
+import io.barnabas.protocol.Principal;
 import java.util.Set;
 
 /**
@@ -20,8 +22,32 @@ public record Authorizer(Set<String> superUsers, boolean allowsWithoutAcls) {
   /** Whether somebody may do an operation to the resource of a name. */
   public boolean allows(
       Acls acls, Requester requester, Operation operation, ResourceType type, String name) {
+    return allows(acls, requester, UserGroups.NONE, operation, type, name);
+  }
+
+  /** The same for a member of groups. A denial for the user or for any of its groups wins. */
+  @Internal
+  public boolean allows(
+      Acls acls,
+      Requester requester,
+      UserGroups groups,
+      Operation operation,
+      ResourceType type,
+      String name) {
     return isSuperUser(requester)
-        || new Verdict(requester, operation).of(acls.of(type), name, allowsWithoutAcls);
+        || hasSuperGroup(groups)
+        || new Verdict(requester, groups, operation).of(acls.of(type), name, allowsWithoutAcls);
+  }
+
+  private boolean hasSuperGroup(UserGroups groups) {
+    if (!groups.isEmpty()) {
+      for (String one : superUsers) {
+        if (one.startsWith(UserGroups.TYPE) && groups.principals().contains(Principal.parse(one))) {
+          return true;
+        }
+      }
+    }
+    return false;
   }
 
   /** Whether somebody needs no ACL. */
@@ -32,7 +58,13 @@ public record Authorizer(Set<String> superUsers, boolean allowsWithoutAcls) {
   /** Whether there can be a resource of the type to which somebody may do an operation. */
   public boolean allowsSome(
       Acls acls, Requester requester, Operation operation, ResourceType type) {
-    return allows(acls, requester, operation, type, SOME_NAME)
-        || new SomeResource(acls.of(type), requester, operation).isAllowed();
+    return allowsSome(acls, requester, UserGroups.NONE, operation, type);
+  }
+
+  @Internal
+  public boolean allowsSome(
+      Acls acls, Requester requester, UserGroups groups, Operation operation, ResourceType type) {
+    return allows(acls, requester, groups, operation, type, SOME_NAME)
+        || new SomeResource(acls.of(type), requester, groups, operation).isAllowed();
   }
 }

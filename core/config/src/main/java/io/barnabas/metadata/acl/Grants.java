@@ -33,6 +33,24 @@ record Grants(PMap<Principal, PVector<Acl>> byPrincipal) {
     return any(of(principal), condition) || any(of(Acl.EVERYBODY), condition);
   }
 
+  /** Whether an ACL of one of the groups is as asked. Walks the smaller of the two sets. */
+  boolean anyFor(UserGroups groups, Predicate<Acl> condition) {
+    if (groups.isComplete() && groups.principals().size() <= byPrincipal.size()) {
+      for (Principal group : groups.principals()) {
+        if (any(of(group), condition)) {
+          return true;
+        }
+      }
+      return false;
+    }
+    for (PVector<Acl> acls : byPrincipal.values()) {
+      if (any(acls, it -> groups.areNamedBy(it) && condition.test(it))) {
+        return true;
+      }
+    }
+    return false;
+  }
+
   private static boolean any(PVector<Acl> acls, Predicate<Acl> condition) {
     for (Acl acl : acls) {
       if (condition.test(acl)) {

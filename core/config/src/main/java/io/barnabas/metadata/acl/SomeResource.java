@@ -1,10 +1,13 @@
 package io.barnabas.metadata.acl;
 
+import java.util.function.Predicate;
+
 /**
  * Looks for a pattern of names that allows somebody an operation and is not outweighed by one that
  * denies it. As in Kafka, an ACL counts here only for the operation that it names.
  */
-record SomeResource(ResourceAcls acls, Requester requester, Operation operation) {
+record SomeResource(
+    ResourceAcls acls, Requester requester, UserGroups groups, Operation operation) {
   boolean isAllowed() {
     Grants all = acls.literals().get(ResourcePattern.ANY_NAME);
     if (all != null && has(all, false)) {
@@ -27,8 +30,8 @@ record SomeResource(ResourceAcls acls, Requester requester, Operation operation)
   }
 
   private boolean has(Grants grants, boolean allows) {
-    return grants.anyFor(
-        requester.principal(),
-        acl -> acl.allows() == allows && acl.names(operation) && acl.host().matches(requester));
+    Predicate<Acl> counts =
+        acl -> acl.allows() == allows && acl.names(operation) && acl.host().matches(requester);
+    return grants.anyFor(requester.principal(), counts) || grants.anyFor(groups, counts);
   }
 }

@@ -5,12 +5,14 @@ import org.pcollections.PVector;
 /** Gathers what the ACLs say about one operation of one requester. */
 final class Verdict {
   private final Requester requester;
+  private final UserGroups groups;
   private final Operation operation;
   private boolean hasAcls;
   private boolean isAllowed;
   private boolean isDenied;
 
-  Verdict(Requester requester, Operation operation) {
+  Verdict(Requester requester, UserGroups groups, Operation operation) {
+    this.groups = groups;
     this.requester = requester;
     this.operation = operation;
   }
@@ -24,6 +26,14 @@ final class Verdict {
     hasAcls = true;
     take(grants.of(requester.principal()));
     take(grants.of(Acl.EVERYBODY));
+    if (!groups.isEmpty()) {
+      isAllowed =
+          isAllowed
+              || grants.anyFor(groups, it -> it.allows() && it.concerns(requester, operation));
+      isDenied =
+          isDenied
+              || grants.anyFor(groups, it -> !it.allows() && it.concerns(requester, operation));
+    }
   }
 
   private void take(PVector<Acl> acls) {

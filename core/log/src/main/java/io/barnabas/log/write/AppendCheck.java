@@ -2,6 +2,7 @@ package io.barnabas.log.write;
 
 import io.barnabas.log.LogConfig;
 import io.barnabas.record.BatchChecker;
+import io.barnabas.record.BatchRule;
 import io.barnabas.record.CompressionType;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.InvalidBatchException.Reason;
@@ -14,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /** Checks whether a topic takes what a client sends: header, checksum and every record. */
 final class AppendCheck {
@@ -49,23 +51,27 @@ final class AppendCheck {
    * @throws InvalidBatchException if they are not to be appended
    */
   ByteBuffer check(ByteBuffer batches) {
+    return check(batches, null);
+  }
+
+  ByteBuffer check(ByteBuffer batches, @Nullable BatchRule rule) {
     List<ByteBuffer> checked = new ArrayList<>(1);
     for (RecordBatch batch : RecordBatches.whole(batches)) {
       boolean isOnly = batch.sizeBytes() == batches.remaining();
       require(isOnly || !batch.hasProducerId(), "more than one batch of an idempotent producer");
-      checked.add(checkOne(isOnly ? batches : batch.bytes()));
+      checked.add(checkOne(isOnly ? batches : batch.bytes(), rule));
     }
     require(!checked.isEmpty(), "no batch where there must be one");
     return checked.size() == 1 ? checked.getFirst() : join(checked);
   }
 
-  private ByteBuffer checkOne(ByteBuffer bytes) {
+  private ByteBuffer checkOne(ByteBuffer bytes, @Nullable BatchRule rule) {
     LogConfig.Messages messages = config.messages();
     RecordBatch batch = BatchChecker.checkProduced(bytes, messages.maxBytes());
     CompressionType codec =
         Objects.requireNonNullElse(messages.compressionType(), batch.compression());
     int maxBytes = (int) Math.min(messages.maxBytes(), batch.sizeBytes() + maxGrowthBytes);
-    return RecordValidator.validate(batch, limits)
+    return RecordValidator.validate(batch, limits, rule)
         .corrected(codec, messages.compressionLevel(), maxBytes);
   }
 

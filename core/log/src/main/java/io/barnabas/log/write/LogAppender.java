@@ -1,5 +1,6 @@
 package io.barnabas.log.write;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Lane;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Volume.OpenMode;
@@ -20,6 +21,7 @@ import io.barnabas.log.producer.Verification;
 import io.barnabas.log.segment.Segment;
 import io.barnabas.log.segment.SegmentPaths;
 import io.barnabas.record.BatchChecker;
+import io.barnabas.record.BatchRule;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.record.TimestampType;
@@ -94,18 +96,31 @@ public final class LogAppender {
    */
   public CompletionStage<AppendResult> appendOfClient(
       ByteBuffer batches, int leaderEpoch, @Nullable Verification verification) {
+    return appendOfClient(batches, leaderEpoch, verification, null);
+  }
+
+  @Internal
+  public CompletionStage<AppendResult> appendOfClient(
+      ByteBuffer batches,
+      int leaderEpoch,
+      @Nullable Verification verification,
+      @Nullable BatchRule rule) {
     long nowMs = state.shard().clock().wallMs();
     long maxGrowthBytes = state.shard().budget().of(Share.DECOMPRESSION);
-    ByteBuffer checked = new AppendCheck(state.config(), nowMs, maxGrowthBytes).check(batches);
+    ByteBuffer checked =
+        new AppendCheck(state.config(), nowMs, maxGrowthBytes).check(batches, rule);
     RecordBatch first = RecordBatch.at(checked, checked.position());
     if (first.hasProducerId()) {
       ProducerBatch duplicate = state.producers().check(first, verification, nowMs);
       if (duplicate != null) {
         return answerDuplicate(duplicate);
       }
-      if (state.logEndOffset() == 0 && !firstBatches().admits(first)) {
-        return CompletableFuture.failedFuture(FirstBatches.refusal(first));
-      }
+    }
+    if (rule != null) {
+      rule.decide();
+    }
+    if (first.hasProducerId() && state.logEndOffset() == 0 && !firstBatches().admits(first)) {
+      return CompletableFuture.failedFuture(FirstBatches.refusal(first));
     }
     boolean stamps = state.config().messages().timestampType() == TimestampType.LOG_APPEND_TIME;
     return appendAsLeader(

@@ -9,7 +9,12 @@ import io.barnabas.metadata.acl.HostPattern;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourcePattern;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.acl.UserGroups;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.PluginSettings;
+import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.protocol.ErrorCode;
@@ -22,9 +27,10 @@ import io.barnabas.protocol.message.CreateAclsResponse.AclCreationResult;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Makes ACLs. One that is there already is no error, and not made again. */
-record AclCreation(Randomness randomness) {
+record AclCreation(Randomness randomness, BrokerConfig controller) {
   ControllerResult<CreateAclsResponse> decide(
       ClusterImage image, CreateAclsRequest request, MetadataLimit limit) {
     Acls acls = image.acls();
@@ -41,6 +47,7 @@ record AclCreation(Randomness randomness) {
               "A network as the host needs metadata.version " + MetadataVersion.V4_4_IV1);
         }
         if (!acls.contains(acl)) {
+          requireGroupSupport(acl, image);
           limit.add(TextSizes.Kind.ACLS, TextSizes.ofAcl(acl));
           Uuid id = newId(acls);
           acls = acls.plus(id, acl);
@@ -51,6 +58,22 @@ record AclCreation(Randomness randomness) {
       }
     }
     return new ControllerResult<>(records, new CreateAclsResponse().results(results));
+  }
+
+  /** A principal builder may make principals of the type Group, which every node matches. */
+  private void requireGroupSupport(Acl acl, ClusterImage image) {
+    if (acl.principal().type().equals(UserGroups.TYPE)
+        && Stream.concat(
+                controller.listeners().bound().stream(),
+                controller.listeners().controllers().stream())
+            .allMatch(it -> new PluginSettings(controller).principalBuilder(it.name()).isEmpty())) {
+      new FeatureSupport(FeatureRange.groupAcls(), image)
+          .obstacle("ACLs for " + acl.principal(), controller)
+          .ifPresent(
+              why -> {
+                throw invalidRequest(why);
+              });
+    }
   }
 
   private Uuid newId(Acls acls) {

@@ -1,7 +1,10 @@
 package io.barnabas.metadata.controller;
 
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.controller.node.Drains;
+import io.barnabas.metadata.controller.node.FeatureSupport;
 import io.barnabas.metadata.controller.node.ReplicaDirectories;
+import io.barnabas.metadata.controller.node.TopicFeatureRules;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
@@ -49,7 +52,10 @@ record BrokerRegistry(Elections elections, ClusterImage image, int loneNodeId) {
     }
     if (!hasAllFeatures(request)
         || !TieringRules.admits(image, request)
-        || !LinkChange.admits(image, request)) {
+        || !LinkChange.admits(image, request)
+        || !TopicFeatureRules.admit(image, request)
+        || !new FeatureSupport(FeatureRange.groupAcls(), image)
+            .admits(request, () -> UserGroups.UNKNOWN.areDeniedAnything(image.acls()))) {
       return new ControllerResult<>(
           List.of(),
           new BrokerRegistrationResponse().errorCode(ErrorCode.UNSUPPORTED_VERSION.code()));

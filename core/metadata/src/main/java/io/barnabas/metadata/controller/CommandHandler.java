@@ -101,7 +101,7 @@ record CommandHandler(
                   (seen, resource) ->
                       mirror(seen, resource.resourceName(), MirrorWire.command(resource), review));
       case CreateAcls c ->
-          new AclCreation(randomness)
+          new AclCreation(randomness, broker)
               .decide(image, c.request(), metadataLimit(image, "ACLs", image.acls().byId()));
       case DeleteAcls c -> AclDeletion.decide(image, c.request());
       case AlterClientQuotas c ->

@@ -7,6 +7,7 @@ import io.barnabas.metadata.config.ClientMetricsRules;
 import io.barnabas.metadata.config.ConfigRules;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.controller.node.Drains;
+import io.barnabas.metadata.controller.node.TopicFeatureRules;
 import io.barnabas.metadata.election.Elections;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ClusterState;
@@ -15,6 +16,7 @@ import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.MetadataVersion;
 import io.barnabas.metadata.image.TextSizes;
 import io.barnabas.metadata.image.UndecidedRetention;
+import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.policy.Proposal;
 import io.barnabas.protocol.ErrorCode;
@@ -210,6 +212,9 @@ record ConfigAlteration(BrokerConfig broker) {
         case TOPIC -> {
           TieringRules.checkTopic(image, broker, resource.name(), wanted);
           ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
+          if (MirrorTopic.of(image, resource.name()).filter(it -> !it.isPromoted()).isEmpty()) {
+            new TopicFeatureRules(image, broker, resource.name()).check(before, wanted);
+          }
         }
         case GROUP -> {
           ConfigRules.checkGroup(before, wanted, EffectiveConfig.of(broker, image));

@@ -7,6 +7,7 @@ import io.barnabas.metadata.config.ConfigDescription;
 import io.barnabas.metadata.config.ConfigEntry;
 import io.barnabas.metadata.config.ConfigRules;
 import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.controller.node.TopicFeatureRules;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
@@ -182,6 +183,9 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
     try {
       TieringRules.checkTopic(image, effective, topic.name(), configs);
       ConfigRules.checkTopic(configs, effective.layers());
+      if (MirrorOrigin.in(topic).isEmpty() && RestoredTopic.in(topic, image).isEmpty()) {
+        new TopicFeatureRules(image, effective, topic.name()).check(Map.of(), configs);
+      }
     } catch (InvalidConfigException e) {
       throw new RefusedException(ErrorCode.INVALID_CONFIG, String.valueOf(e.getMessage()));
     }

@@ -29,6 +29,17 @@ public record FeatureRange(String name, short lowest, short highest) {
     return new FeatureRange("barnabas.mirroring", (short) 0, (short) 1);
   }
 
+  /** Nodes that match a token's groups against ACLs register with it. */
+  @Internal
+  public static FeatureRange groupAcls() {
+    return new FeatureRange("barnabas.group.acls", (short) 0, (short) 1);
+  }
+
+  @Internal
+  public static FeatureRange schemaValidation() {
+    return new FeatureRange("barnabas.schema.validation", (short) 0, (short) 1);
+  }
+
   /** A node's range of one feature. A node that does not name it can only be without it. */
   public static FeatureRange find(List<FeatureRange> ranges, String name) {
     return ranges.stream()

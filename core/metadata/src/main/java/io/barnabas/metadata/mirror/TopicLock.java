@@ -2,6 +2,7 @@ package io.barnabas.metadata.mirror;
 
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
+import java.util.Map;
 
 /** The topic setting by which a cutover keeps producers away from its source. */
 public final class TopicLock {
@@ -11,7 +12,10 @@ public final class TopicLock {
   private TopicLock() {}
 
   public static boolean isOn(ClusterImage image, String topic) {
-    return Boolean.parseBoolean(
-        image.configs(ConfigResource.ofTopic(topic)).getOrDefault(SETTING, "").strip());
+    return isOn(image.configs(ConfigResource.ofTopic(topic)));
+  }
+
+  public static boolean isOn(Map<String, String> topicConfigs) {
+    return Boolean.parseBoolean(topicConfigs.getOrDefault(SETTING, "").strip());
   }
 }

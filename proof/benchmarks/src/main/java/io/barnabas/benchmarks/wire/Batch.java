@@ -42,11 +42,16 @@ public final class Batch {
    * @param timestampMs the records' create time
    */
   public static Batch of(int recordCount, int valueBytes, long timestampMs) {
+    return of(recordCount, valueBytes, timestampMs, new byte[0]);
+  }
+
+  /** The same with values that begin alike, as with a schema id. */
+  public static Batch of(int recordCount, int valueBytes, long timestampMs, byte[] prefix) {
     ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + recordCount * (valueBytes + 24));
     out.position(HEADER_BYTES);
     SplittableRandom random = new SplittableRandom(recordCount);
     for (int delta = 0; delta < recordCount; delta++) {
-      putRecord(out, delta, randomValue(random, valueBytes));
+      putRecord(out, delta, ByteBuffer.wrap(randomValue(random, valueBytes)).put(prefix).array());
     }
     putHeader(out, recordCount, timestampMs);
     byte[] bytes = new byte[out.position()];

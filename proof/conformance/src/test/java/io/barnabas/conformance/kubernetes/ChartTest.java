@@ -228,6 +228,8 @@ class ChartTest {
       external.type=NodePort | external.allowAnonymous
       external.type=LoadBalancer,auth.adminSecret=s | external.host
       console.ingress.host=h | console.passwordSecret
+      auth.adminSecret=s,console.oidc.issuer=i | issuer, clientId and secret
+      console.oidc.issuer=i,console.oidc.clientId=c,console.oidc.secret=s | needs ACLs
       portForward.firstPort=null | firstPort
       external.firstNodePort=null | firstNodePort
       auth.adminSecret=s,config.config\\.providers=env | config.providers must include dir

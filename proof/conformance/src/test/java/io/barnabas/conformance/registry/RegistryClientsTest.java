@@ -93,7 +93,7 @@ class RegistryClientsTest {
     }
   }
 
-  static void install() throws IOException {
+  static synchronized void install() throws IOException {
     for (String program : List.of("micromamba", "npm")) {
       assumeTrue(
           Command.run("", List.of("sh", "-c", "command -v " + program)).exitCode() == 0,
@@ -108,7 +108,7 @@ class RegistryClientsTest {
             cmp -s "$from/package-lock.json" node_modules/installed.json || {
               cp "$from"/package*.json .; npm ci --ignore-scripts --no-audit --no-fund
               cp package-lock.json node_modules/installed.json; }
-            cp "$from/environment.yml" "$from/clients.mjs" .
+            cp "$from/environment.yml" "$from"/*.mjs .
             """
                 .formatted(SOURCES))
         .awaitExit(0);

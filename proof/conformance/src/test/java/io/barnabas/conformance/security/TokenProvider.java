@@ -96,10 +96,17 @@ public final class TokenProvider {
 
   /** One that is valid for ten minutes. */
   public String token(String subject, Instant issued) {
+    return token(subject, issued, "");
+  }
+
+  /**
+   * @param more further claims, each after a comma and with single quotes
+   */
+  String token(String subject, Instant issued, String more) {
     long now = issued.getEpochSecond();
     String claims =
-        "{'sub':'%s','iss':'castle','aud':'kafka','iat':%d,'exp':%d}"
-            .formatted(subject, now, now + 600);
+        "{'sub':'%s','iss':'castle','aud':'kafka','iat':%d,'exp':%d%s}"
+            .formatted(subject, now, now + 600, more);
     String signed = base64(json("{'alg':'RS256','kid':'1'}")) + "." + base64(json(claims));
     try {
       Signature signature = Signature.getInstance("SHA256withRSA");

@@ -188,6 +188,7 @@ public record Permissions(AuditSink audit) {
           "GET /live",
           "GET /export",
           "GET /producers",
+          "GET /validation",
           "POST /formats" ->
           on(READ, TOPIC, topic);
       case "POST /messages", "POST /import" -> on(WRITE, TOPIC, topic);

@@ -14,6 +14,7 @@ import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.login.ScramMechanism;
 import java.util.ArrayList;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /** Answers what the page of users and roles asks. */
 public final class UserRoutes {
   private static final String USER = "User:";
+  private static final String GROUP = UserGroups.TYPE + ":";
   private static final int MIN_PASSWORD_LENGTH = 8;
 
   private final Clients clients;
@@ -94,6 +96,7 @@ public final class UserRoutes {
     Page all = clients.ask(this::page);
     Paging paging = new Paging(request);
     if (!paging.isWanted()) {
+      all.users().removeIf(it -> it.name().startsWith(GROUP));
       return Answer.json(all);
     }
     Map<Role, Long> holders = new EnumMap<>(Role.class);
@@ -143,17 +146,17 @@ public final class UserRoutes {
   private List<User> users(Roles roles, Set<String> withPassword) {
     Set<String> names = new TreeSet<>(withPassword);
     Stream.concat(superUsers.stream(), roles.principals().stream())
-        .filter(it -> it.startsWith(USER))
-        .forEach(it -> names.add(it.substring(USER.length())));
+        .filter(it -> it.startsWith(USER) || it.startsWith(GROUP))
+        .forEach(it -> names.add(it.startsWith(USER) ? it.substring(USER.length()) : it));
     return names.stream()
         .map(
             name ->
                 new User(
                     name,
-                    roles.roleOf(USER + name).orElse(null),
-                    superUsers.contains(USER + name),
+                    roles.roleOf(principalOf(name)).orElse(null),
+                    superUsers.contains(principalOf(name)),
                     withPassword.contains(name),
-                    roles.otherAcls(USER + name)))
+                    roles.otherAcls(principalOf(name))))
         .toList();
   }
 
@@ -162,7 +165,7 @@ public final class UserRoutes {
       throw new BadRequestException(
           "the user %s exists already, and was not changed".formatted(request.name("user")));
     }
-    if (superUsers.contains(USER + request.names().get("user"))) {
+    if (superUsers.contains(principalOf(request.names().getOrDefault("user", "")))) {
       throw new BadRequestException(
           "brokers may log in as this super user; change it in their settings");
     }
@@ -189,6 +192,10 @@ public final class UserRoutes {
     Roles roles = new Roles(new AclAdmin(cluster));
     String password = passwordIn(wish);
     if (!password.isEmpty()) {
+      if (request.name("user").startsWith(GROUP)) {
+        throw new BadRequestException(
+            "a group has no password: its members log in at the identity provider");
+      }
       if (password.length() < MIN_PASSWORD_LENGTH) {
         throw new BadRequestException(
             "a password has at least " + MIN_PASSWORD_LENGTH + " characters");
@@ -198,12 +205,12 @@ public final class UserRoutes {
             .put(request.name("user"), mechanism, password, ScramMechanism.MIN_ITERATIONS);
       }
     }
-    roles.assign(USER + request.name("user"), wish.role());
+    roles.assign(principalOf(request.name("user")), wish.role());
   }
 
   private static void remove(Cluster cluster, Request request) {
     String user = request.name("user");
-    new Roles(new AclAdmin(cluster)).remove(USER + user);
+    new Roles(new AclAdmin(cluster)).remove(principalOf(user));
     for (ScramMechanism mechanism : ScramMechanism.values()) {
       try {
         new ScramAdmin(cluster).delete(user, mechanism);
@@ -226,5 +233,10 @@ public final class UserRoutes {
       throw new BadRequestException("a role has at least one rule that allows");
     }
     new Roles(new AclAdmin(cluster)).edit(role, rules);
+  }
+
+  /** A group is named with its type, and a user without. */
+  private static String principalOf(String name) {
+    return name.startsWith(GROUP) ? name : USER + name;
   }
 }

@@ -4,6 +4,7 @@ import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER;
 import static io.barnabas.metadata.acl.ResourceType.CLUSTER_NAME;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import io.barnabas.console.audit.AuditSink;
 import io.barnabas.console.figures.AuditEvent;
 import io.barnabas.console.web.Answer;
@@ -13,6 +14,7 @@ import io.barnabas.console.web.Permit;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
 import io.barnabas.console.web.Visitor;
+import io.barnabas.environment.Internal;
 import io.barnabas.http.Credentials;
 import io.barnabas.http.PasswordCheck;
 import java.io.IOException;
@@ -39,14 +41,26 @@ public final class Logins implements Entrance {
   private final Sessions sessions;
   private final PasswordCheck<User> passwords;
   private final AuditSink audit;
+  private final LoginConfig config;
 
   /**
    * @param users who get in besides the administrator
    */
   public Logins(Administrator administrator, Accounts users, InstantSource clock, AuditSink audit) {
+    this(administrator, users, clock, audit, LoginConfig.DEFAULT);
+  }
+
+  @Internal
+  public Logins(
+      Administrator administrator,
+      Accounts users,
+      InstantSource clock,
+      AuditSink audit,
+      LoginConfig config) {
+    this.config = config;
     this.administrator = administrator;
     this.users = users;
-    this.sessions = new Sessions(clock);
+    this.sessions = new Sessions(clock, config.maxSessionMs());
     this.passwords = new PasswordCheck<>(clock);
     this.audit = audit;
   }
@@ -57,7 +71,11 @@ public final class Logins implements Entrance {
    * @param name null who has to log in
    * @param hasPassword whether there is one; without, it has to be set on this machine
    */
-  record State(@Nullable String name, boolean hasPassword, boolean isAdministrator) {}
+  record State(
+      @Nullable String name,
+      boolean hasPassword,
+      boolean isAdministrator,
+      @JsonInclude(JsonInclude.Include.NON_DEFAULT) boolean hasSignOn) {}
 
   record Login(String user, String password) {}
 
@@ -76,8 +94,9 @@ public final class Logins implements Entrance {
             Answer.json(
                 new State(
                     nameOf(request.visitor()),
-                    !isOpen(),
-                    permitOf(request.visitor()).isOfAdministrator())));
+                    hasPasswords(),
+                    permitOf(request.visitor()).isOfAdministrator(),
+                    config.signOn().isPresent())));
     routes.add("POST", "/api/session", this::logIn);
     routes.add(
         "DELETE",
@@ -87,6 +106,9 @@ public final class Logins implements Entrance {
           return new Answer.Session("");
         });
     routes.add("POST", "/api/password", this::setPassword);
+    if (config.signOn().isPresent()) {
+      new SignOn(config.signOn().get(), config.publicUrl(), users, sessions, audit).addTo(routes);
+    }
   }
 
   @Override
@@ -161,7 +183,11 @@ public final class Logins implements Entrance {
 
   /** Whether nobody could log in. */
   private boolean isOpen() {
-    return administrator.isEmpty() && users.isEmpty();
+    return !hasPasswords() && config.signOn().isEmpty();
+  }
+
+  private boolean hasPasswords() {
+    return !administrator.isEmpty() || !users.isEmpty();
   }
 
   private Answer logIn(Request request) {

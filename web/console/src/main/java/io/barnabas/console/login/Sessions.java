@@ -5,23 +5,24 @@ import java.time.InstantSource;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
-/** Remembers who has logged in, until nothing was heard of them for half a day. Any thread. */
+/** Remembers who has logged in, until the session has reached its lifetime. Any thread. */
 final class Sessions {
-  private static final long KEPT_MS = TimeUnit.HOURS.toMillis(12);
+
   private static final int MAX_SESSIONS = 1_000;
   private static final int TOKEN_BYTES = 32;
 
   private final InstantSource clock;
+  private final long lifetimeMs;
 
   /** By their tokens; those that were silent for longest come first. */
   private final SequencedMap<String, Session> sessions = new LinkedHashMap<>(16, 0.75f, true);
 
-  private record Session(User user, long seenMs) {}
+  private record Session(User user, long openedMs) {}
 
-  Sessions(InstantSource clock) {
+  Sessions(InstantSource clock, long lifetimeMs) {
+    this.lifetimeMs = lifetimeMs;
     this.clock = clock;
   }
 
@@ -42,11 +43,11 @@ final class Sessions {
     if (session == null) {
       return null;
     }
-    if (clock.millis() - session.seenMs() > KEPT_MS || !session.user().hasSamePassword()) {
+    if (clock.millis() - session.openedMs() > lifetimeMs || !session.user().hasSamePassword()) {
       sessions.remove(token);
       return null;
     }
-    sessions.put(token, new Session(session.user(), clock.millis()));
+
     return session.user();
   }
 

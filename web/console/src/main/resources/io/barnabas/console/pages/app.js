@@ -31,6 +31,7 @@ import { Users } from './page/users.js';
 import { Audit } from './page/audit.js';
 import { ClusterChoice, Clusters } from './page/clusters.js';
 import { Login, PasswordDialog } from './page/login.js';
+import { finishSignOn, forgetSignOn } from './page/sign-on.js';
 
 /**
  * @typedef {object} Entry
@@ -89,6 +90,7 @@ const pageOf = (pages, path) => {
 };
 
 const logOut = async () => {
+  forgetSignOn();
   await send('DELETE', '/api/session');
   await renewSession();
 };
@@ -138,7 +140,7 @@ const Shell = () => {
           </div>
           <div class="row">
             ${session.value.isAdministrator && html`<button class="button quiet" onClick=${() => setSetsPassword(true)}>${t('Password…')}</button>`}
-            ${session.value.hasPassword && html`<button class="button quiet" onClick=${logOut}>${t('Log out')}</button>`}
+            ${(session.value.hasPassword || session.value.hasSignOn) && html`<button class="button quiet" onClick=${logOut}>${t('Log out')}</button>`}
           </div>
         </div>
       </div>
@@ -165,5 +167,8 @@ icon.setAttribute('href', icon.href);
 
 const Door = () => (session.value.name === null ? html`<${Login} />` : html`<${Shell} />`);
 
+if (await finishSignOn()) {
+  await new Promise(() => {}); // the page is being loaded again
+}
 await renewSession().catch(() => {}); // the pages say that the broker does not answer
 render(html`<${Door} />`, document.getElementById('app'));

@@ -100,17 +100,27 @@ export const userOf = (typed) => {
   return name;
 };
 
+/** `Group:NAME`, or undefined if the text names no group. @param {string} typed */
+export const groupOf = (typed) => {
+  const name = /^group\s*[:：]\s*(.*)$/is.exec(unquoted(typed))?.[1];
+  if (name === '' || /[*＊]|[\s,;]group\s*[:：]/i.test(name ?? '')) {
+    throw new Error(t('Type the name of one group. Lists and wildcards never match.'));
+  }
+  return name && `Group:${name}`;
+};
+
 /**
  * @param {string} typed
  * @param {boolean} isVerbatim for the types and names of a custom principal builder
  */
 export const principalOf = (typed, isVerbatim = false) => {
   const [, user, rest] = /** @type {string[]} */ (/^((?:user\s*[:：]\s*)*)(.*)$/is.exec(unquoted(typed)));
-  if (isVerbatim) {
-    return typed;
+  const exact = isVerbatim ? typed : groupOf(typed);
+  if (exact) {
+    return exact;
   }
   if (!user && /^[A-Za-z]+\s*[:：]/.test(rest)) {
-    throw new Error(t('A principal begins with User:, unless a custom principal builder gives it another type.'));
+    throw new Error(t('A principal begins with User: or Group:, unless a custom principal builder gives it another type.'));
   }
   return `User:${rest === '*' ? '*' : userOf(rest)}`;
 };

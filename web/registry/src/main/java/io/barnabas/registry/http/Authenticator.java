@@ -115,13 +115,22 @@ final class Authenticator {
                 .get()
                 .byToken(text)
                 .orElseThrow(() -> new LoginRefusedException("invalid token"));
-        return loggedIn(caller(login, address, () -> true));
+        return withGroups(text, caller(login, address, () -> true));
       }
       var token = access.tokens().verify(text);
-      return loggedIn(caller(token.subject(), address, () -> clock.millis() < token.expiresAtMs()));
+      return withGroups(
+          text, caller(token.subject(), address, () -> clock.millis() < token.expiresAtMs()));
     } catch (LoginRefusedException e) {
       audit(address, String.valueOf(e.getMessage()));
       throw new HttpError(40101, "Authentication failed: invalid token");
+    }
+  }
+
+  private Caller withGroups(String token, Caller caller) {
+    try {
+      return loggedIn(caller.inGroups(access.groupsOf(token)));
+    } catch (LoginRefusedException e) {
+      throw refused(caller.requester().address(), e.reason());
     }
   }
 

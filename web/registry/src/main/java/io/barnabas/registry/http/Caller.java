@@ -5,12 +5,14 @@ import io.barnabas.console.web.Permit;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.observability.http.ListenerAccess;
 import java.util.function.BooleanSupplier;
 
 /** The authenticated sender of a request. As a {@link Permit} it filters, and audits nothing. */
 public final class Caller implements Permit {
   private final Requester requester;
+  private final UserGroups groups;
   private final ListenerAccess access;
   private final String server;
   private final BooleanSupplier isCurrent;
@@ -23,10 +25,24 @@ public final class Caller implements Permit {
    */
   public Caller(
       Requester requester, ListenerAccess access, String server, BooleanSupplier isCurrent) {
+    this(requester, UserGroups.NONE, access, server, isCurrent);
+  }
+
+  private Caller(
+      Requester requester,
+      UserGroups groups,
+      ListenerAccess access,
+      String server,
+      BooleanSupplier isCurrent) {
     this.requester = requester;
+    this.groups = groups;
     this.access = access;
     this.server = server;
     this.isCurrent = isCurrent;
+  }
+
+  Caller inGroups(UserGroups joined) {
+    return new Caller(requester, joined, access, server, isCurrent);
   }
 
   public Requester requester() {
@@ -35,7 +51,7 @@ public final class Caller implements Permit {
 
   @Override
   public boolean allows(Operation operation, ResourceType type, String name) {
-    return access.allows(requester, operation, type, name);
+    return access.allows(requester, groups, operation, type, name);
   }
 
   /**

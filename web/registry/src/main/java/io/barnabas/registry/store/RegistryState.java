@@ -63,6 +63,7 @@ public final class RegistryState {
 
   private final Map<VersionKey, Long> timestampsMs = new HashMap<>();
   private long heapBytes;
+  private volatile Object generation = new Object();
 
   /**
    * By context, the ids that a failover's source may have given; and those of any other context.
@@ -86,6 +87,7 @@ public final class RegistryState {
           timestampsMs.put(new VersionKey(it.subject(), it.version()), dated.timestampMs());
         }
         case VersionTombstone it -> {
+          generation = new Object();
           remove(it.subject(), it.version());
           timestampsMs.remove(new VersionKey(it.subject(), it.version()));
         }
@@ -100,6 +102,15 @@ public final class RegistryState {
         case Noop _ -> {}
       }
     }
+  }
+
+  /**
+   * Replaced by each change that may take an id away from a subject: a permanent deletion, or an
+   * alias.
+   */
+  @Internal
+  public Object generation() {
+    return generation;
   }
 
   /** Of a version's record; -1 if that has none, or is gone. */
@@ -166,6 +177,7 @@ public final class RegistryState {
   }
 
   private void set(SettingKey key, @Nullable String json) {
+    generation = new Object();
     String before = json == null ? settings.remove(key) : settings.put(key, json);
     heapBytes += entryBytes(key.subject(), json) - entryBytes(key.subject(), before);
   }

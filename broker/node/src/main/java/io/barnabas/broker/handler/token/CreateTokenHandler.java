@@ -35,7 +35,8 @@ public record CreateTokenHandler(ControllerClient controller)
 
   private static ErrorCode obstacle(Call<CreateDelegationTokenRequest> call) {
     Principal owner = TokenOffice.ownerIn(call.request(), call.principal());
-    if (!call.rights().coverTokens()) {
+    // A delegation token has no groups, so it would escape their denials.
+    if (!call.rights().coverTokens() || call.rights().haveGroupDenials()) {
       return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
     }
     if (!owner.equals(call.principal())

@@ -5,6 +5,7 @@ import { quoted } from '../format.js';
 import { t } from '../text.js';
 import { trimmed } from '../typed.js';
 import { Brand, Dialog, Field, html, tell } from '../ui.js';
+import { SignOn } from './sign-on.js';
 
 /** Only this form of the command works at any port, over TLS, and where clients authenticate. */
 const FirstPassword = () => {
@@ -36,14 +37,15 @@ export const Login = () => {
   return html`
     <main class="door"><div class="card">
       <${Brand} />
+      ${session.value.hasSignOn && html`<${SignOn} />`}
       ${session.value.hasPassword
         ? html`<form class="stack" onSubmit=${logIn}>
             <${Field} name=${t('Username')}><input name="user" autocomplete="username" value=${user} onInput=${(event) => setUser(event.target.value)} /><//>
             <${Field} name=${t('Password')}><input name="password" type="password" autocomplete="current-password" autofocus value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
             ${failure && html`<div class="notice bad" role="alert"><div>${failure}</div></div>`}
-            <button class="button main" disabled=${!password || busy}>${t('Log in')}</button>
+            <button class="button ${session.value.hasSignOn ? '' : 'main'}" disabled=${!password || busy}>${t('Log in')}</button>
           </form>`
-        : html`<${FirstPassword} />`}
+        : !session.value.hasSignOn && html`<${FirstPassword} />`}
     </div></main>`;
 };
 

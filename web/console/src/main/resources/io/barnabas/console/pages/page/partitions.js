@@ -59,10 +59,27 @@ const producerRow = (producer) => html`
     <td class="num">${producer.epoch}</td><td class="num">${known(producer.lastSequence)}</td><td class="num">${time(producer.lastTimestampMs)}</td>
     <td class="num">${producer.transactionStartOffset < 0 ? '–' : html`<span class="tag warn">${t('since offset {n}', { n: number(producer.transactionStartOffset) })}</span>`}</td></tr>`;
 
+/** @param {{ principal: string, clientId: string, host: string, records: number, lastMs: number, fault: string }} client */
+const failingRow = (client) => html`
+  <tr><td><span class="name">${client.clientId || '–'}</span><div class="small soft">${client.principal} ${client.host}</div></td>
+    <td class="num">${number(client.records)}</td><td class="num">${time(client.lastMs)}</td><td>${client.fault}</td></tr>`;
+
+/** @param {{ topic: string }} props */
+const Validation = ({ topic }) => {
+  const list = useList(`/api/topics/${encodeURIComponent(topic)}/validation`, { rows: 10, isLocal: true });
+  return list.data && list.data.mode !== 'off' && html`
+    <h2>${list.data.mode === 'report' ? t('Clients that would fail schema validation') : t('Clients that schema validation has refused')}</h2>
+    ${list.data.unreachable.length > 0 && html`<div class="small idle">${t('The counts of these brokers are missing: {ids}', { ids: list.data.unreachable.join(', ') })}</div>`}
+    <${Table} list=${list} row=${failingRow} empty=${t('No invalid records since the brokers started.')}>
+      <th>${t('Client ID')}</th><th class="num">${t('Invalid records')}</th><th class="num">${t('Last failure')}</th><th>${t('Reason')}</th><//>
+    <h2>${t('Active producers')}</h2>`;
+};
+
 /** @param {{ topic: string }} props */
 export const Producers = ({ topic }) => {
   const list = useList(`/api/topics/${encodeURIComponent(topic)}/producers`, { sort: 'lastTimestampMs', down: true });
   return html`
+    <${Validation} topic=${topic} />
     <div class="row"><${ListSearch} list=${list} label=${t('Producer ID')} /><span class="small soft">${t('Brokers know only idempotent and transactional producers.')}</span></div>
     <${Gaps} unavailable=${list.data?.unavailable} />
     <${Table} list=${list} row=${producerRow} empty=${t('No active producers found.')}>

@@ -4,7 +4,7 @@ import { Effect, Input, Matches, parsed, useTyped } from '../form.js';
 import { number } from '../format.js';
 import { Column, ListSearch, Rows, useList } from '../list.js';
 import { t } from '../text.js';
-import { patternOf, userOf } from '../typed.js';
+import { groupOf, patternOf, userOf } from '../typed.js';
 import { Dialog, Field, Head, html, Icon, Loaded } from '../ui.js';
 import { Note } from './gaps.js';
 
@@ -69,7 +69,8 @@ const RoleDialog = ({ role, page, onClose }) => {
 
 const UserDialog = ({ user: given, onClose }) => {
   const [user, setUser] = useState(given);
-  const name = useTyped('', userOf);
+  const name = useTyped('', (typed) => groupOf(typed) ?? userOf(typed));
+  const isGroup = (user?.name ?? name.value)?.startsWith('Group:');
   const existing = useUser(!user && name.value);
   const [role, setRole] = useState(user ? (user.role ?? '') : 'GUEST');
   const [password, setPassword] = useState('');
@@ -81,15 +82,15 @@ const UserDialog = ({ user: given, onClose }) => {
   const save = () => send('POST', user ? pathOf(user.name) : `${pathOf(name.value)}?create=true`, { role: role || null, password });
   return html`
     <${Dialog} title=${user?.name ?? t('Add user')} action=${t('Save')} ready=${!!(user || (name.value && !existing && (role || password)))} onClose=${onClose} onDo=${save}>
-      ${!user && html`<${Input} of=${name} name="name" data-first label=${t('Username')} note=${name.value && `${t('Principal')}: User:${name.value}`} />`}
+      ${!user && html`<${Input} of=${name} name="name" data-first label=${t('Username')} note=${name.value ? `${t('Principal')}: ${isGroup ? '' : 'User:'}${name.value}` : t('For a group of your identity provider, type Group:NAME.')} />`}
       ${existing && html`<div class="notice bad" role="alert"><div class="grow">${t('The user {name} exists already.', { name: existing.name })}</div>
         ${!existing.isSuper && html`<button type="button" class="button" onClick=${edit}>${t('Edit this user')}</button>`}</div>`}
       <${Field} name=${t('Role')}><select name="role" value=${role} onChange=${(event) => setRole(event.target.value)}>
         ${Object.entries({ ...roleNames, '': t('No role') }).map(([id, title]) => html`<option value=${id}>${title}</option>`)}</select><//>
-      <${Field} name=${t('New password')} note=${user
+      ${(!isGroup || password) && html`<${Field} name=${t('New password')} note=${user
         ? t('For SCRAM and for this console. Left empty, the user logs in as before.')
         : t('For SCRAM and for this console. Leave it empty for a user who authenticates in another way.')}>
-        <input name="password" type="password" autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
+        <input name="password" type="password" autocomplete="new-password" value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>`}
       ${user?.hasPassword && password && html`<${Note}>${t('Clients that use the old password will fail to authenticate.')}<//>`}
     <//>`;
 };

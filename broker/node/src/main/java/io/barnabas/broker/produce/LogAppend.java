@@ -1,0 +1,27 @@
+package io.barnabas.broker.produce;
+
+import io.barnabas.log.AppendResult;
+import io.barnabas.log.producer.Verification;
+import io.barnabas.replication.Acknowledgement;
+import io.barnabas.replication.PartitionLeader;
+import java.nio.ByteBuffer;
+import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
+
+/** The last step of a produced batch: into its leader's log. */
+interface LogAppend {
+  LogAppend DIRECT =
+      (leader, batches, acks, verification) ->
+          verification == null
+              ? leader.append(batches, acks)
+              : leader.appendVerified(batches, acks, verification);
+
+  /**
+   * @param verification what the transaction coordinator has confirmed; null if it was not asked
+   */
+  CompletionStage<AppendResult> to(
+      PartitionLeader leader,
+      ByteBuffer batches,
+      Acknowledgement acks,
+      @Nullable Verification verification);
+}

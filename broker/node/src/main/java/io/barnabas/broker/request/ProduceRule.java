@@ -1,0 +1,27 @@
+package io.barnabas.broker.request;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.record.BatchRule;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What features demand of the records that clients produce. Followers, mirrors and restores bypass
+ * it.
+ */
+@Internal
+public interface ProduceRule {
+  ProduceRule NONE = new ProduceRule() {};
+
+  /**
+   * Called on the connection's shard for each batch of a topic that has configs; null if no rule
+   * applies.
+   *
+   * @throws RefusedException if the client may not write here
+   */
+  default @Nullable BatchRule forBatch(
+      Call<?> call, TopicPartition partition, Map<String, String> topicConfigs) {
+    return null;
+  }
+}

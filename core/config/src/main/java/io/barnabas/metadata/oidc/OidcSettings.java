@@ -1,0 +1,113 @@
+package io.barnabas.metadata.oidc;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.config.Listener;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
+
+/**
+ * The settings {@code console.oidc.*}.
+ *
+ * @param scopes empty to choose among those that the provider offers
+ * @param groupsClaim empty to ignore groups
+ */
+@Internal
+public record OidcSettings(
+    String issuer,
+    String clientId,
+    String clientSecret,
+    List<String> scopes,
+    String userClaim,
+    String groupsClaim,
+    String userPrefix) {
+  public static final String PREFIX = "console.oidc.";
+  private static final String OF_LISTENER = "sasl.oauthbearer.";
+
+  /**
+   * Empty if none of the settings is set.
+   *
+   * @throws InvalidConfigException if single sign-on can't work with this configuration
+   */
+  public static Optional<OidcSettings> of(BrokerConfig config) {
+    UnaryOperator<String> own =
+        name -> Objects.requireNonNullElse(config.textOf("console", PREFIX + name), "").strip();
+    if (Stream.of(
+            "issuer",
+            "client.id",
+            "client.secret",
+            "scopes",
+            "sub.claim.name",
+            "groups.claim.name",
+            "user.prefix")
+        .map(own)
+        .allMatch(String::isEmpty)) {
+      return Optional.empty();
+    }
+    List<String> missing =
+        Stream.of("issuer", "client.id", "client.secret")
+            .filter(it -> own.apply(it).isEmpty())
+            .map(PREFIX::concat)
+            .toList();
+    if (!missing.isEmpty()) {
+      throw new InvalidConfigException(
+          "Single sign-on also needs " + String.join(" and ", missing));
+    }
+    if (config.authorizer().isEmpty()) {
+      throw new InvalidConfigException(
+          "Single sign-on needs ACLs, or every user of the identity provider would be an administrator. Set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
+    }
+    String issuer = own.apply("issuer").replace("/.well-known/openid-configuration", "");
+    // A person has the same name and groups in the console as in a client with this issuer's
+    // tokens.
+    String listener =
+        config.listeners().bound().stream()
+            .map(Listener::name)
+            .filter(it -> isSame(issuer, setting(config, it, "expected.issuer")))
+            .findFirst()
+            .orElse("console");
+    return Optional.of(
+        new OidcSettings(
+            issuer,
+            own.apply("client.id"),
+            own.apply("client.secret"),
+            Stream.of(own.apply("scopes").split("[,\\s]+")).filter(it -> !it.isEmpty()).toList(),
+            own.apply("sub.claim.name").isEmpty()
+                ? setting(config, listener, "sub.claim.name")
+                : own.apply("sub.claim.name"),
+            config.textOf("console", PREFIX + "groups.claim.name") == null
+                ? setting(config, listener, "groups.claim.name")
+                : own.apply("groups.claim.name"),
+            own.apply("user.prefix")));
+  }
+
+  private static String setting(BrokerConfig config, String listener, String name) {
+    return Objects.requireNonNullElse(
+            config.textOf(listener, "OAUTHBEARER", OF_LISTENER + name), "")
+        .strip();
+  }
+
+  /** Whether a name means the same person in a listener's tokens. */
+  public boolean namesUsersAs(BrokerConfig config, String listener) {
+    return isIssuer(setting(config, listener, "expected.issuer"))
+        && userClaim.equals(setting(config, listener, "sub.claim.name"));
+  }
+
+  /** Ignores a trailing slash, and the options behind a {@code #}. */
+  public boolean isIssuer(String other) {
+    return isSame(issuer, other);
+  }
+
+  private static boolean isSame(String issuer, String other) {
+    return issuer.replaceFirst("/*(#.*)?$", "").equals(other.replaceFirst("/+$", ""));
+  }
+
+  @Override
+  public String toString() {
+    return "the client " + clientId + " of " + issuer;
+  }
+}

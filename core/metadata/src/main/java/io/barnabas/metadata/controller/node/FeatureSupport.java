@@ -1,0 +1,47 @@
+package io.barnabas.metadata.controller.node;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.BrokerRegistration;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
+
+/** Keeps a setting and the nodes that would ignore it out of one cluster. */
+@Internal
+public record FeatureSupport(FeatureRange feature, ClusterImage image) {
+  /** Why the feature can't be used yet; empty if all registered nodes have it. */
+  public Optional<String> obstacle(String what, BrokerConfig controller) {
+    List<Integer> nodes =
+        Stream.concat(
+                lackingBrokers(), ControllerRegistry.lacking(feature, image, controller).stream())
+            .sorted()
+            .toList();
+    return nodes.isEmpty()
+        ? Optional.empty()
+        : Optional.of(
+            "The nodes %s would ignore %s. Upgrade them to Barnabas 0.5.0 or later, or unregister those that are gone for good"
+                .formatted(nodes, what));
+  }
+
+  /**
+   * While another broker lacks the feature too, the setting is older than it, and a migration must
+   * go on.
+   */
+  public boolean admits(BrokerRegistrationRequest broker, BooleanSupplier isUsed) {
+    return broker.features().stream().anyMatch(it -> it.name().equals(feature.name()))
+        || image.brokers().isEmpty()
+        || lackingBrokers().findAny().isPresent()
+        || !isUsed.getAsBoolean();
+  }
+
+  private Stream<Integer> lackingBrokers() {
+    return image.brokers().values().stream()
+        .filter(it -> !it.features().contains(feature))
+        .map(BrokerRegistration::id);
+  }
+}

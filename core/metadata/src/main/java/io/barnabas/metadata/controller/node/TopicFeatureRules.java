@@ -1,0 +1,78 @@
+package io.barnabas.metadata.controller.node;
+
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.config.InvalidConfigException;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.CoordinatorTopics;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.SchemasTopic;
+import io.barnabas.metadata.topic.ValidationSettings;
+import io.barnabas.protocol.message.BrokerRegistrationRequest;
+import java.util.Map;
+
+/**
+ * Refuses topic settings that the cluster would not honour. Mirrors and restores copy theirs
+ * unchecked.
+ */
+@Internal
+public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, String topic) {
+  /**
+   * @throws InvalidConfigException with the remedy
+   */
+  public void check(Map<String, String> before, Map<String, String> wanted) {
+    if ((wanted.containsKey(ValidationSettings.KEYS)
+            || wanted.containsKey(ValidationSettings.VALUES))
+        && ValidationSettings.of(wanted).isPresent()) {
+      checkValidation(before, wanted);
+    }
+  }
+
+  private void checkValidation(Map<String, String> before, Map<String, String> wanted) {
+    requireOrdinaryTopic("schema validation", wanted);
+    if (ValidationSettings.of(before).isEmpty()) {
+      requireSupport(FeatureRange.schemaValidation(), "schema validation");
+      require(
+          controller.schemaRegistry().isPresent() || image.topics().find(SchemasTopic.NAME) != null,
+          "Schema validation needs this cluster's schema registry: set schema.registry.port on a broker");
+    }
+  }
+
+  private void requireOrdinaryTopic(String feature, Map<String, String> wanted) {
+    require(!isInternal(topic), "The internal topic %s can't have %s".formatted(topic, feature));
+    require(
+        !Boolean.parseBoolean(
+            wanted.getOrDefault("errors.deadletterqueue.group.enable", "").strip()),
+        "A dead-letter topic can't have %s: a refused dead letter would hold up its share group"
+            .formatted(feature));
+  }
+
+  private static boolean isInternal(String name) {
+    return CoordinatorTopics.contains(name) || name.equals(SchemasTopic.NAME);
+  }
+
+  private void requireSupport(FeatureRange feature, String name) {
+    new FeatureSupport(feature, image)
+        .obstacle(name, controller)
+        .ifPresent(
+            why -> {
+              throw new InvalidConfigException(why);
+            });
+  }
+
+  private static void require(boolean condition, String otherwise) {
+    if (!condition) {
+      throw new InvalidConfigException(otherwise);
+    }
+  }
+
+  /** Whether a broker would honour the settings that topics have. */
+  public static boolean admit(ClusterImage image, BrokerRegistrationRequest broker) {
+    return new FeatureSupport(FeatureRange.schemaValidation(), image)
+        .admits(
+            broker,
+            () ->
+                image.configs().values().stream()
+                    .anyMatch(it -> ValidationSettings.of(it).isPresent()));
+  }
+}

@@ -1,0 +1,181 @@
+package io.barnabas.console.login;
+
+import io.barnabas.console.audit.AuditSink;
+import io.barnabas.console.figures.AuditEvent;
+import io.barnabas.console.oidc.CodeFlow;
+import io.barnabas.console.outgoing.Url;
+import io.barnabas.console.web.Answer;
+import io.barnabas.console.web.BadRequestException;
+import io.barnabas.console.web.Permit;
+import io.barnabas.console.web.Request;
+import io.barnabas.console.web.Routes;
+import io.barnabas.console.web.Visitor;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.oidc.OidcSettings;
+import io.barnabas.protocol.login.LoginRefusedException;
+import java.net.URI;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.Semaphore;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The two routes of single sign-on. The provider sends the browser back to a page, whose script
+ * then posts the code. So the session cookie stays {@code SameSite=Strict}.
+ */
+final class SignOn {
+  private static final String RETURN_PATH = "/sso/callback";
+  private static final int MAX_SHOWN_GROUPS = 20;
+
+  /** Anybody may start a login, and a provider that hangs must not take all connections. */
+  private final Semaphore turns = new Semaphore(16);
+
+  private final OidcSettings settings;
+  private final String publicUrl;
+  private final Accounts users;
+  private final Sessions sessions;
+  private final AuditSink audit;
+
+  /**
+   * @param root the console's URL as the browser sees it
+   */
+  record Step(String root, @Nullable String query, @Nullable String verifier) {
+    Step {
+      BadRequestException.require(root, "root");
+    }
+  }
+
+  private interface Work {
+    Answer answer(CodeFlow flow, Step step) throws LoginRefusedException;
+  }
+
+  /** The account of one session. A local user who is created with its name ends the session. */
+  private record ProviderAccount(Accounts local, CodeFlow.Identity identity) implements Accounts {
+    @Override
+    public boolean isEmpty() {
+      return false;
+    }
+
+    @Override
+    public boolean accepts(String user, String password) {
+      return false;
+    }
+
+    @Override
+    public Permit permitOf(String user, String address) {
+      return local.permitOfSignOn(identity.user(), identity.groups(), address);
+    }
+
+    @Override
+    public Object stampOf(String user) {
+      return local.isLocalName(identity.user());
+    }
+  }
+
+  SignOn(
+      OidcSettings settings, String publicUrl, Accounts users, Sessions sessions, AuditSink audit) {
+    this.settings = settings;
+    this.publicUrl = publicUrl;
+    this.users = users;
+    this.sessions = sessions;
+    this.audit = audit;
+  }
+
+  void addTo(Routes routes) {
+    routes.add(
+        "POST",
+        "/api/session/sso/start",
+        request -> inTurn(request, (flow, _) -> Answer.json(flow.start())));
+    routes.add(
+        "POST",
+        "/api/session/sso/finish",
+        request ->
+            inTurn(
+                request,
+                (flow, step) ->
+                    admit(
+                        flow.finish(
+                            Objects.toString(step.query(), ""),
+                            Objects.toString(step.verifier(), "")),
+                        request.visitor())));
+  }
+
+  private Answer inTurn(Request request, Work work) {
+    Step step = request.body(Step.class);
+    if (!turns.tryAcquire()) {
+      return Answer.refusal(
+          503, "too many logins are waiting for the identity provider; try again");
+    }
+    try {
+      return work.answer(new CodeFlow(settings, returnAddress(step.root())), step);
+    } catch (LoginRefusedException e) {
+      audit.note(
+          AuditEvent.Kind.NOT_LOGGED_IN,
+          "ANONYMOUS",
+          request.visitor().address(),
+          "single sign-on: " + e.reason());
+      return Answer.refusal(400, "Single sign-on failed: " + e.reason());
+    } finally {
+      turns.release();
+    }
+  }
+
+  /** The browser's word is enough, since the provider accepts only registered addresses. */
+  private URI returnAddress(String root) throws LoginRefusedException {
+    String seen = root.replaceFirst("/$", "");
+    if (!publicUrl.isEmpty() && !publicUrl.equals(seen)) {
+      throw new LoginRefusedException(
+          "the login would return to %s (console.public.url), but this page is at %s. Open that address, or correct the setting"
+              .formatted(publicUrl, seen));
+    }
+    try {
+      return URI.create(Url.parse(seen, "http") + RETURN_PATH);
+    } catch (IllegalArgumentException e) {
+      throw new LoginRefusedException("the console's address is invalid", e);
+    }
+  }
+
+  private Answer admit(CodeFlow.Identity identity, Visitor visitor) {
+    String id = identity.user();
+    User user =
+        new User(
+            id.equals(settings.userPrefix() + identity.person())
+                ? id
+                : id + " (" + identity.person() + ")",
+            new ProviderAccount(users, identity),
+            false);
+    if (id.equals(Administrator.NAME) || users.isLocalName(id)) {
+      return refuse(
+          user,
+          visitor,
+          "User:%s is, or may be, a local user or super user of this cluster. Set console.oidc.user.prefix, for example to sso-, to keep the identity provider's users apart"
+              .formatted(id));
+    }
+    if (!user.permitAt(visitor)
+        .allows(Operation.DESCRIBE, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME)) {
+      List<String> groups =
+          identity.groups().principals().stream().map(Object::toString).sorted().toList();
+      return refuse(
+          user,
+          visitor,
+          "User:%s may not describe the cluster. An administrator can give a role to this user, or to a group. The claim %s has %d groups: %s"
+              .formatted(
+                  id,
+                  settings.groupsClaim(),
+                  groups.size(),
+                  groups.stream().limit(MAX_SHOWN_GROUPS).toList()));
+    }
+    audit.note(
+        AuditEvent.Kind.LOGGED_IN,
+        user.name(),
+        visitor.address(),
+        "the web console, by single sign-on");
+    return new Answer.Session(sessions.open(user));
+  }
+
+  private Answer refuse(User user, Visitor visitor, String why) {
+    audit.note(AuditEvent.Kind.REFUSED, user.name(), visitor.address(), "single sign-on: " + why);
+    return Answer.refusal(403, why);
+  }
+}

@@ -1,0 +1,5 @@
+/** Logs users in at an OpenID Connect provider. */
+@NullMarked
+package io.barnabas.console.oidc;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,218 @@
+package io.barnabas.registry.validation;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.protobuf.CodedInputStream;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.metadata.topic.ValidationSettings;
+import io.barnabas.metadata.topic.ValidationSettings.Strategy;
+import io.barnabas.record.BatchRule;
+import io.barnabas.record.InvalidBatchException;
+import io.barnabas.record.RecordScanner;
+import io.barnabas.schema.decode.Framed;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.ObjIntConsumer;
+import org.jspecify.annotations.Nullable;
+
+/** Checks the schema ids of one batch. As at Confluent, the data behind an id is not read. */
+final class BatchValidation implements BatchRule {
+  private static final byte[] KEY_HEADER = Framed.KEY_HEADER.getBytes(UTF_8);
+  private static final byte[] VALUE_HEADER = Framed.VALUE_HEADER.getBytes(UTF_8);
+  private static final int ID_BYTES = 5;
+  private static final int PREFIX_BYTES = 32;
+  private static final int MAX_ERRORS = 1_000;
+
+  /** A batch with more unknown ids takes several look-ups. */
+  private static final int MAX_UNKNOWN = 100;
+
+  /** A higher count is the first tag of a message without indexes, as KafkaJS writes it. */
+  private static final int MAX_INDEXES = 3;
+
+  private final String topic;
+  private final boolean onlyReports;
+  private final SchemaLookups lookups;
+  private final ObjIntConsumer<String> report;
+  private final @Nullable Part keys;
+  private final @Nullable Part values;
+  private final List<InvalidBatchException.RecordError> errors = new ArrayList<>();
+
+  /** How many records wait for each verdict. */
+  private final Map<SchemaUse, Integer> unknown = new HashMap<>();
+
+  /** The verdicts that were looked up for this batch. Written only while the batch waits. */
+  private final Map<SchemaUse, SchemaUse.Verdict> lookedUp = new HashMap<>();
+
+  private int invalidRecords;
+  private String firstFault = "";
+
+  /**
+   * @param report takes a fault and a number of invalid records, on any thread
+   */
+  BatchValidation(
+      String topic,
+      ValidationSettings settings,
+      SchemaLookups lookups,
+      ObjIntConsumer<String> report) {
+    this.topic = topic;
+    this.onlyReports = settings.onlyReports();
+    this.lookups = lookups;
+    this.report = report;
+    keys = settings.keys() == null ? null : new Part(true, settings.keys());
+    values = settings.values() == null ? null : new Part(false, settings.values());
+  }
+
+  @Override
+  public void begin() {
+    errors.clear();
+    unknown.clear();
+    invalidRecords = 0;
+  }
+
+  @Override
+  public void check(int index, RecordScanner record) {
+    String fault = keys == null ? null : keys.faultOf(record, record.keyBytes());
+    if (fault == null && values != null) {
+      fault = values.faultOf(record, record.valueBytes());
+    }
+    if (fault != null) {
+      note(index, fault);
+    }
+  }
+
+  private void note(int index, String fault) {
+    if (invalidRecords++ == 0) {
+      firstFault = fault;
+    }
+    if (!onlyReports && errors.size() < MAX_ERRORS) {
+      errors.add(
+          new InvalidBatchException.RecordError(
+              index, "Schema validation refused record " + index + " of the batch: " + fault));
+    }
+  }
+
+  @Override
+  public void decide() {
+    if (invalidRecords > 0) {
+      report.accept(firstFault, invalidRecords);
+    }
+    if (!errors.isEmpty()) {
+      throw new InvalidBatchException(InvalidBatchException.Reason.INVALID_RECORD, errors);
+    }
+    if (unknown.isEmpty()) {
+      return;
+    }
+    Map<SchemaUse, Integer> records = Map.copyOf(unknown);
+    var verdicts = lookups.lookUp(records.keySet());
+    if (!onlyReports) {
+      throw new Undecided(verdicts.thenAccept(lookedUp::putAll));
+    }
+    Stages.whenDone(
+        verdicts,
+        (found, failure) ->
+            records.forEach(
+                (use, count) -> {
+                  String fault =
+                      failure == null
+                          ? Objects.requireNonNull(found.get(use)).fault()
+                          : String.valueOf(failure.getMessage());
+                  if (!fault.isEmpty()) {
+                    report.accept(fault, count);
+                  }
+                }));
+  }
+
+  private SchemaUse.@Nullable Verdict verdictOf(SchemaUse use) {
+    SchemaUse.Verdict verdict = lookedUp.isEmpty() ? null : lookedUp.get(use);
+    if (verdict == null) {
+      verdict = lookups.remembered(use, onlyReports);
+    }
+    if (verdict == null && (unknown.size() < MAX_UNKNOWN || unknown.containsKey(use))) {
+      unknown.merge(use, 1, Integer::sum);
+    }
+    return verdict;
+  }
+
+  /** The keys or the values. Nearly every record names the same schema as the one before it. */
+  private final class Part {
+    private final boolean isKey;
+    private final Strategy strategy;
+    private long validPrefix = -1;
+    private @Nullable ByteBuffer validHeader;
+    private @Nullable String withoutId;
+
+    Part(boolean isKey, Strategy strategy) {
+      this.isKey = isKey;
+      this.strategy = strategy;
+    }
+
+    /** Null also while the verdict is unknown. */
+    @Nullable String faultOf(RecordScanner record, int sizeBytes) {
+      if (sizeBytes < 0) {
+        return null;
+      }
+      ByteBuffer header = record.lastHeader(isKey ? KEY_HEADER : VALUE_HEADER);
+      boolean isAsBefore =
+          header == null
+              ? (sizeBytes >= ID_BYTES && prefixOf(record) == validPrefix)
+              : header.equals(validHeader);
+      return isAsBefore ? null : faultByRegistry(record, header);
+    }
+
+    private long prefixOf(RecordScanner record) {
+      return record.head(isKey) >>> (Long.SIZE - Byte.SIZE * ID_BYTES);
+    }
+
+    private @Nullable String faultByRegistry(RecordScanner record, @Nullable ByteBuffer header) {
+      Framed framed = Framed.of(record.prefix(isKey, PREFIX_BYTES), header).orElse(null);
+      if (framed == null) {
+        return withoutId();
+      }
+      SchemaUse use = new SchemaUse(topic, isKey, strategy, framed.id(), List.of());
+      SchemaUse.Verdict verdict = verdictOf(use);
+      if (verdict != null && verdict.needsIndexes()) {
+        verdict =
+            verdictOf(
+                use.with(
+                    indexesIn(Objects.requireNonNullElse(framed.headerIndexes(), framed.body()))));
+      } else if (SchemaUse.Verdict.VALID.equals(verdict)) {
+        if (header == null) {
+          validPrefix = prefixOf(record);
+        } else if (framed.headerIndexes() != null) {
+          validHeader = ByteBuffer.allocate(header.remaining()).put(header).flip();
+        }
+      }
+      return verdict != null && verdict.refuses() ? verdict.fault() : null;
+    }
+
+    private String withoutId() {
+      if (withoutId == null) {
+        withoutId =
+            "the %s has no schema id. Write it with a schema registry's serializer and a schema of the subject %s; plain JSON or text does not pass"
+                .formatted(
+                    SchemaUse.part(isKey),
+                    SchemaUse.subject(topic, isKey, strategy, "<record name>"));
+      }
+      return withoutId;
+    }
+  }
+
+  private static List<Integer> indexesIn(ByteBuffer bytes) {
+    List<Integer> path = new ArrayList<>();
+    CodedInputStream in = CodedInputStream.newInstance(bytes);
+    try {
+      int count = in.isAtEnd() ? 0 : in.readSInt32();
+      while (count <= MAX_INDEXES && path.size() < count) {
+        path.add(in.readSInt32());
+      }
+    } catch (IOException _) {
+      return List.of(-1);
+    }
+    return path.isEmpty() ? List.of(0) : path;
+  }
+}
