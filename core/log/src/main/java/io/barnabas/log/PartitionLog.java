@@ -284,14 +284,14 @@ public final class PartitionLog {
    */
   public CompletionStage<AppendResult> appendVerified(
       ByteBuffer batch, int leaderEpoch, Verification verification) {
-    return appending(appender -> appender.appendOfClient(batch.slice(), leaderEpoch, verification));
+    return appendChecked(batch, leaderEpoch, verification, null);
   }
 
   /** Appends a client's batches if a rule lets them pass. What the rule throws may be thrown. */
   @Internal
   public CompletionStage<AppendResult> appendChecked(
-      ByteBuffer batches, int leaderEpoch, @Nullable Verification verification, BatchRule rule) {
-    return appending(it -> it.appendOfClient(batches.slice(), leaderEpoch, verification, rule));
+      ByteBuffer batches, int epoch, @Nullable Verification verified, @Nullable BatchRule rule) {
+    return appending(it -> it.appendOfClient(batches.slice(), epoch, verified, rule));
   }
 
   private CompletionStage<AppendResult> appending(

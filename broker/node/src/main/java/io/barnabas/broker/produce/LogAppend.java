@@ -1,5 +1,6 @@
 package io.barnabas.broker.produce;
 
+import io.barnabas.broker.partition.PartitionQuestion;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.producer.Verification;
 import io.barnabas.replication.Acknowledgement;
@@ -24,4 +25,13 @@ interface LogAppend {
       ByteBuffer batches,
       Acknowledgement acks,
       @Nullable Verification verification);
+
+  /**
+   * Runs an append, together with its checks of sequence numbers, after the batches that wait
+   * before it.
+   */
+  default CompletionStage<AppendResult> inTurn(
+      PartitionLeader leader, ByteBuffer batches, PartitionQuestion<AppendResult> append) {
+    return append.ask(leader);
+  }
 }

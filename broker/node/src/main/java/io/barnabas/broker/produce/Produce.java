@@ -253,7 +253,7 @@ public final class Produce {
     RecordBatch first = RecordBatch.at(batches, batches.position());
     String id = call.request().transactionalId();
     if (id == null || !first.isTransactional()) {
-      return (leader, acks) -> last.to(leader, batches, acks, null);
+      return (leader, acks) -> last.inTurn(leader, batches, it -> last.to(it, batches, acks, null));
     }
     call.rights().require(Needed.ON_TRANSACTION, TRANSACTIONAL_ID, id);
     TransactionalProducer producer =

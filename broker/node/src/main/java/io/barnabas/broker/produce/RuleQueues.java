@@ -8,9 +8,12 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.log.AppendResult;
 import io.barnabas.log.LogException;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.log.producer.Verification;
 import io.barnabas.record.BatchRule;
 import io.barnabas.record.RecordBatch;
+import io.barnabas.replication.Acknowledgement;
 import io.barnabas.replication.PartitionLeader;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -20,6 +23,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Appends the batches of topics that have a {@link BatchRule}. While a rule looks something up, the
@@ -57,18 +61,29 @@ final class RuleQueues {
 
   /** Any shard may call this; the result is for the partition's shard. */
   LogAppend checking(BatchRule rule, Connection connection) {
-    return (leader, batches, acks, verification) -> {
-      Waiting waiting =
-          new Waiting(
-              new Key(leader.log().topicPartition(), connection),
-              RecordBatch.at(batches, batches.position()),
-              it -> {
-                rule.begin();
-                return it.appendChecked(batches, acks, verification, rule);
-              },
-              new CompletableFuture<>());
-      attempt(leader, waiting);
-      return waiting.result();
+    return new LogAppend() {
+      @Override
+      public CompletionStage<AppendResult> to(
+          PartitionLeader leader,
+          ByteBuffer batches,
+          Acknowledgement acks,
+          @Nullable Verification verification) {
+        rule.begin();
+        return leader.appendChecked(batches, acks, verification, rule);
+      }
+
+      @Override
+      public CompletionStage<AppendResult> inTurn(
+          PartitionLeader leader, ByteBuffer batches, PartitionQuestion<AppendResult> append) {
+        Waiting waiting =
+            new Waiting(
+                new Key(leader.log().topicPartition(), connection),
+                RecordBatch.at(batches, batches.position()),
+                append,
+                new CompletableFuture<>());
+        attempt(leader, waiting);
+        return waiting.result();
+      }
     };
   }
 

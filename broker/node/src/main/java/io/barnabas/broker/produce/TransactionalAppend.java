@@ -33,6 +33,11 @@ record TransactionalAppend(
    */
   CompletionStage<AppendResult> to(
       PartitionLeader leader, @Nullable Verification verification, int lowestRefused) {
+    return append.inTurn(leader, batch, it -> now(it, verification, lowestRefused));
+  }
+
+  private CompletionStage<AppendResult> now(
+      PartitionLeader leader, @Nullable Verification verification, int lowestRefused) {
     if (verification == null) {
       return append.to(leader, batch, acks, null);
     }

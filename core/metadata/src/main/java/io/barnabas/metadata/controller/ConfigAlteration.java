@@ -212,7 +212,7 @@ record ConfigAlteration(BrokerConfig broker) {
         case TOPIC -> {
           TieringRules.checkTopic(image, broker, resource.name(), wanted);
           ConfigRules.checkTopic(before, wanted, EffectiveConfig.of(broker, image).layers());
-          if (MirrorTopic.of(image, resource.name()).filter(it -> !it.isPromoted()).isEmpty()) {
+          if (!MirrorTopic.isReadOnly(image, resource.name())) {
             new TopicFeatureRules(image, broker, resource.name()).check(before, wanted);
           }
         }

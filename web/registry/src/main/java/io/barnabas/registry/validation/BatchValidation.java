@@ -2,7 +2,6 @@ package io.barnabas.registry.validation;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import com.google.protobuf.CodedInputStream;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.metadata.topic.ValidationSettings.Strategy;
@@ -10,7 +9,7 @@ import io.barnabas.record.BatchRule;
 import io.barnabas.record.InvalidBatchException;
 import io.barnabas.record.RecordScanner;
 import io.barnabas.schema.decode.Framed;
-import java.io.IOException;
+import io.barnabas.schema.decode.RecordNames;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -30,9 +29,6 @@ final class BatchValidation implements BatchRule {
 
   /** A batch with more unknown ids takes several look-ups. */
   private static final int MAX_UNKNOWN = 100;
-
-  /** A higher count is the first tag of a message without indexes, as KafkaJS writes it. */
-  private static final int MAX_INDEXES = 3;
 
   private final String topic;
   private final boolean onlyReports;
@@ -176,10 +172,7 @@ final class BatchValidation implements BatchRule {
       SchemaUse use = new SchemaUse(topic, isKey, strategy, framed.id(), List.of());
       SchemaUse.Verdict verdict = verdictOf(use);
       if (verdict != null && verdict.needsIndexes()) {
-        verdict =
-            verdictOf(
-                use.with(
-                    indexesIn(Objects.requireNonNullElse(framed.headerIndexes(), framed.body()))));
+        verdict = verdictOf(use.with(RecordNames.indexesIn(framed)));
       } else if (SchemaUse.Verdict.VALID.equals(verdict)) {
         if (header == null) {
           validPrefix = prefixOf(record);
@@ -200,19 +193,5 @@ final class BatchValidation implements BatchRule {
       }
       return withoutId;
     }
-  }
-
-  private static List<Integer> indexesIn(ByteBuffer bytes) {
-    List<Integer> path = new ArrayList<>();
-    CodedInputStream in = CodedInputStream.newInstance(bytes);
-    try {
-      int count = in.isAtEnd() ? 0 : in.readSInt32();
-      while (count <= MAX_INDEXES && path.size() < count) {
-        path.add(in.readSInt32());
-      }
-    } catch (IOException _) {
-      return List.of(-1);
-    }
-    return path.isEmpty() ? List.of(0) : path;
   }
 }

@@ -3,18 +3,14 @@ package io.barnabas.registry.validation;
 import io.barnabas.metadata.topic.ValidationSettings.Strategy;
 import io.barnabas.registry.store.RegistryState;
 import io.barnabas.registry.store.Settings;
-import io.barnabas.registry.store.StoredJson;
 import io.barnabas.registry.store.StoredVersion;
-import io.barnabas.schema.AvroSchema;
 import io.barnabas.schema.InvalidSchemaException;
-import io.barnabas.schema.JsonSchema;
 import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
 import io.barnabas.schema.SchemaParser;
-import io.barnabas.schema.decode.MessageIndexes;
+import io.barnabas.schema.decode.RecordNames;
 import io.barnabas.schema.decode.SchemaId;
 import java.util.List;
-import java.util.stream.Stream;
 
 /**
  * A schema id as the keys or the values of one topic use it.
@@ -67,25 +63,10 @@ record SchemaUse(
               it -> state.version(it.subject(), it.version()).map(StoredVersion::qualifiedText));
       return schema instanceof ProtobufSchema && indexes.isEmpty()
           ? Verdict.BY_INDEXES
-          : under(recordNames(schema), versions, state);
+          : under(RecordNames.of(schema, indexes), versions, state);
     } catch (InvalidSchemaException _) {
       return invalid("can't be parsed, so its record name is unknown");
     }
-  }
-
-  private List<String> recordNames(ParsedSchema schema) {
-    return switch (schema) {
-      case AvroSchema it -> List.of(it.avro().getFullName());
-      case ProtobufSchema it ->
-          new MessageIndexes(indexes)
-              .in(it.descriptor()).stream().map(message -> message.getFullName()).toList();
-      case JsonSchema it ->
-          Stream.ofNullable(
-                  it.source().strip().startsWith("{")
-                      ? StoredJson.object(it.source()).path("title").textValue()
-                      : null)
-              .toList();
-    };
   }
 
   private Verdict under(List<String> names, List<StoredVersion> versions, RegistryState state) {

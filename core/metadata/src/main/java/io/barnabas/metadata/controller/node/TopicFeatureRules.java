@@ -17,9 +17,7 @@ import java.util.Map;
  */
 @Internal
 public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, String topic) {
-  /**
-   * @throws InvalidConfigException with the remedy
-   */
+  /** Throws an {@link InvalidConfigException} that names the remedy. */
   public void check(Map<String, String> before, Map<String, String> wanted) {
     if ((wanted.containsKey(ValidationSettings.KEYS)
             || wanted.containsKey(ValidationSettings.VALUES))
