@@ -39,7 +39,7 @@ public final class RecordNames {
   private static List<String> titleOf(JsonSchema schema) {
     try {
       return Stream.ofNullable(
-              new JsonMapper().readTree(schema.canonical().text()).path("title").textValue())
+              new JsonMapper().readTree(schema.canonical().schema()).path("title").textValue())
           .toList();
     } catch (IOException _) {
       return List.of();
