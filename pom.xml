@@ -41,6 +41,7 @@
     <module>broker/node</module>
     <module>broker/backup</module>
     <module>broker/mirror</module>
+    <module>broker/schedule</module>
     <module>broker/assembly</module>
     <module>app/server</module>
     <module>adapters/test-kit</module>
@@ -160,6 +161,7 @@
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-node</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-backup</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-mirror</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-schedule</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-broker</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-client</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-kafka-clients</artifactId><version>${project.version}</version></dependency>

@@ -48,7 +48,7 @@
             <goals><goal>copy-dependencies</goal><goal>build-classpath</goal></goals>
             <configuration>
               <!-- Tests, Spring, the logger and what only the console needs. Not by scope: the BOM of Netty overrides that. -->
-              <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy,org.springframework,io.micrometer,org.tinylog,com.h2database,org.eclipse.angus,jakarta</excludeGroupIds>
+              <excludeGroupIds>org.junit,org.opentest4j,org.apiguardian,org.assertj,net.bytebuddy,org.springframework,io.micrometer,org.tinylog,com.h2database,com.nimbusds,net.minidev,com.github.stephenc.jcip,org.eclipse.angus,jakarta</excludeGroupIds>
               <excludeArtifactIds>barnabas-property</excludeArtifactIds>
               <outputDirectory>${server.folder}</outputDirectory>
               <outputFile>${server.folder}/class-path</outputFile>

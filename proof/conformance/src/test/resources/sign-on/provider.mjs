@@ -43,7 +43,7 @@ createServer((request, response) => {
   } else if (!pathname.startsWith('/interaction/')) {
     provider.callback()(request, response);
   } else if (searchParams.has('username')) {
-    logIn(request, response, searchParams.get('username'));
+    logIn(request, response, searchParams.get('username')).catch((error) => response.writeHead(500).end(error.message));
   } else {
     response.writeHead(200, { 'Content-Type': 'text/html' }).end('<form><input name="username"></form>');
   }

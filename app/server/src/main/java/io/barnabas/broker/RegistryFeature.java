@@ -134,10 +134,11 @@ final class RegistryFeature implements NodeFeature, NodeFeature.Factory, Feature
 
   @Override
   public void onTopic(ClusterImage image, TopicImage topic, TopicTerms terms) {
-    if (settingsIn(image.configs(ConfigResource.ofTopic(topic.name()))) == null) {
+    ValidationSettings settings = settingsIn(image.configs(ConfigResource.ofTopic(topic.name())));
+    if (settings == null) {
       onTopicDeleted(topic);
     } else {
-      loaded().add(topic.name());
+      loaded().add(topic.name(), settings);
     }
   }
 

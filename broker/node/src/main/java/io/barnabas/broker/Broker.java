@@ -25,6 +25,7 @@ import io.barnabas.broker.storage.LogDirSizes;
 import io.barnabas.broker.storage.OwnNode;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
 import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BrokerConfig;
@@ -35,8 +36,10 @@ import io.barnabas.plugin.Plugins;
 import io.barnabas.protocol.Principal;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -143,11 +146,23 @@ public final class Broker {
         AccessControl.ofBroker(config.authorizer(), member.image(), audit)
             .with(network.plugins(), network.plugins().authorizer());
     BrokerParts parts = parts(config, member, access, listeners, coordination);
+    AtomicReference<Function<Shard, Transport>> toBrokers = new AtomicReference<>();
     ApiTable apis =
-        ServedApis.of(parts).with(member.features().attach(parts.forFeatures()), member.features());
+        ServedApis.of(parts)
+            .with(
+                member
+                    .features()
+                    .attach(
+                        parts.forFeatures(
+                            shard -> Objects.requireNonNull(toBrokers.get()).apply(shard))),
+                member.features());
     BrokerMetrics metrics =
         new BrokerMetrics(
             config, shards, member, coordination.groups(), coordination.groupCounters());
+    toBrokers.set(
+        shard ->
+            trustedClients(config, member, network, apis, metrics, listeners)
+                .transport(network.toBrokers(), shard));
     metrics.countControllerRequests(controller::metricsOf);
     coordination.shares().ifPresent(it -> metrics.countShares(it::figures));
     Entrance entrance = new Entrance(config, member.image(), network);
@@ -205,11 +220,14 @@ public final class Broker {
                 network,
                 apis,
                 audit,
-                clientsOfHttp(config, member, network, apis, metrics, listeners)));
+                trustedClients(config, member, network, apis, metrics, listeners)));
   }
 
-  /** The HTTP servers check ACLs and quotas themselves; their traffic counts as any client's. */
-  private static InnerClients clientsOfHttp(
+  /**
+   * The HTTP servers and features check ACLs and quotas themselves; their traffic counts as any
+   * client's.
+   */
+  private static InnerClients trustedClients(
       BrokerConfig config,
       ClusterMember member,
       Network network,

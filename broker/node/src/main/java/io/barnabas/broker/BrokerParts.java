@@ -15,7 +15,9 @@ import io.barnabas.broker.quota.ClientQuotas;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
 import io.barnabas.environment.ResourceBudget.Share;
+import io.barnabas.environment.Shard;
 import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.Transport;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.KnownFeature;
@@ -24,6 +26,7 @@ import io.barnabas.replication.fetch.FetchSessions;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /**
@@ -62,9 +65,9 @@ public record BrokerParts(
     return coordination.transactions();
   }
 
-  BrokerServices forFeatures() {
+  BrokerServices forFeatures(Function<Shard, Transport> toBrokers) {
     return new BrokerServices(
-        groups(), transactions(), coordination.shares().orElseThrow(), logDirs);
+        groups(), transactions(), coordination.shares().orElseThrow(), logDirs, toBrokers);
   }
 
   TopicLeaders leaders() {

@@ -10,8 +10,10 @@ import io.barnabas.client.produce.Producer;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.RecordMetadata;
 import io.barnabas.client.queue.QueueLoop;
+import io.barnabas.record.RecordHeader;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,6 +69,7 @@ public final class Barnabas implements AutoCloseable {
   private final ClientProperties settings;
   private final Cluster cluster;
   private final Formats formats;
+  private final Scheduling scheduling;
   private final Set<HandlerLoop> consuming = ConcurrentHashMap.newKeySet();
   private volatile @Nullable Producer<byte[], byte[]> sender;
   private volatile boolean isClosed;
@@ -76,6 +79,7 @@ public final class Barnabas implements AutoCloseable {
     this.settings = settings;
     this.cluster = new Cluster(ClientConfig.forApplication(settings));
     cluster.brokers().connections().configure(settings);
+    this.scheduling = new Scheduling(cluster);
   }
 
   /**
@@ -118,14 +122,54 @@ public final class Barnabas implements AutoCloseable {
    * @throws ClientException if it was not written; the message says why
    */
   public RecordMetadata send(String topic, @Nullable Object key, @Nullable Object message) {
+    return send(topic, key, message, List.of());
+  }
+
+  private RecordMetadata send(
+      String topic, @Nullable Object key, @Nullable Object message, List<RecordHeader> headers) {
     cluster.loop().requireOtherThread();
     return sender()
         .send(
             new ProducerRecord<>(
                 topic,
+                null,
+                null,
                 key == null ? null : formats.writeKey(key),
-                message == null ? null : formats.write(message)))
+                message == null ? null : formats.write(message),
+                headers))
         .await();
+  }
+
+  /**
+   * Has a message delivered to the schedule topic's target after a delay. Returns when it is
+   * durable.
+   *
+   * @param id by which the message can be cancelled, or null. A pending message with the same key
+   *     and id is replaced.
+   * @throws ClientException if it was not written, or the topic is no schedule topic
+   */
+  public RecordMetadata schedule(
+      String scheduleTopic,
+      @Nullable Object key,
+      @Nullable Object message,
+      Duration delay,
+      @Nullable String id) {
+    return send(scheduleTopic, key, message, scheduling.after(scheduleTopic, delay, id));
+  }
+
+  /** The same at a fixed time. A time in the past is due at once. */
+  public RecordMetadata schedule(
+      String scheduleTopic,
+      @Nullable Object key,
+      @Nullable Object message,
+      Instant time,
+      @Nullable String id) {
+    return send(scheduleTopic, key, message, scheduling.at(scheduleTopic, time, id));
+  }
+
+  /** Cancels the scheduled message with this key and id. Does nothing if it has been delivered. */
+  public void cancelScheduled(String scheduleTopic, @Nullable Object key, String id) {
+    send(scheduleTopic, key, null, scheduling.cancel(scheduleTopic, id));
   }
 
   private Producer<byte[], byte[]> sender() {

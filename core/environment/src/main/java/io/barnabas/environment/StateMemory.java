@@ -42,7 +42,8 @@ public final class StateMemory {
     TRANSACTIONAL_IDS(100),
     SHARE_STATE(100),
     /** Share partitions and share sessions. */
-    SHARE_CONSUMERS(100);
+    SHARE_CONSUMERS(100),
+    SCHEDULED_RECORDS(100);
 
     private final int maxPercentOfPool;
 

@@ -5,6 +5,7 @@ import static io.barnabas.record.RecordInput.require;
 import io.barnabas.environment.Internal;
 import io.barnabas.protocol.primitive.Varint;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -73,13 +74,18 @@ public abstract class RecordScanner implements AutoCloseable {
         ofKey ? keyStart : valueStart, Math.min(ofKey ? keyBytes : valueBytes, maxBytes));
   }
 
+  @Internal
+  public final boolean hasHeaders() {
+    return headersBytes() > 1;
+  }
+
   /**
-   * The value of the last header with this name; null if it is absent or null. Valid until {@link
-   * #next}.
+   * Finds the last value of each header; null where it is absent or null. The values are valid
+   * until {@link #next}.
    */
   @Internal
-  public @Nullable ByteBuffer lastHeader(byte[] name) {
-    return null;
+  public void lastHeaders(byte[][] names, @Nullable ByteBuffer[] values) {
+    Arrays.fill(values, null);
   }
 
   /** The whole key in a new array. */

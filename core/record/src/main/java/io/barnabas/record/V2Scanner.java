@@ -96,26 +96,34 @@ final class V2Scanner extends RecordScanner {
   }
 
   @Override
-  public @Nullable ByteBuffer lastHeader(byte[] name) {
+  public void lastHeaders(byte[][] names, @Nullable ByteBuffer[] values) {
+    super.lastHeaders(names, values);
     int bytes = headersBytes();
-    return bytes <= name.length || bytes > MAX_SEARCHED_BYTES
-        ? null
-        : lastIn(in.slice(headersStart, bytes), name);
+    if (bytes > 1 && bytes <= MAX_SEARCHED_BYTES) {
+      search(in.slice(headersStart, bytes), names, values);
+    }
   }
 
-  private static @Nullable ByteBuffer lastIn(ByteBuffer headers, byte[] name) {
-    ByteBuffer found = null;
+  private static void search(ByteBuffer headers, byte[][] names, @Nullable ByteBuffer[] values) {
     for (int count = Varint.readSigned(headers); count > 0; count--) {
       int nameBytes = Varint.readSigned(headers);
-      boolean matches =
-          nameBytes == name.length
-              && headers.slice(headers.position(), nameBytes).equals(ByteBuffer.wrap(name));
-      int valueBytes = Varint.readSigned(headers.position(headers.position() + nameBytes));
-      if (matches) {
-        found = valueBytes < 0 ? null : headers.slice(headers.position(), valueBytes);
+      int nameStart = headers.position();
+      int valueBytes = Varint.readSigned(headers.position(nameStart + nameBytes));
+      for (int i = 0; i < names.length; i++) {
+        if (names[i].length == nameBytes && hasAt(headers, nameStart, names[i])) {
+          values[i] = valueBytes < 0 ? null : headers.slice(headers.position(), valueBytes);
+        }
       }
       headers.position(headers.position() + Math.max(0, valueBytes));
     }
-    return found;
+  }
+
+  private static boolean hasAt(ByteBuffer bytes, int start, byte[] name) {
+    for (int i = name.length - 1; i >= 0; i--) {
+      if (bytes.get(start + i) != name[i]) {
+        return false;
+      }
+    }
+    return true;
   }
 }

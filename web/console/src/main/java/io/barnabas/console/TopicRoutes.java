@@ -23,9 +23,11 @@ import io.barnabas.console.web.Csv;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
 import io.barnabas.console.web.Routes;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +55,7 @@ final class TopicRoutes {
   /** A topic's totals, and a page of its partitions. */
   record Page(
       TopicTable.Row topic,
+      String scheduleTarget,
       @Nullable Long remoteBytes,
       List<TopicPage.Setting> settings,
       @JsonUnwrapped Paging.Page<Partition> partitions) {}
@@ -141,21 +144,36 @@ final class TopicRoutes {
     TieredTopicPage tiered =
         TieredTopicPage.isTiered(page) ? clients.ask(it -> TieredTopicPage.of(it, seen)) : null;
     if (new Paging(request).isWanted()) {
-      return Answer.json(paged(request, seen, tiered == null ? List.of() : tiered.remoteBytes()));
+      return Answer.json(
+          paged(
+              request,
+              scheduleTargetOf(page),
+              seen,
+              tiered == null ? List.of() : tiered.remoteBytes()));
     }
     return Answer.json(tiered == null ? seen : tiered);
   }
 
-  private static Page paged(Request request, TopicPage page, List<Long> remote) {
+  private static Page paged(
+      Request request, String scheduleTarget, TopicPage page, List<Long> remote) {
     Paging paging = new Paging(request);
     Stream<Partition> partitions =
         page.partitions().stream()
             .map(it -> new Partition(it, remote.isEmpty() ? null : remote.get(it.partition())));
     return new Page(
         TopicTable.Row.of(page.topic(), page.partitions()),
+        scheduleTarget,
         remote.stream().reduce((sum, it) -> sum < 0 || it < 0 ? -1 : sum + it).orElse(null),
         request.flag("settings") ? page.settings() : List.of(),
         paging.page(paging.sorted(partitions, COLUMNS)));
+  }
+
+  private static String scheduleTargetOf(TopicPage page) {
+    return page.settings().stream()
+        .filter(it -> it.name().equals(ScheduleSettings.TARGET))
+        .map(it -> Objects.toString(it.value(), ""))
+        .findFirst()
+        .orElse("");
   }
 
   /** They are the same for all topics, and do not change. */

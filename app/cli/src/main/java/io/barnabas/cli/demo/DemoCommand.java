@@ -8,6 +8,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.Serializer;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.admin.GroupAdmin;
 import io.barnabas.client.admin.NewTopic;
 import io.barnabas.client.admin.TopicAdmin;
@@ -30,7 +31,7 @@ import picocli.CommandLine.Option;
     sortOptions = false,
     description = {
       "Play a small shop on a running broker: orders and payments, a group that keeps up with them"
-          + " and one that falls behind. The web console shows it, and after a minute an alert.",
+          + " and one that falls behind. Unpaid orders expire through scheduled messages. The web console shows it, and after a minute an alert.",
       "",
       "It goes on until Ctrl-C, and then deletes what it has made."
     },
@@ -71,9 +72,7 @@ public final class DemoCommand implements Callable<Integer> {
     ClientConfig config = config();
     try (OrderlyEnd end = new OrderlyEnd(CLEARING_MS);
         Cluster cluster = new Cluster(config)) {
-      for (String topic : topics()) {
-        new TopicAdmin(cluster).create(NewTopic.of(topic, PARTITIONS, -1));
-      }
+      List<String> topics = createTopics(cluster);
       String page =
           ConsolePage.of(cluster, BrokerAddress.parse(server).host())
               .map(address -> "; see it at " + address + " ")
@@ -84,11 +83,11 @@ public final class DemoCommand implements Callable<Integer> {
           READERS.stream()
               .map(reader -> reader.start(() -> new Cluster(config), end::isAskedFor))
               .toList();
-      sell(cluster, end);
+      sell(cluster, topics, end);
       for (Thread reader : readers) {
         reader.join();
       }
-      clear(cluster);
+      clear(cluster, topics);
       return 0;
     }
   }
@@ -101,11 +100,28 @@ public final class DemoCommand implements Callable<Integer> {
     return ClientConfig.from(login.overriddenBy(Map.of("bootstrap.servers", server)), "demo");
   }
 
-  private static List<String> topics() {
-    return List.of(Orders.ORDERS, Orders.PAYMENTS);
+  private List<String> createTopics(Cluster cluster) {
+    TopicAdmin admin = new TopicAdmin(cluster);
+    List.of(Orders.ORDERS, Orders.PAYMENTS)
+        .forEach(it -> admin.create(NewTopic.of(it, PARTITIONS, -1)));
+    try {
+      admin.create(
+          new NewTopic(
+              Orders.DEADLINES,
+              1,
+              (short) -1,
+              List.of(),
+              Map.of("schedule.target", Orders.EXPIRED)));
+    } catch (ServerErrorException e) {
+      console.err().println("The shop plays without scheduled messages: " + e.getMessage());
+      return List.of(Orders.ORDERS, Orders.PAYMENTS);
+    }
+    admin.create(NewTopic.of(Orders.EXPIRED, 1, -1));
+    return List.of(Orders.ORDERS, Orders.PAYMENTS, Orders.DEADLINES, Orders.EXPIRED);
   }
 
-  private static void sell(Cluster cluster, OrderlyEnd end) throws InterruptedException {
+  private static void sell(Cluster cluster, List<String> topics, OrderlyEnd end)
+      throws InterruptedException {
     RandomGenerator random = RandomGenerator.getDefault();
     Orders orders = new Orders(random);
     try (Producer<String, String> producer =
@@ -114,7 +130,9 @@ public final class DemoCommand implements Callable<Integer> {
       while (!end.isAskedFor()) {
         for (ProducerRecord<String, String> record :
             orders.next(1 + random.nextInt(MAX_ORDERS_AT_ONCE))) {
-          Sent _ = producer.send(record);
+          if (topics.contains(record.topic())) {
+            Sent _ = producer.send(record);
+          }
         }
         Thread.sleep(TICK_MS);
       }
@@ -122,7 +140,7 @@ public final class DemoCommand implements Callable<Integer> {
   }
 
   /** Deletes all that was made, as far as it is still there. */
-  private static void clear(Cluster cluster) {
+  private static void clear(Cluster cluster, List<String> topics) {
     for (Reader reader : READERS) {
       try {
         new GroupAdmin(cluster).delete(reader.group());
@@ -130,6 +148,6 @@ public final class DemoCommand implements Callable<Integer> {
         System.err.println(reader.group() + " stays: " + e.getMessage());
       }
     }
-    new TopicAdmin(cluster).delete(topics());
+    new TopicAdmin(cluster).delete(topics);
   }
 }

@@ -12,6 +12,8 @@ import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.config.BackupConfig;
 import io.barnabas.metadata.controller.RestoredTopic;
 import io.barnabas.metadata.image.ClusterState;
+import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopicConfig;
 import io.barnabas.protocol.primitive.Uuid;
@@ -23,6 +25,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -102,6 +105,14 @@ public final class TopicRestore {
     SavedTopic topic = source.topic();
     Map<String, String> configs = new TreeMap<>(topic.configs());
     source.point().ifPresent(it -> configs.put(SEALED_AT, it.name().time().toString()));
+    if (newName.isPresent() && configs.remove(ScheduleSettings.TARGET) != null) {
+      configs.remove(ScheduleSettings.PARTITIONER);
+      out.accept("The copy is no schedule topic, so that no record is delivered a second time");
+    }
+    if (newName.isPresent()
+        && configs.keySet().removeAll(Set.of(ValidationSettings.KEYS, ValidationSettings.VALUES))) {
+      out.accept("The copy has no schema validation, because its subjects would have other names");
+    }
     Uuid id = newName.isEmpty() ? topic.id() : Uuid.random(store.shard().randomness()::nextUuid);
     var target =
         new SavedTopic(

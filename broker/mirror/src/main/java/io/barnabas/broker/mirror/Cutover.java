@@ -5,8 +5,12 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.MirrorCommand;
@@ -31,6 +35,8 @@ import org.jspecify.annotations.Nullable;
 final class Cutover {
   static final String NO_LEADER = "it has no leader here that responds";
   static final long QUIET_MS = 2_000;
+  private static final String PAUSE_HINT =
+      ". If records keep falling due, pause this schedule topic with read.only=true at the source";
 
   private final MirrorLink link;
   private final Destination local;
@@ -71,6 +77,7 @@ final class Cutover {
                     .thenCompose(it -> offsets.copyForCutover(it, topics, waiting))
                     .thenAccept(this::requireAtRest),
             () -> fresh.get().thenCompose(this::verify),
+            () -> pauseSchedules(source),
             () -> fresh.get().thenCompose(this::compare),
             () ->
                 local.submit(
@@ -87,6 +94,40 @@ final class Cutover {
                     Stream.concat(
                         differences.stream(),
                         waiting.stream().map(it -> it.as(Severity.PASSING, "")))));
+  }
+
+  /**
+   * The source's own brokers write when a scheduled record is due, and a half-copied delivery would
+   * lose or repeat it.
+   */
+  private CompletionStage<Void> pauseSchedules(Source source) {
+    List<MirrorTopic> scheduled = topics.stream().filter(it -> isScheduleTopic(it.name())).toList();
+    return scheduled.isEmpty() || !link.locksSource()
+        ? Stages.done()
+        : new SourceLock(source)
+            .lock(scheduled)
+            .thenAccept(
+                isPending -> {
+                  if (isPending) {
+                    waiting.add(
+                        new Note(
+                            "topic",
+                            scheduled.getFirst().name(),
+                            "its deliveries are being paused at the source, by read.only=true"));
+                  }
+                });
+  }
+
+  private boolean lacksRegistry(String topic) {
+    return local.image().topics().find(SchemasTopic.NAME) == null
+        && ValidationSettings.of(local.image().configs(ConfigResource.ofTopic(topic)))
+            .filter(it -> !it.onlyReports())
+            .isPresent();
+  }
+
+  private boolean isScheduleTopic(String topic) {
+    return !ScheduleSettings.targetIn(local.image().configs(ConfigResource.ofTopic(topic)))
+        .isEmpty();
   }
 
   private CompletionStage<Void> verify(Source source) {
@@ -132,6 +173,13 @@ final class Cutover {
   private CompletionStage<Void> compare(Source source) {
     List<TopicPartition> asked = new ArrayList<>();
     for (MirrorTopic topic : topics) {
+      if (lacksRegistry(topic.name())) {
+        waiting.add(
+            new Note(
+                "topic",
+                topic.name(),
+                "it validates schemas, but this cluster has no schema registry, so no producer could write to it. Mirror _schemas too, or turn its validation off at the source"));
+      }
       var origin = source.originOf(topic).orElse(null);
       if (origin == null) {
         waiting.add(new Note("topic", topic.name(), TopicSync.GONE));
@@ -158,7 +206,11 @@ final class Cutover {
                             String why =
                                 obstacle(name, progress.get(name), ends.getOrDefault(name, -1L));
                             if (!why.isEmpty()) {
-                              waiting.add(new Note("partition", name.toString(), why));
+                              waiting.add(
+                                  new Note(
+                                      "partition",
+                                      name.toString(),
+                                      isScheduleTopic(name.topic()) ? why + PAUSE_HINT : why));
                             }
                           }
                         }));

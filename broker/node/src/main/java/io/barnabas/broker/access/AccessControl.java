@@ -113,8 +113,8 @@ public final class AccessControl {
     return new AccessControl(authorizer, image, trustsBrokers, audit, plugins, external, current);
   }
 
-  boolean hasGroupDenials() {
-    return groups.get().areDeniedAnything(image.get().acls());
+  boolean hasGroupDenials(Requester who) {
+    return groups.get().restrict(who.principal(), image.get().acls());
   }
 
   @Internal
@@ -133,6 +133,10 @@ public final class AccessControl {
 
   List<String> topicNames() {
     return image.get().topics().all().stream().map(TopicImage::name).toList();
+  }
+
+  List<String> scheduleTargets(List<String> topics) {
+    return topics.stream().flatMap(it -> ScheduledWrites.targetOf(image.get(), it)).toList();
   }
 
   boolean isOn() {

@@ -46,7 +46,16 @@ record AuthorizationPrefetch(
 
   <T> boolean topics(
       @Nullable List<T> topics, Function<T, @Nullable String> name, Function<T, Uuid> id) {
-    return topics == null || each(TOPIC, names(topics, name, id));
+    if (topics == null) {
+      return true;
+    }
+    List<String> names = names(topics, name, id);
+    List<String> targets =
+        needs.operationOn(TOPIC) == Operation.WRITE ? control.scheduleTargets(names) : List.of();
+    if (!targets.isEmpty()) {
+      each(TOPIC, targets);
+    }
+    return each(TOPIC, names);
   }
 
   /** Leaves out unknown topic ids. */

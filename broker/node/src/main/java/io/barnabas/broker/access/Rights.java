@@ -274,10 +274,10 @@ public final class Rights {
         && !requester.principal().equals(Principal.ANONYMOUS);
   }
 
-  /** Whether an ACL denies something to one of the client's groups. */
+  /** Whether the client might be allowed more without its groups. */
   @Internal
   public boolean haveGroupDenials() {
-    return control.hasGroupDenials();
+    return control.hasGroupDenials(requester);
   }
 
   /** Tells the audit log of a change that needs no ACL. */

@@ -67,6 +67,7 @@ public final class ControllerIdentity {
                                 MirrorLink.FEATURE,
                                 ClusterState.FEATURE,
                                 FeatureRange.groupAcls(),
+                                FeatureRange.scheduling(),
                                 FeatureRange.schemaValidation()))
                         .map(ControllerIdentity::feature)
                         .toList()));

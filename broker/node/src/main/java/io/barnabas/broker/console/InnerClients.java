@@ -5,6 +5,7 @@ import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.network.BrokerAddress;
 import io.barnabas.client.network.ClientLoop;
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
 import io.barnabas.metadata.image.BrokerRegistration;
@@ -34,9 +35,14 @@ public record InnerClients(
                 clientId)
             .with(reach.others().get());
     ClientLoop loop = ClientLoop.start(client, maxResponseBytes);
-    Transport transport =
-        new InnerTransport(loop.transport(), this::isOwn, shard, address, reach.own());
-    return new Cluster(client, new ClientLoop(loop.shard(), transport, loop::close));
+    return new Cluster(
+        client, new ClientLoop(loop.shard(), transport(loop.transport(), shard), loop::close));
+  }
+
+  /** Connects to this broker on the given shard, and to the others over the network. */
+  @Internal
+  public Transport transport(Transport network, Shard serving) {
+    return new InnerTransport(network, this::isOwn, serving, reach.address(), reach.own());
   }
 
   private boolean isOwn(InetSocketAddress wanted) {

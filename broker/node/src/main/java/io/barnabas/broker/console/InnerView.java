@@ -254,4 +254,12 @@ public final class InnerView implements ObservedBroker, ObservedNode {
     return new InnerClients(config.nodeId(), image, shard, limited)
         .connect("console", PATIENCE_MS, ConsoleMemory.RESPONSE_BYTES);
   }
+
+  @Override
+  @Internal
+  public Map<String, String> blockedSchedules() {
+    Map<String, String> blocked = new TreeMap<>();
+    metrics.features().forEach(it -> blocked.putAll(it.blockedSchedules()));
+    return blocked;
+  }
 }

@@ -5,10 +5,19 @@ import io.barnabas.broker.handler.LogDirReport;
 import io.barnabas.broker.share.HostedShares;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.transaction.TransactionCoordinator;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.Transport;
+import java.util.function.Function;
 
-/** The parts of a broker that exist only once its metadata is loaded. */
+/**
+ * The parts of a broker that exist only once its metadata is loaded.
+ *
+ * @param toBrokers reaches this broker inside the process, on the given shard, and the others as a
+ *     broker does. Usable from {@link NodeFeature#start} on.
+ */
 public record BrokerServices(
     HostedCoordinators<GroupCoordinator> groups,
     HostedCoordinators<TransactionCoordinator> transactions,
     HostedShares shares,
-    LogDirReport logDirs) {}
+    LogDirReport logDirs,
+    Function<Shard, Transport> toBrokers) {}

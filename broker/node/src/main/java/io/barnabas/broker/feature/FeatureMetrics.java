@@ -18,6 +18,11 @@ public interface FeatureMetrics {
     return Map.of();
   }
 
+  /** For the console's alerts: why records are not delivered, by schedule topic. */
+  default Map<String, String> blockedSchedules() {
+    return Map.of();
+  }
+
   /** For the console's alerts: the state of each mirror link on this broker. */
   default List<MirrorFigures> mirrors() {
     return List.of();

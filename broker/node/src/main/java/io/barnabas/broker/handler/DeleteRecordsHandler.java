@@ -14,6 +14,8 @@ import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.TopicConfig;
 import io.barnabas.metadata.controller.EffectiveConfig;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
@@ -70,7 +72,9 @@ public final class DeleteRecordsHandler implements ApiHandler<DeleteRecordsReque
       return ErrorCode.INVALID_TOPIC_EXCEPTION;
     }
     TopicConfig topicConfig = EffectiveConfig.ofTopic(config, image.get(), topic);
-    return topicConfig.isCompacted() && !topicConfig.isDeleted()
+    boolean hasPendingRecords =
+        !ScheduleSettings.targetIn(image.get().configs(ConfigResource.ofTopic(topic))).isEmpty();
+    return hasPendingRecords || (topicConfig.isCompacted() && !topicConfig.isDeleted())
         ? ErrorCode.POLICY_VIOLATION
         : ErrorCode.NONE;
   }

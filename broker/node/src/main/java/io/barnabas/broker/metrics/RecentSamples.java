@@ -1,5 +1,6 @@
 package io.barnabas.broker.metrics;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.observability.metrics.Samples;
 import java.util.concurrent.TimeUnit;
 import org.HdrHistogram.AbstractHistogram;
@@ -10,7 +11,8 @@ import org.HdrHistogram.IntCountsHistogram;
  * Counts samples, and keeps those of the last one to two minutes, so that old ones do not hide what
  * happens now. For one shard.
  */
-final class RecentSamples {
+@Internal
+public final class RecentSamples {
   private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
   private static final int SIGNIFICANT_DIGITS = 2;
 
@@ -33,7 +35,7 @@ final class RecentSamples {
     return new RecentSamples(1_000, nowNs);
   }
 
-  static RecentSamples ofValues(long nowNs) {
+  public static RecentSamples ofValues(long nowNs) {
     return new RecentSamples(1, nowNs);
   }
 
@@ -41,7 +43,7 @@ final class RecentSamples {
     add(durationNs / 1_000, nowNs);
   }
 
-  void add(long value, long nowNs) {
+  public void add(long value, long nowNs) {
     turn(nowNs);
     count++;
     current.recordValue(Math.clamp(value, 0, MAX_VALUE));
@@ -62,7 +64,7 @@ final class RecentSamples {
     windowEndsNs = nowNs + WINDOW_NS;
   }
 
-  Samples snapshot(long nowNs) {
+  public Samples snapshot(long nowNs) {
     turn(nowNs);
     Histogram recent = new Histogram(current);
     recent.add(current);

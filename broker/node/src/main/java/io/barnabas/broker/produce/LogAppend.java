@@ -17,9 +17,7 @@ interface LogAppend {
               ? leader.append(batches, acks)
               : leader.appendVerified(batches, acks, verification);
 
-  /**
-   * @param verification what the transaction coordinator has confirmed; null if it was not asked
-   */
+  /** The verification is null if the transaction coordinator was not asked. */
   CompletionStage<AppendResult> to(
       PartitionLeader leader,
       ByteBuffer batches,

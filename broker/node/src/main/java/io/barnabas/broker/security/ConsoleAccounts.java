@@ -1,5 +1,6 @@
 package io.barnabas.broker.security;
 
+import io.barnabas.broker.access.ScheduledWrites;
 import io.barnabas.console.login.Accounts;
 import io.barnabas.console.web.Permit;
 import io.barnabas.environment.Internal;
@@ -127,7 +128,12 @@ public final class ConsoleAccounts implements Accounts {
             it ->
                 (operation, type, name) ->
                     it.allows(image.get().acls(), who, operation, type, name))
+        .map(this::withTargets)
         .orElse(Permit.EVERYTHING);
+  }
+
+  Permit withTargets(Permit permit) {
+    return ScheduledWrites.checkedBy(permit, image);
   }
 
   /**
@@ -139,9 +145,10 @@ public final class ConsoleAccounts implements Accounts {
   public Permit permitOfSignOn(String user, UserGroups groups, String address) {
     Requester who = Requester.of(Principal.ofUser(user), InetAddress.ofLiteral(address));
     Authorizer strict = new Authorizer(superUsers(), false);
-    return (operation, type, name) ->
-        (type == ResourceType.CLUSTER ? strict : authorizer.orElse(strict))
-            .allows(image.get().acls(), who, groups, operation, type, name);
+    return withTargets(
+        (operation, type, name) ->
+            (type == ResourceType.CLUSTER ? strict : authorizer.orElse(strict))
+                .allows(image.get().acls(), who, groups, operation, type, name));
   }
 
   @Override

@@ -7,7 +7,6 @@ import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.network.login.InvalidLoginException;
-import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.util.HashMap;
 import java.util.Map;
@@ -64,16 +63,12 @@ final class CurrentMechanisms {
   }
 
   /** The groups of a bearer token that has been verified. */
-  UserGroups groupsOf(String token) throws LoginRefusedException {
+  UserGroups groupsOf(String token) {
     if (started.authorizer().isEmpty()) {
       return UserGroups.NONE;
     }
     String claim =
         started.textOf(listener, Mechanisms.BEARER, "sasl.oauthbearer.groups.claim.name");
-    UserGroups groups = TokenGroups.of(token, claim == null ? "" : claim.strip());
-    if (!groups.isComplete() && groups.areDeniedAnything(image.get().acls())) {
-      throw new LoginRefusedException("Authentication failed: " + UserGroups.WHY_UNKNOWN);
-    }
-    return groups;
+    return TokenGroups.of(token, claim == null ? "" : claim.strip());
   }
 }

@@ -1,6 +1,7 @@
 package io.barnabas.broker.security;
 
 import io.barnabas.broker.access.AuditLog;
+import io.barnabas.broker.access.ScheduledWrites;
 import io.barnabas.broker.cluster.ClusterMember;
 import io.barnabas.broker.console.InnerClients;
 import io.barnabas.broker.quota.ClientQuotas;
@@ -24,6 +25,7 @@ import io.barnabas.metadata.image.ClusterState;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.observability.http.PluginLogins;
 import io.barnabas.plugin.ExternalAuthorizer;
@@ -98,6 +100,13 @@ public final class HttpAccess implements ListenerAccess {
       current = EffectiveConfig.of(started, image);
     }
     return current;
+  }
+
+  @Override
+  @Internal
+  public boolean isScheduleTopic(String topic) {
+    return !ScheduleSettings.targetIn(member.image().get().configs(ConfigResource.ofTopic(topic)))
+        .isEmpty();
   }
 
   @Override
@@ -184,6 +193,13 @@ public final class HttpAccess implements ListenerAccess {
   @Internal
   public boolean allows(
       Requester who, UserGroups groups, Operation operation, ResourceType type, String name) {
+    return ScheduledWrites.checkedBy(
+            (wanted, kind, resource) -> decide(who, groups, wanted, kind, resource), member.image())
+        .allows(operation, type, name);
+  }
+
+  private boolean decide(
+      Requester who, UserGroups groups, Operation operation, ResourceType type, String name) {
     Optional<ExternalAuthorizer> plugin = network.plugins().authorizer();
     if (plugin.isPresent()) {
       Requester known =
@@ -196,7 +212,7 @@ public final class HttpAccess implements ListenerAccess {
 
   @Override
   @Internal
-  public UserGroups groupsOf(String token) throws LoginRefusedException {
+  public UserGroups groupsOf(String token) {
     return mechanisms.orElseThrow().groupsOf(token);
   }
 

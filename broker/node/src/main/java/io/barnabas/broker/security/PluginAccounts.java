@@ -68,6 +68,7 @@ record PluginAccounts(
         .<Permit>map(
             it ->
                 (operation, type, name) -> it.allowsOverHttp(who, "console", operation, type, name))
+        .map(builtIn::withTargets)
         .orElseGet(() -> builtIn.permitOf(who));
   }
 

@@ -69,4 +69,10 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
   default List<MirrorFigures> mirrors() {
     return List.of();
   }
+
+  /** Why due records are not delivered, by the schedule topics that this broker leads. */
+  @Internal
+  default Map<String, String> blockedSchedules() {
+    return Map.of();
+  }
 }

@@ -9,7 +9,6 @@ import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.quota.QuotaKey;
-import io.barnabas.protocol.login.LoginRefusedException;
 import io.barnabas.protocol.login.TokenVerifier;
 import java.net.InetAddress;
 import java.util.Optional;
@@ -27,6 +26,11 @@ public interface ListenerAccess {
   BrokerConfig config();
 
   boolean isCompacted(String topic);
+
+  @Internal
+  default boolean isScheduleTopic(String topic) {
+    return false;
+  }
 
   /** The same object until this node's metadata of the topic changes; empty if it has none. */
   default Optional<Object> topicStamp(String topic) {
@@ -73,7 +77,7 @@ public interface ListenerAccess {
 
   /** The groups of a bearer token that has been verified. */
   @Internal
-  default UserGroups groupsOf(String token) throws LoginRefusedException {
+  default UserGroups groupsOf(String token) {
     return UserGroups.NONE;
   }
 

@@ -1,5 +1,6 @@
 package io.barnabas.client.produce;
 
+import io.barnabas.environment.Internal;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
@@ -8,7 +9,8 @@ import java.nio.ByteOrder;
  * The 32-bit MurmurHash2 of Austin Appleby, with the seed that Kafka's clients use, so that a key
  * goes to the same partition whichever client sends it.
  */
-final class Murmur2 {
+@Internal
+public final class Murmur2 {
   private static final int SEED = 0x9747b28c;
   private static final int MIX = 0x5bd1e995;
   private static final int ROTATION = 24;
@@ -18,7 +20,7 @@ final class Murmur2 {
   private Murmur2() {}
 
   /** The partition that a key goes to. */
-  static int partition(byte[] key, int partitions) {
+  public static int partition(byte[] key, int partitions) {
     return (hash(key) & Integer.MAX_VALUE) % partitions;
   }
 

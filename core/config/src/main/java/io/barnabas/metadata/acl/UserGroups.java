@@ -20,8 +20,6 @@ public record UserGroups(Set<Principal> principals, boolean isComplete) {
   public static final String TYPE = "Group";
   public static final UserGroups NONE = new UserGroups(Set.of(), true);
   public static final UserGroups UNKNOWN = new UserGroups(Set.of(), false);
-  public static final String WHY_UNKNOWN =
-      "the token does not list the user's groups, so ACLs that deny a group could be missed. Microsoft Entra leaves them out above 200: have it send only the groups that are assigned to the application";
 
   /**
    * Reads the groups from a token's claims; empty if the claim is absent.
@@ -33,7 +31,7 @@ public record UserGroups(Set<Principal> principals, boolean isComplete) {
         || (claim.equals("groups") && claims.containsKey("hasgroups"))) {
       return Optional.of(UNKNOWN);
     }
-    return Optional.ofNullable(find(claims, claim))
+    return Optional.ofNullable(find(claims, claim.startsWith("$.") ? claim.substring(2) : claim))
         .map(it -> of(it instanceof Collection<?> list ? list : List.of(it)));
   }
 
@@ -62,6 +60,38 @@ public record UserGroups(Set<Principal> principals, boolean isComplete) {
   public boolean areDeniedAnything(Acls acls) {
     return !isEmpty()
         && acls.byId().values().stream().anyMatch(it -> !it.allows() && areNamedBy(it));
+  }
+
+  /**
+   * Whether a denial for one of these groups covers a resource that an ACL allows to the user
+   * alone. Reads all ACLs.
+   */
+  public boolean restrict(Principal user, Acls acls) {
+    List<ResourcePattern> denied =
+        isEmpty()
+            ? List.of()
+            : acls.byId().values().stream()
+                .filter(it -> !it.allows() && areNamedBy(it))
+                .map(Acl::resource)
+                .distinct()
+                .toList();
+    return !denied.isEmpty()
+        && acls.byId().values().stream()
+            .filter(
+                it ->
+                    it.allows()
+                        && (it.principal().equals(user) || it.principal().equals(Acl.EVERYBODY)))
+            .anyMatch(
+                own ->
+                    denied.stream()
+                        .anyMatch(it -> covers(it, own.resource()) || covers(own.resource(), it)));
+  }
+
+  private static boolean covers(ResourcePattern wide, ResourcePattern narrow) {
+    return wide.type() == narrow.type()
+        && (wide.isPrefix()
+            ? narrow.name().startsWith(wide.name())
+            : (wide.name().equals(ResourcePattern.ANY_NAME) || wide.name().equals(narrow.name())));
   }
 
   boolean isEmpty() {

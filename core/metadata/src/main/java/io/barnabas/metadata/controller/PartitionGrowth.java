@@ -2,8 +2,10 @@ package io.barnabas.metadata.controller;
 
 import io.barnabas.metadata.election.ReplicaPlan;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorTopic;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import io.barnabas.protocol.RefusedException;
@@ -40,6 +42,13 @@ record PartitionGrowth(ReplicaPlacer placer) {
           throw new RefusedException(
               ErrorCode.POLICY_VIOLATION,
               topic.name() + " is a mirror topic: add partitions at its source.");
+        }
+        if (!ScheduleSettings.targetIn(image.configs(ConfigResource.ofTopic(topic.name())))
+            .isEmpty()) {
+          throw new RefusedException(
+              ErrorCode.POLICY_VIOLATION,
+              topic.name()
+                  + " is a schedule topic: with more partitions, a cancellation would miss its record. Its target can grow by itself.");
         }
         records.addAll(grow(image, topic, limit));
       } catch (RefusedException e) {

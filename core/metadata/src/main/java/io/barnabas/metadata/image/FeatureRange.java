@@ -40,6 +40,11 @@ public record FeatureRange(String name, short lowest, short highest) {
     return new FeatureRange("barnabas.schema.validation", (short) 0, (short) 1);
   }
 
+  @Internal
+  public static FeatureRange scheduling() {
+    return new FeatureRange("barnabas.scheduling", (short) 0, (short) 1);
+  }
+
   /** A node's range of one feature. A node that does not name it can only be without it. */
   public static FeatureRange find(List<FeatureRange> ranges, String name) {
     return ranges.stream()

@@ -181,6 +181,7 @@ public record Rows(int coldGigabytes, int restartGigabytes) {
             new RegistryRow(),
             new HttpRow(),
             new ConsoleRow(),
+            new ScheduleRow(),
             new ValidationRow(),
             new MirrorRow(coldGigabytes * GIGABYTE),
             new IdleMirrorRow(10_000),

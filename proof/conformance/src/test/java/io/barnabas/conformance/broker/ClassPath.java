@@ -17,6 +17,7 @@ public final class ClassPath {
           "broker/assembly",
           "broker/backup",
           "broker/mirror",
+          "broker/schedule",
           "core/remote-log",
           "core/mirror-source");
 

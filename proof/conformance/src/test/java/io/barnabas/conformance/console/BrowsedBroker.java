@@ -46,6 +46,7 @@ abstract class BrowsedBroker {
 
   final int connectPort = Ports.free();
   final RegistryApi registry = new RegistryApi(Ports.free());
+  final int proxyPort = Ports.free();
   private final int consolePort = Ports.free();
   BrokerProcess broker;
   Admin admin;
@@ -71,6 +72,9 @@ abstract class BrowsedBroker {
                 .with("super.users", "User:ANONYMOUS;User:root")
                 .with("transaction.state.log.num.partitions", "1")
                 .with("share.coordinator.state.topic.num.partitions", "1")
+                .with("http.listener.name", "PLAINTEXT")
+                .with("http.port", "" + proxyPort)
+                .with("num.network.threads", "4")
                 .with("console.port", "" + consolePort)
                 .with("schema.registry.port", "" + registry.port())
                 .with("console.connect.url", "http://127.0.0.1:" + connectPort));

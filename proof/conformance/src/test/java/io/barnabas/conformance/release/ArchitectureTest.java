@@ -85,6 +85,7 @@ class ArchitectureTest {
                   "library", "config", "http", "network", "observability", "schema", "security")),
           entry("broker/node", OF_NODE),
           entry("broker/backup", ofFeature("remote-log")),
+          entry("broker/schedule", ofFeature("node")),
           entry("broker/mirror", ofFeature("mirror-source")));
 
   private static final List<String> BASE =

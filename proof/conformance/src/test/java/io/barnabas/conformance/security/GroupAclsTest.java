@@ -167,7 +167,7 @@ class GroupAclsTest {
           bob   | 'groups':['interns']               | 403
           eve   | 'groups':['staff']                 | 403
           staff | 'groups':['bob','Staff','*']       | 403
-          bob   | '_claim_names':{'groups':'src1'}   | 401
+          bob   | '_claim_names':{'groups':'src1'}   | 403
           """)
   void everyDoorDecidesAlike(String user, String claims, int status) throws Exception {
     String token = TokenProvider.SHARED.token(user, Instant.now(), "," + claims);
@@ -178,8 +178,7 @@ class GroupAclsTest {
       if (status == 200) {
         assertThat(failure).isNull();
       } else {
-        assertThat(failure)
-            .hasStackTraceContaining(status == 403 ? "AuthorizationException" : "above 200");
+        assertThat(failure).hasStackTraceContaining("AuthorizationException");
       }
     }
     assertThat(
@@ -209,8 +208,36 @@ class GroupAclsTest {
             Admin.create(
                 client(TokenProvider.SHARED.token("bob", Instant.now(), ",'groups':'staff'")))) {
       assertThatThrownBy(() -> intern.createDelegationToken().delegationToken().get())
-          .hasMessageContaining("not allowed");
+          .hasMessageContaining("authorization failed");
       assertThat(staff.createDelegationToken().delegationToken().get().hmac()).isNotEmpty();
     }
+  }
+
+  @Test
+  void schedulingGrantsNoWriteThatTheTargetDenies() throws Exception {
+    try (Admin admin =
+        Admin.create(Map.of("bootstrap.servers", broker.broker().bootstrapServers()))) {
+      admin
+          .createTopics(
+              List.of(
+                  new NewTopic("wages-later", 1, (short) 1)
+                      .configs(Map.of("schedule.target", "bank"))))
+          .all()
+          .get();
+    }
+    String token = TokenProvider.SHARED.token("bob");
+    try (var producer =
+        new KafkaProducer<>(client(token), new StringSerializer(), new StringSerializer())) {
+      assertThatThrownBy(() -> producer.send(new ProducerRecord<>("wages-later", "1")).get())
+          .hasMessageContaining("TopicAuthorizationException");
+    }
+    assertThat(
+            post(
+                proxyPort,
+                "/topics/wages-later",
+                token,
+                "application/vnd.kafka.json.v2+json",
+                "{\"records\":[{\"schedule_delay\":\"1s\"}]}"))
+        .isEqualTo(403);
   }
 }

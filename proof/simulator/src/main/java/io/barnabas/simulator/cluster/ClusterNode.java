@@ -46,6 +46,8 @@ final class ClusterNode {
   private final SeededRandomness chance;
   private final SimulatedVolume volume;
   private @Nullable Life life;
+  private boolean hasMisleadingStamps;
+  private boolean hasStartedAhead;
   private @Nullable Throwable lastFailure;
   private @Nullable ClusterImage imageAtEnd;
   private boolean isScrapped;
@@ -257,9 +259,19 @@ final class ClusterNode {
     volume.setFaults(flaws);
   }
 
+  /**
+   * Whether a time may come early on some broker, which can't know it. Another leader can't tell
+   * that a stamp was behind.
+   */
+  boolean mayHasten(boolean isDelay) {
+    return hasStartedAhead || (isDelay && hasMisleadingStamps);
+  }
+
   void jumpClock(long byMs) {
     if (life != null) {
       life.process.jumpWallClock(byMs);
+      hasMisleadingStamps |= byMs < 0;
+      hasStartedAhead |= byMs > 0 && !isReady();
     }
   }
 

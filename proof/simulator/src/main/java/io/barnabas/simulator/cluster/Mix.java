@@ -148,6 +148,25 @@ public record Mix(
         tiering);
   }
 
+  /** Without the applications that no accident needs, and with a backup if there is a bucket. */
+  public Mix forSchedules() {
+    Set<Feature> kept = EnumSet.allOf(Feature.class);
+    kept.removeIf(it -> !has(it) || OF_APPLICATIONS.contains(it));
+    accidents.forEach(it -> kept.addAll(it.needs()));
+    Set<Tiering.Option> options = EnumSet.of(Tiering.Option.BACKUP);
+    options.addAll(tiering.options());
+    return new Mix(
+        shape,
+        kept,
+        troubles,
+        diskFaults,
+        accidents,
+        tiering.isOn()
+            ? new Tiering(
+                options, tiering.topicSettings(), tiering.taskIntervalMs(), tiering.windowMs())
+            : tiering);
+  }
+
   /** The same cluster and features, with nothing but one accident. */
   Mix withOnly(Accident.Kind accident) {
     Set<Feature> all = new TreeSet<>(features);

@@ -70,6 +70,11 @@ final class RestoreRun {
     Map<String, String> settings = mix.settings();
     settings.put("log.cleaner.enable", "false");
     settings.put("balancer.enable", "false");
+    if (!targets().isEmpty()) {
+      // The audit reads delivered records too, and due times must not lie far ahead.
+      settings.put("log.retention.check.interval.ms", "600000");
+      world.runFor(300_000 * MS);
+    }
     cluster = new SimulatedCluster(world, watch, Mix.of(seed, false).shape(), Flaws.NONE, settings);
     chance = world.randomness().fork();
     clients = new ClusterClients(world, watch, cluster.shape());
@@ -96,6 +101,12 @@ final class RestoreRun {
       }
     }
     SavedState state = point.state();
+    if (state.isComplete()
+        && !targets().isEmpty()
+        && !MirrorTopic.isReadOnly(image, ScheduleLedger.SOURCE)
+        && !MirrorTopic.isReadOnly(image, ScheduleLedger.TARGET)) {
+      requireDelivered(state);
+    }
     state.offsets().keySet().stream()
         .filter(it -> state.logs().containsKey(it.topic() + "-" + it.partition()))
         .filter(
@@ -108,6 +119,34 @@ final class RestoreRun {
         .findFirst()
         .filter(_ -> !MirrorTopic.isReadOnly(image, PlainWorkload.TOPIC))
         .ifPresent(this::requireWrite);
+  }
+
+  private List<SimulatedPartition> targets() {
+    return copy.partitions().stream()
+        .filter(it -> it.topic().equals(ScheduleLedger.TARGET))
+        .toList();
+  }
+
+  private void requireDelivered(SavedState state) {
+    List<Reading> readings =
+        targets().stream()
+            .map(this::restored)
+            .map(it -> new Reading(it, it.image().replicas().getFirst(), 0))
+            .toList();
+    patience.poll(
+        () -> {
+          world.runFor(300 * MS);
+          List<Integer> delivered =
+              readings.stream()
+                  .flatMap(it -> it.upTo(it.fetchAll()).stream())
+                  .map(it -> ScheduleLedger.numberIn(it.value()))
+                  .toList();
+          state.require(
+              Set.copyOf(delivered).size() == delivered.size(),
+              () -> "is restored, and a scheduled record is delivered twice");
+          return delivered.containsAll(ScheduleLedger.keptIn(state));
+        },
+        () -> "A restored scheduled record is never delivered");
   }
 
   private void onRequest(SimulatedObjectStore.Request kind, String key) {
@@ -283,6 +322,14 @@ final class RestoreRun {
               "The restored %s on node %d can't be read at %d of %d: %s"
                   .formatted(partition, replica, offset, end, error));
       return visible.records(end).stream().filter(it -> !it.isMarker()).toList();
+    }
+
+    private long fetchAll() {
+      long before;
+      do {
+        before = offset;
+      } while (fetch() > before);
+      return offset;
     }
 
     private long fetch() {

@@ -21,6 +21,7 @@ import java.util.function.Predicate;
 /** Runs one {@link Plan}. */
 final class MixedRun {
   private final Plan plan;
+  private final boolean hasSchedules;
   private final Scene scene;
   private final List<Site> sites;
   private final List<SiteClient> clusters;
@@ -28,7 +29,8 @@ final class MixedRun {
   private final Promises promises;
   private final Set<SiteClient> commanded = new HashSet<>();
 
-  MixedRun(long seed, Plan plan) {
+  MixedRun(long seed, Plan plan, boolean hasSchedules) {
+    this.hasSchedules = hasSchedules;
     this.plan = plan;
     scene = Scene.of(seed);
     sites = Site.of(scene.world(), scene.watch(), scene.patience(), plan.mixes());
@@ -41,14 +43,24 @@ final class MixedRun {
     try {
       startClusters();
       Optional<Migration> migration =
-          plan.mirroring().map(it -> new Migration(scene, storms, it, clusters, this::interlude));
+          plan.mirroring()
+              .filter(_ -> !hasSchedules)
+              .map(it -> new Migration(scene, storms, it, clusters, this::interlude));
       Applications applications = migration.map(Migration::run).orElseGet(this::startApplications);
+      Optional<Schedules> schedules =
+          hasSchedules ? Optional.of(new Schedules(scene, clusters)) : Optional.empty();
+      schedules
+          .filter(_ -> clusters.size() > 1)
+          .ifPresent(it -> it.cutOver(storms, clusters.getLast()));
       for (SiteClient cluster : clusters) {
         giveCommands(cluster);
         storms.awaitCalm();
         cluster.site().hardships().sufferDiskFaults(cluster == applications.home());
         sufferAccidents(cluster.site());
       }
+      scene.tell("end");
+      sites.forEach(Site::calm);
+      schedules.ifPresent(Schedules::finish);
       finish(applications);
       migration.ifPresent(Migration::audit);
       sites.forEach(site -> site.restore(scene.chance().nextLong()));
@@ -124,8 +136,6 @@ final class MixedRun {
   }
 
   private void finish(Applications applications) {
-    scene.tell("end");
-    sites.forEach(Site::calm);
     applications.finish();
     promises.requireKept();
     for (SiteClient cluster : clusters) {

@@ -1,6 +1,7 @@
 package io.barnabas.simulator.mixed;
 
 import io.barnabas.simulator.Simulation;
+import io.barnabas.simulator.Simulation.Outcome;
 
 /**
  * Runs the {@link Plan} of a seed. Nothing that was acknowledged may be lost, and what a command
@@ -15,6 +16,6 @@ public class MixedSimulation implements Simulation {
 
   @Override
   public final Outcome run(long seed) {
-    return new MixedRun(seed, plan(seed)).run();
+    return new MixedRun(seed, plan(seed), false).run();
   }
 }

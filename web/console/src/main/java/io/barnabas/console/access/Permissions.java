@@ -188,10 +188,11 @@ public record Permissions(AuditSink audit) {
           "GET /live",
           "GET /export",
           "GET /producers",
+          "GET /scheduled",
           "GET /validation",
           "POST /formats" ->
           on(READ, TOPIC, topic);
-      case "POST /messages", "POST /import" -> on(WRITE, TOPIC, topic);
+      case "POST /messages", "POST /import", "DELETE /scheduled" -> on(WRITE, TOPIC, topic);
       case "POST /messages/resend" ->
           Stream.concat(on(READ, TOPIC, topic), on(WRITE, TOPIC, topic));
       case "POST /messages/copy" ->

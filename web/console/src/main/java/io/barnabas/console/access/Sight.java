@@ -127,7 +127,7 @@ public record Sight(Permit permit) {
       // A cause may name any topic, group or user.
       return permit.isOfAdministrator();
     }
-    if (kind.equals("REMOTE_STORAGE")) {
+    if (kind.equals("REMOTE_STORAGE") || kind.equals("SCHEDULE_BLOCKED")) {
       return about.isEmpty() || seesTopic(about);
     }
     return !ALERTS_OF_GROUPS.contains(kind) || permit.allows(DESCRIBE, GROUP, about);

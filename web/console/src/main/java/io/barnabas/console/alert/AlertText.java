@@ -82,6 +82,7 @@ final class AlertText {
       case TASK_FAILING -> "Task '%1$s' keeps failing or has stopped. barnabas doctor says more.";
       case UNEXPECTED_FAILURE ->
           "Unexpected failures in '%1$s': %2$,d. This node's log has the stack.";
+      case SCHEDULE_BLOCKED -> "Schedule topic %1$s holds back due records: %4$s";
       case REMOTE_STORAGE -> "Remote storage fails on this broker: %4$s";
       case MIRROR_FAILED -> "Failed partitions of mirror link %1$s on this broker: %2$,d. %4$s";
       case MIRROR_LINK -> "Mirror link %1$s has a problem: %4$s";
@@ -114,6 +115,7 @@ final class AlertText {
           case DISK_FILLS -> "log directory %1$s has enough free space.";
           case DISK_SLOW -> "log directory %1$s is no longer slow.";
           case NEAR_LIMIT -> "the limit on %1$s is less than 80%% used.";
+          case SCHEDULE_BLOCKED -> "schedule topic %1$s holds back no record on this broker.";
           case REMOTE_STORAGE ->
               finding.about().isEmpty()
                   ? "this broker can use the bucket."

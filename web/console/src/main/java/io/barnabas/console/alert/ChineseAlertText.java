@@ -30,6 +30,7 @@ final class ChineseAlertText {
       case CONTROLLER_DOWN -> "Controller %1$s 已宕机：未从活跃的 Controller 拉取元数据。";
       case DISK_FILLS -> "磁盘空间不足：日志目录 %1$s 仅剩 %2$d%%。";
       case DISK_SLOW -> "磁盘缓慢：日志目录 %1$s 的刷盘耗时达 200 毫秒以上。";
+      case SCHEDULE_BLOCKED -> "定时主题 %1$s 的到期记录无法投递：%4$s";
       case REMOTE_STORAGE -> "此 Broker 的远程存储出错：%4$s";
       case TASK_FAILING -> "后台任务“%1$s”持续失败或已停止，详情见 barnabas doctor。";
       case UNEXPECTED_FAILURE -> "“%1$s”发生意外错误：%2$,d 次，堆栈见此节点的日志。";
@@ -71,6 +72,7 @@ final class ChineseAlertText {
           case CONTROLLER_DOWN -> "Controller %1$s 不再处于宕机状态。";
           case DISK_FILLS -> "日志目录 %1$s 空间充足。";
           case DISK_SLOW -> "日志目录 %1$s 的刷盘速度已恢复。";
+          case SCHEDULE_BLOCKED -> "定时主题 %1$s 在此 Broker 上已没有受阻的记录。";
           case REMOTE_STORAGE ->
               finding.about().isEmpty() ? "此 Broker 可以使用存储桶。" : "%1$s 自身已没有远程存储错误。";
           case TASK_FAILING -> "后台任务“%1$s”不再失败或停滞。";

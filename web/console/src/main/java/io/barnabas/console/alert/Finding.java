@@ -38,6 +38,7 @@ record Finding(Kind kind, String about, long count, long seconds, String detail)
     MIRROR_LAG(2, false),
     NEAR_LIMIT(2, false),
     UNDER_REPLICATED(12, false),
+    SCHEDULE_BLOCKED(2, false),
     DEAD_LETTERS_BLOCKED(2, false),
     DEAD_LETTERS(1, false),
     LAG_UNKNOWN(3, false),

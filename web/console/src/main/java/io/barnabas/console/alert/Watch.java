@@ -216,6 +216,11 @@ public final class Watch implements AutoCloseable {
               .map(it -> new Finding(Kind.REMOTE_STORAGE, it.getKey(), 0, 0, it.getValue()))
               .toList(),
           it -> it.kind() == Kind.REMOTE_STORAGE);
+      alerting.report(
+          broker.blockedSchedules().entrySet().stream()
+              .map(it -> new Finding(Kind.SCHEDULE_BLOCKED, it.getKey(), 0, 0, it.getValue()))
+              .toList(),
+          it -> it.kind() == Kind.SCHEDULE_BLOCKED);
     }
   }
 

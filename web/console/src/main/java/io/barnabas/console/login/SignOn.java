@@ -159,12 +159,15 @@ final class SignOn {
       return refuse(
           user,
           visitor,
-          "User:%s may not describe the cluster. An administrator can give a role to this user, or to a group. The claim %s has %d groups: %s"
+          "User:%s may not describe the cluster. An administrator can give a role to this user, or to a group. %s"
               .formatted(
                   id,
-                  settings.groupsClaim(),
-                  groups.size(),
-                  groups.stream().limit(MAX_SHOWN_GROUPS).toList()));
+                  groups.isEmpty()
+                      ? "No groups came in the claim %s; the provider sent %s"
+                          .formatted(settings.groupsClaim(), identity.claimNames())
+                      : "The user is in %d: %s"
+                          .formatted(
+                              groups.size(), groups.stream().limit(MAX_SHOWN_GROUPS).toList())));
     }
     audit.note(
         AuditEvent.Kind.LOGGED_IN,

@@ -66,6 +66,15 @@ public final class MessageRoutes {
     routes.get("/api/topics/{topic}/search", request -> events(request, this::search));
     routes.get("/api/topics/{topic}/live", request -> events(request, LiveMessages::run));
     routes.get("/api/topics/{topic}/export", this::export);
+    routes.get(
+        "/api/topics/{topic}/scheduled",
+        request ->
+            Answer.json(clients.ask(it -> ScheduledMessages.page(decoding(request), it, request))));
+    changes.change(
+        "DELETE",
+        "/api/topics/{topic}/scheduled/{partition}/{offset}",
+        "cancel scheduled message {partition}/{offset} of {topic}",
+        request -> done(it -> ScheduledMessages.cancel(it, request)));
     changes.change(
         "POST", "/api/topics/{topic}/import", "import messages into {topic}", this::importFile);
     changes.change("POST", messages, "send a message to {topic}", this::send);

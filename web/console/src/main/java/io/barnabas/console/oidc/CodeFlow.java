@@ -52,6 +52,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -78,7 +79,7 @@ public final class CodeFlow {
   /**
    * @param person a name that colleagues recognize, where the user's name is an id
    */
-  public record Identity(String user, String person, UserGroups groups) {}
+  public record Identity(String user, String person, UserGroups groups, Set<String> claimNames) {}
 
   /**
    * Reads the provider's metadata. Nothing is cached, so changed endpoints and keys work at once.
@@ -284,7 +285,9 @@ public final class CodeFlow {
     }
     UserGroups groups = groupsIn(claims).orElse(UserGroups.NONE);
     if (!groups.isComplete()) {
-      throw refusal("%s can't log in: %s", name, UserGroups.WHY_UNKNOWN);
+      throw refusal(
+          "the claim %s of %s is no list of names, so ACLs that deny a group could be missed. Microsoft Entra leaves the groups out above 200: have it send only those that are assigned to the application",
+          settings.groupsClaim(), name);
     }
     Object person =
         Stream.of("preferred_username", "email", "name")
@@ -292,7 +295,8 @@ public final class CodeFlow {
             .filter(String.class::isInstance)
             .findFirst()
             .orElse(name);
-    return new Identity(settings.userPrefix() + name, person.toString(), groups);
+    return new Identity(
+        settings.userPrefix() + name, person.toString(), groups, new TreeSet<>(claims.keySet()));
   }
 
   private static LoginRefusedException refusalBy(ErrorObject error) {

@@ -127,11 +127,7 @@ final class Authenticator {
   }
 
   private Caller withGroups(String token, Caller caller) {
-    try {
-      return loggedIn(caller.inGroups(access.groupsOf(token)));
-    } catch (LoginRefusedException e) {
-      throw refused(caller.requester().address(), e.reason());
-    }
+    return loggedIn(caller.inGroups(access.groupsOf(token)));
   }
 
   private Caller caller(String user, InetAddress address, BooleanSupplier isCurrent) {

@@ -1,5 +1,7 @@
 package io.barnabas.registry.proxy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonToken;
@@ -7,13 +9,17 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.barnabas.http.JsonCodec;
+import io.barnabas.protocol.schedule.ScheduleHeaders;
+import io.barnabas.record.RecordHeader;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.HttpJson;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -26,12 +32,22 @@ final class ProduceBody {
   /** A record costs memory beside its text, so only this many may be tiny on average. */
   private static final int MAX_TINY_RECORDS = 250_000;
 
+  private static final int MAX_SCHEDULED_RECORDS = 10_000;
+
   /** Less than a log line with a timestamp. */
   private static final int TINY_BYTES = 24;
 
   private static final List<String> FIELDS =
       List.of("records", "key_schema", "key_schema_id", "value_schema", "value_schema_id");
-  private static final List<String> RECORD_FIELDS = List.of("key", "value", "partition");
+  private static final List<String> RECORD_FIELDS =
+      List.of(
+          "key",
+          "value",
+          "partition",
+          "schedule_delay",
+          "schedule_at",
+          "schedule_id",
+          "schedule_cancel");
 
   private static final Pattern NUMBER = Pattern.compile("(\\d{1,10})(\\.0+)?");
 
@@ -44,6 +60,7 @@ final class ProduceBody {
   private final List<byte @Nullable []> keys = new ArrayList<>();
   private final List<byte @Nullable []> values = new ArrayList<>();
   private final List<@Nullable Integer> partitions = new ArrayList<>();
+  private final Map<Integer, List<RecordHeader>> headers = new HashMap<>();
   private long textBytes;
 
   private ProduceBody(HttpJson json, JsonParser parser) throws IOException {
@@ -128,12 +145,71 @@ final class ProduceBody {
             partition = number(record() + ".partition must be a number from 0");
           }
         }
+        case "schedule_delay", "schedule_at", "schedule_id", "schedule_cancel" -> {
+          if (!isNull) {
+            addHeader(field);
+          }
+        }
         default -> throw unknown(record(), field, RECORD_FIELDS);
       }
     }
     keys.add(key);
     values.add(value);
     partitions.add(partition);
+  }
+
+  private void addHeader(String field) throws IOException {
+    String name = field.replace('_', '-');
+    String value = parser.getText();
+    if (!parser.currentToken().isScalarValue()
+        || value.isEmpty()
+        || headersOf(values.size()).size() > 1) {
+      throw new HttpError(
+          422,
+          record()
+              + " takes a text in one of schedule_delay, schedule_at and schedule_cancel, and perhaps a schedule_id");
+    }
+    if (headers.size() > MAX_SCHEDULED_RECORDS) {
+      throw new HttpError(
+          413, "A request can schedule %d records".formatted(MAX_SCHEDULED_RECORDS));
+    }
+    try {
+      if (name.equals(ScheduleHeaders.DELAY)) {
+        var _ = ScheduleHeaders.delayMs(value);
+      } else if (name.equals(ScheduleHeaders.AT)) {
+        ScheduleHeaders.requireWithinLimit(
+            ScheduleHeaders.timeMs(value), System.currentTimeMillis());
+      }
+    } catch (IllegalArgumentException e) {
+      throw new HttpError(422, record() + ": " + e.getMessage());
+    }
+    textBytes += name.length() + value.length();
+    headers
+        .computeIfAbsent(values.size(), _ -> new ArrayList<>(2))
+        .add(new RecordHeader(name, UTF_8.encode(value)));
+  }
+
+  /** The headers that schedule or cancel a record. */
+  List<RecordHeader> headersOf(int index) {
+    return headers.isEmpty() ? List.of() : headers.getOrDefault(index, List.of());
+  }
+
+  /** An ordinary topic would show a scheduled record at once. */
+  void requireSuitedTo(String topic, boolean isScheduleTopic) {
+    if (!isScheduleTopic && !headers.isEmpty()) {
+      throw new HttpError(
+          422,
+          topic
+              + " is not a schedule topic. Create one with the config schedule.target, and post to that");
+    }
+    for (int i = 0; isScheduleTopic && i < values.size(); i++) {
+      if (headersOf(i).stream().filter(it -> !it.key().equals(ScheduleHeaders.ID)).count() != 1) {
+        throw new HttpError(
+            422,
+            "records[%d] needs one of schedule_delay, schedule_at and schedule_cancel: %s is a schedule topic"
+                .formatted(i, topic));
+      }
+    }
   }
 
   private String record() {

@@ -14,7 +14,6 @@ import io.barnabas.schema.encode.EncodingBudget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +40,7 @@ record ProduceRoute(
     String ofPath = request.names().get("partition");
     ProduceBody body =
         ProduceBody.read(in, json, ofPath == null ? null : ProxyTopics.index(ofPath));
+    body.requireSuitedTo(name, topics.isScheduleTopic(name));
     int count = body.values().size();
     EncodingBudget budget = new EncodingBudget((1 << 20) + 4 * (body.textBytes() + 12L * count));
     Column keys =
@@ -68,7 +68,7 @@ record ProduceRoute(
                     null,
                     keys.framed(i, keyId),
                     values.framed(i, valueId),
-                    List.of()));
+                    body.headersOf(i)));
     return responseOf(results, keyId, valueId);
   }
 

@@ -46,6 +46,10 @@ final class ProxyTopics {
     this.access = access;
   }
 
+  boolean isScheduleTopic(String topic) {
+    return access.isScheduleTopic(topic);
+  }
+
   boolean isCompacted(String topic) {
     return access.isCompacted(topic);
   }

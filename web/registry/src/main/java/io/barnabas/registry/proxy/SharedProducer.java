@@ -3,6 +3,7 @@ package io.barnabas.registry.proxy;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.cluster.Brokers;
 import io.barnabas.client.cluster.Topics;
 import io.barnabas.client.metadata.PartitionView;
@@ -14,15 +15,20 @@ import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.client.produce.Sent;
 import io.barnabas.client.produce.SerializedRecord;
 import io.barnabas.environment.Shard;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.primitive.Uuid;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,7 +51,7 @@ final class SharedProducer {
   private Generation current;
 
   private record Generation(
-      Brokers brokers, Topics topics, BatchProducer batches, Set<Uuid> used) {}
+      Brokers brokers, Topics topics, BatchProducer batches, Map<Uuid, ReadWriteLock> used) {}
 
   SharedProducer(Cluster cluster, int bufferBytes) {
     this.cluster = cluster;
@@ -79,11 +85,11 @@ final class SharedProducer {
             cluster.retries(),
             config,
             bound -> ThreadLocalRandom.current().nextInt(bound));
-    return new Generation(brokers, topics, batches, ConcurrentHashMap.newKeySet());
+    return new Generation(brokers, topics, batches, new ConcurrentHashMap<>());
   }
 
   private synchronized Generation generationFor(TopicView topic) {
-    if (current.used().add(topic.id()) && current.used().size() > MAX_TOPICS) {
+    if (!current.used().containsKey(topic.id()) && current.used().size() >= MAX_TOPICS) {
       Generation old = current;
       cluster
           .loop()
@@ -112,7 +118,7 @@ final class SharedProducer {
     ProduceResults results = new ProduceResults(count);
     int keyless = somePartition(topic);
     while (results.count() < count && !results.isStalled()) {
-      List<Sent> taken = sendSlice(generation, topic, keyless, results.count(), count, records);
+      List<Sent> taken = writeSlice(generation, topic, keyless, results.count(), count, records);
       if (taken.isEmpty()) {
         break;
       }
@@ -144,6 +150,62 @@ final class SharedProducer {
     }
   }
 
+  /**
+   * Requests share batches, so another caller's invalid record may fail these. They are then sent
+   * again, with no other request beside them.
+   */
+  private static List<Sent> writeSlice(
+      Generation generation,
+      TopicView topic,
+      int keyless,
+      int from,
+      int count,
+      IntFunction<ProducerRecord<byte[], byte[]>> records) {
+    ReadWriteLock lock =
+        generation.used().computeIfAbsent(topic.id(), _ -> new ReentrantReadWriteLock());
+    List<Sent> taken =
+        settled(lock.readLock(), () -> sendSlice(generation, topic, keyless, from, count, records));
+    int[] invalid = IntStream.range(0, taken.size()).filter(i -> isInvalid(taken.get(i))).toArray();
+    if (invalid.length > 0) {
+      List<Sent> again =
+          settled(
+              lock.writeLock(),
+              () ->
+                  sendSlice(
+                      generation,
+                      topic,
+                      keyless,
+                      0,
+                      invalid.length,
+                      i -> records.apply(from + invalid[i])));
+      for (int i = 0; i < again.size(); i++) {
+        taken.set(invalid[i], again.get(i));
+      }
+    }
+    return taken;
+  }
+
+  private static List<Sent> settled(Lock lock, Supplier<List<Sent>> send) {
+    lock.lock();
+    try {
+      List<Sent> sent = send.get();
+      sent.forEach(SharedProducer::isInvalid);
+      return sent;
+    } finally {
+      lock.unlock();
+    }
+  }
+
+  /** Waits for the result. */
+  private static boolean isInvalid(Sent sent) {
+    try {
+      var _ = sent.await();
+      return false;
+    } catch (ClientException e) {
+      return ServerErrorException.isAmong(e, ErrorCode.INVALID_RECORD);
+    }
+  }
+
   private static List<Sent> sendSlice(
       Generation generation,
       TopicView topic,
@@ -164,7 +226,8 @@ final class SharedProducer {
               .trySend(
                   topic,
                   partition,
-                  new SerializedRecord(nowMs, wrap(record.key()), wrap(record.value()), List.of()));
+                  new SerializedRecord(
+                      nowMs, wrap(record.key()), wrap(record.value()), record.headers()));
       if (sent == null) {
         break;
       }

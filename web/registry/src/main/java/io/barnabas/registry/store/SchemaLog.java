@@ -108,6 +108,12 @@ public final class SchemaLog {
     }
   }
 
+  /** Whether the last attempt to read the topic has failed. It is tried again every few seconds. */
+  @Internal
+  public boolean isCutOff() {
+    return follower.isCutOff();
+  }
+
   /** The state without catching up; empty until it has been loaded. */
   public Optional<RegistryState> known() {
     return follower.known();

@@ -21,8 +21,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Checks the schema ids of one batch. As at Confluent, the data behind an id is not read. */
 final class BatchValidation implements BatchRule {
-  private static final byte[] KEY_HEADER = Framed.KEY_HEADER.getBytes(UTF_8);
-  private static final byte[] VALUE_HEADER = Framed.VALUE_HEADER.getBytes(UTF_8);
+  private static final byte[][] HEADERS = {
+    Framed.KEY_HEADER.getBytes(UTF_8), Framed.VALUE_HEADER.getBytes(UTF_8)
+  };
   private static final int ID_BYTES = 5;
   private static final int PREFIX_BYTES = 32;
   private static final int MAX_ERRORS = 1_000;
@@ -44,6 +45,7 @@ final class BatchValidation implements BatchRule {
   /** The verdicts that were looked up for this batch. Written only while the batch waits. */
   private final Map<SchemaUse, SchemaUse.Verdict> lookedUp = new HashMap<>();
 
+  private final @Nullable ByteBuffer[] headers = new ByteBuffer[HEADERS.length];
   private int invalidRecords;
   private String firstFault = "";
 
@@ -72,6 +74,9 @@ final class BatchValidation implements BatchRule {
 
   @Override
   public void check(int index, RecordScanner record) {
+    if (record.hasHeaders()) {
+      record.lastHeaders(HEADERS, headers);
+    }
     String fault = keys == null ? null : keys.faultOf(record, record.keyBytes());
     if (fault == null && values != null) {
       fault = values.faultOf(record, record.valueBytes());
@@ -108,15 +113,12 @@ final class BatchValidation implements BatchRule {
     if (!onlyReports) {
       throw new Undecided(verdicts.thenAccept(lookedUp::putAll));
     }
-    Stages.whenDone(
+    Stages.onSuccess(
         verdicts,
-        (found, failure) ->
+        found ->
             records.forEach(
                 (use, count) -> {
-                  String fault =
-                      failure == null
-                          ? Objects.requireNonNull(found.get(use)).fault()
-                          : String.valueOf(failure.getMessage());
+                  String fault = Objects.requireNonNull(found.get(use)).fault();
                   if (!fault.isEmpty()) {
                     report.accept(fault, count);
                   }
@@ -152,7 +154,7 @@ final class BatchValidation implements BatchRule {
       if (sizeBytes < 0) {
         return null;
       }
-      ByteBuffer header = record.lastHeader(isKey ? KEY_HEADER : VALUE_HEADER);
+      ByteBuffer header = record.hasHeaders() ? headers[isKey ? 0 : 1] : null;
       boolean isAsBefore =
           header == null
               ? (sizeBytes >= ID_BYTES && prefixOf(record) == validPrefix)

@@ -16,6 +16,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.LoggerFactory;
 
 /** Asks the registry off the shards, and remembers its verdicts. Any thread. */
 final class SchemaLookups {
@@ -23,6 +24,8 @@ final class SchemaLookups {
   private static final int MAX_REFUSED = 2_000;
   private static final int MAX_WAITING = 10_000;
   private static final long REFUSAL_NS = TimeUnit.SECONDS.toNanos(1);
+
+  private static final long WARNING_NS = TimeUnit.MINUTES.toNanos(1);
 
   private record Remembered(SchemaUse.Verdict verdict, Object generation, long atNs) {}
 
@@ -34,6 +37,7 @@ final class SchemaLookups {
 
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
   private volatile @Nullable SchemaLog log;
+  private volatile long warnedNs = System.nanoTime() - WARNING_NS;
 
   /**
    * @param opener may block, and throws a {@link RegistryException} while there is no registry
@@ -72,6 +76,14 @@ final class SchemaLookups {
           try {
             return verdicts(uses);
           } catch (RegistryException | ClientException e) {
+            if (!uses.isEmpty() && System.nanoTime() - warnedNs > WARNING_NS) {
+              warnedNs = System.nanoTime();
+              LoggerFactory.getLogger(SchemaLookups.class)
+                  .warn(
+                      "Records of {} can't be validated: {}",
+                      uses.iterator().next().topic(),
+                      e.getMessage());
+            }
             throw unavailable(e.getMessage());
           } finally {
             waiting.release(uses.size());
@@ -87,7 +99,15 @@ final class SchemaLookups {
     return open.known()
         .map(it -> verdictsIn(it, uses, false))
         .filter(it -> it.values().stream().noneMatch(SchemaUse.Verdict::refuses))
-        .orElseGet(() -> verdictsIn(open.current(), uses, true));
+        .orElseGet(() -> verdictsIn(currentOf(open), uses, true));
+  }
+
+  /** In a known outage, waiting would only hold up the connection's requests for other topics. */
+  private static RegistryState currentOf(SchemaLog open) {
+    if (open.isCutOff()) {
+      throw new ClientException("the topic _schemas is unavailable");
+    }
+    return open.current();
   }
 
   private Map<SchemaUse, SchemaUse.Verdict> verdictsIn(

@@ -3,6 +3,7 @@ package io.barnabas.registry.validation;
 import io.barnabas.client.ClientException;
 import io.barnabas.console.topics.FailingClient;
 import io.barnabas.environment.Internal;
+import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.observability.metrics.MetricSource;
@@ -10,11 +11,13 @@ import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
 import io.barnabas.record.BatchRule;
 import io.barnabas.registry.Registry;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
@@ -31,6 +34,7 @@ public final class SchemaValidation implements MetricSource {
   private record Key(String topic, List<String> client) {}
 
   private final SchemaLookups lookups;
+  private final Map<String, ValidationSettings> settingsByTopic = new HashMap<>();
   private final Map<String, Long> invalidRecords = new TreeMap<>();
   private final SequencedMap<Key, FailingClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
@@ -72,13 +76,21 @@ public final class SchemaValidation implements MetricSource {
     return text.length() > MAX_TEXT_CHARS ? text.substring(0, MAX_TEXT_CHARS) + "…" : text;
   }
 
-  /** The topic's metric exists from now on, so that its first failure shows as an increase. */
-  public synchronized void add(String topic) {
+  /**
+   * Starts the topic's counts, again if its settings have changed, and loads the registry before an
+   * outage can prevent that.
+   */
+  public synchronized void add(String topic, ValidationSettings current) {
     invalidRecords.putIfAbsent(topic, 0L);
+    if (!current.equals(settingsByTopic.put(topic, current))) {
+      clients.keySet().removeIf(it -> it.topic().equals(topic));
+      Stages.watch(lookups.lookUp(Set.of()));
+    }
   }
 
   public synchronized void remove(String topic) {
     if (invalidRecords.remove(topic) != null) {
+      settingsByTopic.remove(topic);
       clients.keySet().removeIf(it -> it.topic().equals(topic));
     }
   }

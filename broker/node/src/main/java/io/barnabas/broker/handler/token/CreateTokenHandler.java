@@ -36,7 +36,10 @@ public record CreateTokenHandler(ControllerClient controller)
   private static ErrorCode obstacle(Call<CreateDelegationTokenRequest> call) {
     Principal owner = TokenOffice.ownerIn(call.request(), call.principal());
     // A delegation token has no groups, so it would escape their denials.
-    if (!call.rights().coverTokens() || call.rights().haveGroupDenials()) {
+    if (call.rights().haveGroupDenials()) {
+      return ErrorCode.DELEGATION_TOKEN_AUTHORIZATION_FAILED;
+    }
+    if (!call.rights().coverTokens()) {
       return ErrorCode.DELEGATION_TOKEN_REQUEST_NOT_ALLOWED;
     }
     if (!owner.equals(call.principal())

@@ -4,12 +4,16 @@ import io.barnabas.environment.Internal;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.config.InvalidConfigException;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.CoordinatorTopics;
 import io.barnabas.metadata.image.FeatureRange;
 import io.barnabas.metadata.image.SchemasTopic;
+import io.barnabas.metadata.image.Tiering;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.metadata.topic.ValidationSettings;
 import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.Map;
+import java.util.TreeMap;
 
 /**
  * Refuses topic settings that the cluster would not honour. Mirrors and restores copy theirs
@@ -17,13 +21,57 @@ import java.util.Map;
  */
 @Internal
 public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, String topic) {
-  /** Throws an {@link InvalidConfigException} that names the remedy. */
+  /**
+   * Adds a schedule topic's fixed configs to the wanted ones. Throws an {@link
+   * InvalidConfigException} that names the remedy.
+   */
   public void check(Map<String, String> before, Map<String, String> wanted) {
     if ((wanted.containsKey(ValidationSettings.KEYS)
             || wanted.containsKey(ValidationSettings.VALUES))
         && ValidationSettings.of(wanted).isPresent()) {
       checkValidation(before, wanted);
     }
+    String target = ScheduleSettings.targetIn(wanted);
+    boolean isNew = image.topics().find(topic) == null;
+    require(
+        isNew || target.equals(ScheduleSettings.targetIn(before)),
+        "schedule.target can't be added, changed or removed after a topic is created, because that would redirect or drop its records. Create another schedule topic");
+    if (target.isEmpty()) {
+      require(
+          wanted.getOrDefault(ScheduleSettings.PARTITIONER, "murmur2").equals("murmur2"),
+          "schedule.partitioner needs schedule.target");
+      return;
+    }
+    if (isNew) {
+      checkTarget(target);
+      requireSupport(FeatureRange.scheduling(), ScheduleSettings.TARGET);
+    }
+    checkSchedule(wanted);
+  }
+
+  private void checkTarget(String target) {
+    require(
+        target.matches("[\\w.-]{1,249}") && !isInternal(target),
+        "schedule.target must name one topic that is not internal, but is '%s'".formatted(target));
+    require(
+        !target.equals(topic)
+            && ScheduleSettings.targetIn(image.configs(ConfigResource.ofTopic(target))).isEmpty(),
+        "The target %s is a schedule topic itself. Name the topic that consumers read"
+            .formatted(target));
+  }
+
+  private void checkSchedule(Map<String, String> wanted) {
+    requireOrdinaryTopic(ScheduleSettings.TARGET, wanted);
+    require(
+        ValidationSettings.of(wanted).isEmpty() && !Tiering.isEnabled(wanted),
+        "A schedule topic has neither schema validation nor tiered storage. Set them on its target");
+    new TreeMap<>(ScheduleSettings.FIXED)
+        .forEach(
+            (name, value) ->
+                require(
+                    wanted.computeIfAbsent(name, _ -> value).strip().equals(value),
+                    "A schedule topic always has %s=%s, which protects its pending records. Delivered records are deleted automatically"
+                        .formatted(name, value)));
   }
 
   private void checkValidation(Map<String, String> before, Map<String, String> wanted) {
@@ -67,10 +115,16 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
   /** Whether a broker would honour the settings that topics have. */
   public static boolean admit(ClusterImage image, BrokerRegistrationRequest broker) {
     return new FeatureSupport(FeatureRange.schemaValidation(), image)
-        .admits(
-            broker,
-            () ->
-                image.configs().values().stream()
-                    .anyMatch(it -> ValidationSettings.of(it).isPresent()));
+            .admits(
+                broker,
+                () ->
+                    image.configs().values().stream()
+                        .anyMatch(it -> ValidationSettings.of(it).isPresent()))
+        && new FeatureSupport(FeatureRange.scheduling(), image)
+            .admits(
+                broker,
+                () ->
+                    image.configs().values().stream()
+                        .anyMatch(it -> !ScheduleSettings.targetIn(it).isEmpty()));
   }
 }

@@ -38,7 +38,8 @@ const places = {
  * The page that an alert leads to.
  * @param {{kind: string, about: string}} alert
  */
-export const placeOf = ({ kind, about }) => (kind === 'GROUP_BEHIND' ? `/groups/${encodeURIComponent(about)}` : (places[kind] ?? '/brokers'));
+export const placeOf = ({ kind, about }) =>
+  ({ ...places, GROUP_BEHIND: `/groups/${encodeURIComponent(about)}`, SCHEDULE_BLOCKED: `/topics/${encodeURIComponent(about)}/scheduled` })[kind] ?? '/brokers';
 
 /** @param {{text: string, chineseText: string}} alert */
 export const textOf = (alert) => (language === 'zh' ? alert.chineseText : alert.text);

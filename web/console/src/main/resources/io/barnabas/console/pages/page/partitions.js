@@ -61,8 +61,9 @@ const producerRow = (producer) => html`
 
 /** @param {{ principal: string, clientId: string, host: string, records: number, lastMs: number, fault: string }} client */
 const failingRow = (client) => html`
-  <tr><td><span class="name">${client.clientId || '–'}</span><div class="small soft">${client.principal} ${client.host}</div></td>
-    <td class="num">${number(client.records)}</td><td class="num">${time(client.lastMs)}</td><td>${client.fault}</td></tr>`;
+  <tr><td><span class="name">${client.clientId || '–'}</span><div class="small soft">${client.principal} ${client.host}</div>
+      <div class="small">${client.fault}</div></td>
+    <td class="num">${number(client.records)}</td><td class="num wide-only">${time(client.lastMs)}</td></tr>`;
 
 /** @param {{ topic: string }} props */
 const Validation = ({ topic }) => {
@@ -70,8 +71,8 @@ const Validation = ({ topic }) => {
   return list.data && list.data.mode !== 'off' && html`
     <h2>${list.data.mode === 'report' ? t('Clients that would fail schema validation') : t('Clients that schema validation has refused')}</h2>
     ${list.data.unreachable.length > 0 && html`<div class="small idle">${t('The counts of these brokers are missing: {ids}', { ids: list.data.unreachable.join(', ') })}</div>`}
-    <${Table} list=${list} row=${failingRow} empty=${t('No invalid records since the brokers started.')}>
-      <th>${t('Client ID')}</th><th class="num">${t('Invalid records')}</th><th class="num">${t('Last failure')}</th><th>${t('Reason')}</th><//>
+    <${Table} list=${list} row=${failingRow} empty=${t('No invalid records since these settings were made, or the brokers started.')}>
+      <th>${t('Client ID')}</th><th class="num">${t('Invalid records')}</th><th class="num wide-only">${t('Last failure')}</th><//>
     <h2>${t('Active producers')}</h2>`;
 };
 

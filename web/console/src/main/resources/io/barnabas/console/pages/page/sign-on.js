@@ -60,7 +60,7 @@ export const SignOn = () => {
   const problem = failure.value || (Date.now() - Number(sessionStorage.getItem(finishedKey)) < 30000
     && t('The session ended right after the login. Sessions live on one node, so a load balancer needs sticky sessions.'));
   return html`
-    <div class="stack">
+    <div class="stack sign-on">
       <button class="button main" disabled=${busy} onClick=${start}>${t('Log in with single sign-on')}</button>
       ${problem && html`<div class="notice bad" role="alert"><div>${problem}</div></div>`}
       ${rejected && html`<button class="button" onClick=${() => location.assign(rejected)}>${t('Continue anyway')}</button>`}

@@ -13,6 +13,7 @@ import { Note, offsetsTip } from './gaps.js';
 import { GroupTable } from './groups.js';
 import { Messages } from './messages.js';
 import { Producers, TopicPartitions } from './partitions.js';
+import { Scheduled } from './scheduled.js';
 import { SubjectLinks } from './subjects.js';
 import { NewTopic } from './topics.js';
 
@@ -51,8 +52,8 @@ const Danger = ({ page, onDone }) => {
   return html`
     <div class="row">
       ${page.settings.length > 0 && html`<button class="button" onClick=${() => setChosen('clone')}>${t('Clone configuration…')}</button>`}
-      <button class="button" onClick=${() => setChosen('widen')}>${t('Add partitions…')}</button>
-      <button class="button danger" onClick=${() => setChosen('empty')}>${t('Delete records…')}</button>
+      ${!page.scheduleTarget && html`<button class="button" onClick=${() => setChosen('widen')}>${t('Add partitions…')}</button>
+      <button class="button danger" onClick=${() => setChosen('empty')}>${t('Delete records…')}</button>`}
       <button class="button danger" onClick=${() => setChosen('delete')}>${t('Delete topic…')}</button>
     </div>
     ${chosen === 'clone' && html`<${NewTopic} original=${page} onClose=${close} />`}
@@ -93,10 +94,11 @@ export const Topic = ({ parts: [name, tab = ''] }) => {
       <${SubjectLinks} topic=${name} />
       ${tab === '' && html`<${Files} topic=${name} formats=${formats.values} onChange=${() => setVersion(version + 1)} />`}
     <//>
-    <${Tabs} label=${t('Parts of the topic')} path="/topics/${encodeURIComponent(name)}" tabs=${tabs} current=${tab} />
+    <${Tabs} label=${t('Parts of the topic')} path="/topics/${encodeURIComponent(name)}" tabs=${data.scheduleTarget ? tabs.toSpliced(1, 0, ['scheduled', t('Scheduled')]) : tabs} current=${tab} />
     <div class="stack">
       ${tab === '' && formats.values && html`<${Messages} key=${version} topic=${name} partitions=${data.topic.partitions} formats=${formats} />`}
       ${tab === 'partitions' && html`<${TopicPartitions} list=${topic} />`}
+      ${tab === 'scheduled' && data.scheduleTarget && html`<${Scheduled} topic=${name} target=${data.scheduleTarget} />`}
       ${tab === 'readers' && html`<${Consumers} topic=${name} />`}
       ${tab === 'producers' && html`<${Producers} topic=${name} />`}
       ${tab === 'settings' && topic.isCurrent && html`

@@ -1,0 +1,31 @@
+package io.barnabas.broker.access;
+
+import io.barnabas.console.web.Permit;
+import io.barnabas.environment.Internal;
+import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.topic.ScheduleSettings;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/** Scheduling a record needs the permission to write to its target too. */
+@Internal
+public final class ScheduledWrites {
+  private ScheduledWrites() {}
+
+  /** For the console and the HTTP proxy, which produce with the broker's own rights. */
+  public static Permit checkedBy(Permit permit, Supplier<ClusterImage> image) {
+    return (operation, type, name) ->
+        permit.allows(operation, type, name)
+            && (operation != Operation.WRITE
+                || type != ResourceType.TOPIC
+                || targetOf(image.get(), name).allMatch(it -> permit.allows(operation, type, it)));
+  }
+
+  static Stream<String> targetOf(ClusterImage image, String topic) {
+    return Stream.of(ScheduleSettings.targetIn(image.configs(ConfigResource.ofTopic(topic))))
+        .filter(it -> !it.isEmpty());
+  }
+}

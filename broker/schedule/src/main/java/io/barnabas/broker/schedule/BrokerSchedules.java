@@ -1,0 +1,155 @@
+package io.barnabas.broker.schedule;
+
+import io.barnabas.broker.feature.FeatureMetrics;
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.partition.PartitionQuestion;
+import io.barnabas.broker.partition.Partitions;
+import io.barnabas.broker.request.ApiHandler;
+import io.barnabas.broker.request.Call;
+import io.barnabas.console.topics.ScheduleStatus;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.observability.metrics.MetricSource;
+import io.barnabas.observability.metrics.MetricType;
+import io.barnabas.observability.metrics.Samples;
+import io.barnabas.protocol.message.DescribeProducersRequest;
+import io.barnabas.protocol.message.DescribeProducersResponse;
+import io.barnabas.protocol.message.DescribeProducersResponse.PartitionResponse;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+
+/**
+ * The schedule partitions that a broker leads on all its shards, and what it reports about them.
+ * Any thread.
+ */
+final class BrokerSchedules implements FeatureMetrics {
+  private static final MetricType TYPE = new MetricType("barnabas", "Schedule");
+  private static final int MAX_ALERTS = 100;
+
+  final ScheduleContext context;
+  private final Partitions partitions;
+  private final List<ShardSchedules> shards;
+
+  BrokerSchedules(ScheduleContext context, Partitions partitions) {
+    this.context = context;
+    this.partitions = partitions;
+    shards = context.shards().stream().map(it -> new ShardSchedules(context, it)).toList();
+  }
+
+  void start() {
+    partitions.orderAll(it -> it.follow(shards.get(it.shard().index())));
+  }
+
+  void tellAll(Consumer<ShardSchedules> message) {
+    partitions.orderAll(it -> message.accept(shards.get(it.shard().index())));
+  }
+
+  void describe(Call<DescribeProducersRequest> call, ApiHandler<DescribeProducersRequest> next) {
+    ScheduleStatus.Query.in(call.request().unknownTaggedFields())
+        .ifPresentOrElse(
+            query ->
+                call.answer(
+                    Stages.gather(
+                            call.request().topics(),
+                            topic ->
+                                Stages.gather(
+                                        topic.partitionIndexes().stream().distinct().toList(),
+                                        index ->
+                                            describe(
+                                                call,
+                                                new TopicPartition(topic.name(), index),
+                                                query))
+                                    .thenApply(
+                                        all ->
+                                            new DescribeProducersResponse.TopicResponse()
+                                                .name(topic.name())
+                                                .partitions(all)))
+                        .thenApply(new DescribeProducersResponse()::topics)),
+            () -> next.handle(call));
+  }
+
+  private CompletionStage<PartitionResponse> describe(
+      Call<?> call, TopicPartition name, ScheduleStatus.Query query) {
+    PartitionQuestion<PartitionResponse> question =
+        _ -> {
+          PartitionSchedule schedule =
+              shards.get(partitions.shardOf(name).index()).schedules().get(name);
+          return CompletableFuture.completedStage(
+              new PartitionResponse()
+                  .unknownTaggedFields(
+                      schedule == null ? List.of() : schedule.status(query).toTags()));
+        };
+    return call.rights()
+        .ifAllowed(
+            ResourceType.TOPIC, name.topic(), () -> partitions.ask(call.shard(), name, question))
+        .exceptionally(Failure.coded(new PartitionResponse()::errorCode))
+        .thenApply(it -> it.partitionIndex(name.partition()));
+  }
+
+  private <R> List<R> askAll(Function<ShardSchedules, R> question) {
+    return context.shards().stream()
+        .map(it -> CompletableFuture.supplyAsync(() -> question.apply(shards.get(it.index())), it))
+        .toList()
+        .stream()
+        .map(CompletableFuture::join)
+        .toList();
+  }
+
+  private Map<String, List<ScheduleStatus>> byTopic() {
+    Map<String, List<ScheduleStatus>> all = new TreeMap<>();
+    askAll(
+            shard ->
+                shard.schedules().entrySet().stream()
+                    .map(
+                        it ->
+                            Map.entry(
+                                it.getKey().topic(),
+                                it.getValue().status(new ScheduleStatus.Query(0, 0))))
+                    .toList())
+        .stream()
+        .flatMap(List::stream)
+        .forEach(it -> all.computeIfAbsent(it.getKey(), _ -> new ArrayList<>()).add(it.getValue()));
+    return all;
+  }
+
+  @Override
+  public MetricSource read() {
+    Map<String, List<ScheduleStatus>> topics = byTopic();
+    Samples lateness =
+        askAll(ShardSchedules::latenessMs).stream().reduce(Samples::plus).orElseThrow();
+    return out -> {
+      BiConsumer<String, ToLongFunction<ScheduleStatus>> gauge =
+          (name, value) ->
+              topics.forEach(
+                  (topic, led) ->
+                      out.gauge(TYPE, name, led.stream().mapToLong(value).sum(), "topic", topic));
+      gauge.accept("PendingRecords", ScheduleStatus::pending);
+      gauge.accept("OverdueRecords", ScheduleStatus::overdue);
+      gauge.accept("BlockedPartitions", it -> it.problem().isEmpty() ? 0 : 1);
+      out.histogram(TYPE, "LatenessMs", lateness);
+    };
+  }
+
+  @Override
+  public Map<String, String> blockedSchedules() {
+    Map<String, String> blocked = new TreeMap<>();
+    byTopic()
+        .forEach(
+            (topic, led) ->
+                led.stream()
+                    .map(ScheduleStatus::problem)
+                    .filter(it -> !it.isEmpty() && blocked.size() < MAX_ALERTS)
+                    .findFirst()
+                    .ifPresent(it -> blocked.put(topic, it)));
+    return blocked;
+  }
+}

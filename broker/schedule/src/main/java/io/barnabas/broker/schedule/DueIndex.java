@@ -1,0 +1,292 @@
+package io.barnabas.broker.schedule;
+
+import io.barnabas.console.topics.ScheduleStatus.Entry;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collection;
+import java.util.List;
+import java.util.PriorityQueue;
+
+/**
+ * The pending records of a partition, in twelve bytes each. They lie in offset order, in chunks
+ * that know their earliest due time. A held record stays in the index, but is never due.
+ */
+final class DueIndex {
+  static final long NEVER = Long.MAX_VALUE;
+
+  /**
+   * In a backlog, records that are due within this time go in offset order, so that the log is read
+   * sequentially.
+   */
+  private static final long WINDOW_MS = 1_000;
+
+  private static final int MAX_WINDOWS = 100;
+  private static final int CHUNK_ENTRIES = 1_024;
+  private static final int ENTRY_BYTES = 12;
+  private static final int CHUNK_BYTES = 96;
+
+  // An entry is its due time, shifted left, with two flags.
+  private static final int FLAG_BITS = 2;
+  private static final long HELD = 1;
+  private static final long DELAY = 2;
+  private static final long REMOVED = Long.MAX_VALUE;
+
+  private final List<Chunk> chunks = new ArrayList<>();
+  private long size;
+  private long capacity;
+
+  private final class Chunk {
+    final long baseOffset;
+    int[] deltas = new int[0];
+    long[] entries = new long[0];
+    int length;
+    int live;
+
+    /** Invalid while {@link #isStale}. */
+    long earliestMs = NEVER;
+
+    boolean isStale;
+
+    Chunk(long baseOffset) {
+      this.baseOffset = baseOffset;
+    }
+
+    boolean takes(int count, long lastOffset) {
+      return length + count <= CHUNK_ENTRIES && lastOffset - baseOffset <= Integer.MAX_VALUE;
+    }
+
+    void append(long offset, long entry) {
+      if (length == entries.length) {
+        resize(Math.clamp(2L * length, 4, CHUNK_ENTRIES));
+      }
+      deltas[length] = (int) (offset - baseOffset);
+      entries[length++] = entry;
+      live++;
+      earliestMs = Math.min(earliestMs, dueOf(entry));
+    }
+
+    void resize(int entryCount) {
+      capacity += entryCount - entries.length;
+      deltas = Arrays.copyOf(deltas, entryCount);
+      entries = Arrays.copyOf(entries, entryCount);
+    }
+
+    void compact() {
+      int kept = 0;
+      for (int at = 0; at < length; at++) {
+        if (entries[at] != REMOVED) {
+          deltas[kept] = deltas[at];
+          entries[kept++] = entries[at];
+        }
+      }
+      length = kept;
+      resize(kept);
+    }
+
+    long offsetAt(int at) {
+      return baseOffset + deltas[at];
+    }
+
+    int find(long offset) {
+      int at =
+          offset - baseOffset > Integer.MAX_VALUE
+              ? -1
+              : Arrays.binarySearch(deltas, 0, length, (int) (offset - baseOffset));
+      return at >= 0 && entries[at] != REMOVED ? at : -1;
+    }
+
+    long earliestAfter(long timeMs) {
+      long found = NEVER;
+      for (int at = 0; at < length; at++) {
+        long dueMs = dueOf(entries[at]);
+        if (dueMs > timeMs && dueMs < found) {
+          found = dueMs;
+        }
+      }
+      return found;
+    }
+
+    long earliestMs() {
+      if (isStale) {
+        isStale = false;
+        earliestMs = earliestAfter(Long.MIN_VALUE);
+      }
+      return earliestMs;
+    }
+  }
+
+  private static long dueOf(long entry) {
+    return (entry & HELD) == 0 ? entry >> FLAG_BITS : NEVER;
+  }
+
+  /** Offsets must ascend. A delay, unlike a fixed time, moves when the clock is set. */
+  void add(long offset, long dueMs, boolean isDelay, boolean isHeld) {
+    if (chunks.isEmpty() || !chunks.getLast().takes(1, offset)) {
+      chunks.add(new Chunk(offset));
+    }
+    chunks
+        .getLast()
+        .append(offset, (dueMs << FLAG_BITS) | (isDelay ? DELAY : 0) | (isHeld ? HELD : 0));
+    size++;
+  }
+
+  private int chunkOf(long offset) {
+    int low = 0;
+    int high = chunks.size() - 1;
+    while (low <= high) {
+      int middle = (low + high) >>> 1;
+      if (chunks.get(middle).baseOffset <= offset) {
+        low = middle + 1;
+      } else {
+        high = middle - 1;
+      }
+    }
+    return high;
+  }
+
+  /** Also of a held record; {@link #NEVER} if the offset is not pending. */
+  long dueMs(long offset) {
+    int index = chunkOf(offset);
+    int at = index < 0 ? -1 : chunks.get(index).find(offset);
+    return at < 0 ? NEVER : chunks.get(index).entries[at] >> FLAG_BITS;
+  }
+
+  boolean contains(long offset) {
+    return dueMs(offset) != NEVER;
+  }
+
+  void hold(long offset, boolean isHeld) {
+    int index = chunkOf(offset);
+    int at = index < 0 ? -1 : chunks.get(index).find(offset);
+    if (at >= 0) {
+      Chunk chunk = chunks.get(index);
+      chunk.entries[at] = (chunk.entries[at] & ~HELD) | (isHeld ? HELD : 0);
+      chunk.isStale = true;
+    }
+  }
+
+  void remove(long offset) {
+    int index = chunkOf(offset);
+    int at = index < 0 ? -1 : chunks.get(index).find(offset);
+    if (at >= 0) {
+      Chunk chunk = chunks.get(index);
+      chunk.entries[at] = REMOVED;
+      chunk.isStale = true;
+      chunk.live--;
+      size--;
+      if (2 * chunk.live <= chunk.length) {
+        shrink(index);
+      }
+    }
+  }
+
+  /**
+   * Merges into the chunk before, so that long delays among short ones do not keep a chunk each.
+   */
+  private void shrink(int index) {
+    Chunk chunk = chunks.get(index);
+    chunk.compact();
+    if (chunk.live == 0
+        || (index > 0 && chunks.get(index - 1).takes(chunk.live, chunk.offsetAt(chunk.live - 1)))) {
+      for (int at = 0; at < chunk.live; at++) {
+        chunks.get(index - 1).append(chunk.offsetAt(at), chunk.entries[at]);
+      }
+      chunks.remove(index).resize(0);
+    }
+  }
+
+  void shiftDelays(long byMs) {
+    for (Chunk chunk : chunks) {
+      chunk.isStale = true;
+      for (int at = 0; at < chunk.length; at++) {
+        if (chunk.entries[at] != REMOVED && (chunk.entries[at] & DELAY) != 0) {
+          chunk.entries[at] += byMs << FLAG_BITS;
+        }
+      }
+    }
+  }
+
+  long earliestMs() {
+    return earliestAfter(Long.MIN_VALUE);
+  }
+
+  private long earliestAfter(long timeMs) {
+    long found = NEVER;
+    for (Chunk chunk : chunks) {
+      found =
+          Math.min(
+              found,
+              chunk.earliestMs() > timeMs ? chunk.earliestMs() : chunk.earliestAfter(timeMs));
+    }
+    return found;
+  }
+
+  /**
+   * The next records to deliver. In any prefix, no record overtakes one that is both older and due
+   * no later.
+   */
+  List<Entry> due(long nowMs, int limit) {
+    List<Entry> found = new ArrayList<>();
+    long fromMs = earliestMs();
+    for (int window = 0; window < MAX_WINDOWS && fromMs <= nowMs; window++) {
+      long toMs = Math.min(nowMs, fromMs + WINDOW_MS - 1);
+      for (Chunk chunk : chunks) {
+        for (int at = 0;
+            chunk.earliestMs() <= toMs && at < chunk.length && found.size() < limit;
+            at++) {
+          long dueMs = dueOf(chunk.entries[at]);
+          if (dueMs >= fromMs && dueMs <= toMs) {
+            found.add(new Entry(dueMs, chunk.offsetAt(at)));
+          }
+        }
+      }
+      fromMs = toMs == nowMs || found.size() == limit ? NEVER : earliestAfter(toMs);
+    }
+    return found;
+  }
+
+  /** The first records from a time on, in no order. */
+  Collection<Entry> first(long fromMs, int count) {
+    PriorityQueue<Entry> found = new PriorityQueue<>(Entry.ORDER.reversed());
+    long beforeMs = count == 0 ? Long.MIN_VALUE : NEVER;
+    for (Chunk chunk : chunks) {
+      for (int at = 0; chunk.earliestMs() < beforeMs && at < chunk.length; at++) {
+        long dueMs = dueOf(chunk.entries[at]);
+        if (dueMs >= fromMs && dueMs < beforeMs) {
+          found.add(new Entry(dueMs, chunk.offsetAt(at)));
+          if (found.size() > count) {
+            beforeMs = found.remove().dueMs();
+          }
+        }
+      }
+    }
+    return found;
+  }
+
+  long countDue(long timeMs) {
+    long count = 0;
+    for (Chunk chunk : chunks) {
+      for (int at = 0; chunk.earliestMs() <= timeMs && at < chunk.length; at++) {
+        count += dueOf(chunk.entries[at]) <= timeMs ? 1 : 0;
+      }
+    }
+    return count;
+  }
+
+  /** {@code Long.MAX_VALUE} if there is no record. */
+  long lowestOffset() {
+    if (chunks.isEmpty()) {
+      return Long.MAX_VALUE;
+    }
+    chunks.getFirst().compact();
+    return chunks.getFirst().offsetAt(0);
+  }
+
+  long size() {
+    return size;
+  }
+
+  long heapBytes() {
+    return capacity * ENTRY_BYTES + (long) chunks.size() * CHUNK_BYTES;
+  }
+}

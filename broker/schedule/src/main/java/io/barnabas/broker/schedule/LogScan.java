@@ -1,0 +1,169 @@
+package io.barnabas.broker.schedule;
+
+import io.barnabas.log.PartitionLog;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.schedule.ScheduleHeaders;
+import io.barnabas.record.EndTransactionMarker;
+import io.barnabas.record.RecordBatch;
+import io.barnabas.record.RecordBatches;
+import io.barnabas.record.RecordScanner;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Follows a schedule partition's log up to its high watermark, and keeps its {@link
+ * PendingRecords}. One shard.
+ */
+final class LogScan {
+  private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);
+  private static final int READ_BYTES = 512 << 10;
+  static final long MAX_EXPANDED_BYTES = 1 << 30;
+
+  final PendingRecords pending = new PendingRecords();
+  private final PartitionLog log;
+  private final TrustedClock clock;
+  private final HeaderReader headers = new HeaderReader();
+
+  /** Earlier leaders have stamped the batches below it. */
+  private final long inheritedBelow;
+
+  /** This leader's clock has jumped since it stamped the batches below it. */
+  private long misstampedBelow;
+
+  private TrustedClock.Reading time;
+  private long position;
+  private long latestStampMs;
+  private boolean hasWarned;
+
+  LogScan(PartitionLog log, TrustedClock clock) {
+    this.log = log;
+    this.clock = clock;
+    time = clock.read();
+    position = log.logStartOffset();
+    inheritedBelow = log.logEndOffset();
+  }
+
+  long position() {
+    return position;
+  }
+
+  boolean isLoading() {
+    return position < inheritedBelow;
+  }
+
+  /** The time by which records are due. If the clock has jumped, delays move with it first. */
+  long nowMs() {
+    TrustedClock.Reading now = clock.read();
+    if (now.jumps() != time.jumps()) {
+      misstampedBelow = log.logEndOffset();
+    }
+    if (now.originMs() != time.originMs()) {
+      pending.index.shiftDelays(now.originMs() - time.originMs());
+    }
+    time = now;
+    return now.nowMs();
+  }
+
+  /** Reads the next piece of the log. */
+  CompletionStage<Void> advance() {
+    long endOffset = log.highWatermark();
+    position = Math.max(position, log.logStartOffset());
+    return log.readBytes(position, READ_BYTES, endOffset, true)
+        .thenAccept(
+            bytes -> {
+              long nowMs = nowMs();
+              if (!bytes.hasRemaining()) {
+                position = Math.max(position, endOffset);
+              }
+              for (RecordBatch batch : RecordBatches.withPartialTail(bytes)) {
+                take(verified(batch), nowMs);
+                position = batch.lastOffset() + 1;
+              }
+            });
+  }
+
+  static RecordBatch verified(RecordBatch batch) {
+    if (!batch.isCrcValid()) {
+      throw new RefusedException(
+          ErrorCode.CORRUPT_MESSAGE,
+          "the schedule topic's batch at offset " + batch.baseOffset() + " is corrupt");
+    }
+    return batch;
+  }
+
+  private void take(RecordBatch batch, long nowMs) {
+    if (batch.isControl()) {
+      EndTransactionMarker marker = EndTransactionMarker.in(batch);
+      if (marker != null) {
+        pending.onMarker(batch.producerId(), marker.committed());
+      }
+      return;
+    }
+    long producer = batch.isTransactional() ? batch.producerId() : PendingRecords.NO_TRANSACTION;
+    long appendedMs = Math.min(nowMs, stampOf(batch));
+    try (RecordScanner record = batch.scan(MAX_EXPANDED_BYTES)) {
+      while (record.next()) {
+        if (record.offset() >= position) {
+          take(record, producer, appendedMs);
+        }
+      }
+    }
+  }
+
+  /**
+   * The latest time at which the batch may have been appended. Stamps that go backwards show a
+   * wrong clock.
+   */
+  private long stampOf(RecordBatch batch) {
+    if (batch.baseOffset() < inheritedBelow) {
+      latestStampMs = Math.max(latestStampMs, batch.maxTimestamp());
+      return latestStampMs;
+    }
+    return batch.baseOffset() < misstampedBelow
+        ? Long.MAX_VALUE
+        : batch.maxTimestamp() - time.aheadMs();
+  }
+
+  private void take(RecordScanner record, long producer, long appendedMs) {
+    try {
+      headers.read(record);
+    } catch (IllegalArgumentException e) {
+      keepUndated(record.offset(), producer, appendedMs, e);
+      return;
+    }
+    IdTable.Id id = headers.id == null ? null : IdTable.Id.of(headers.id);
+    switch (headers.kind) {
+      case DELAY -> pending.schedule(producer, record.offset(), appendedMs + headers.ms, true, id);
+      case AT ->
+          pending.schedule(
+              producer, record.offset(), Math.min(headers.ms, Long.MAX_VALUE >> 3), false, id);
+      case CANCEL -> pending.cancel(producer, record.offset(), Objects.requireNonNull(id));
+      case DONE -> {
+        for (long offset : headers.doneOffsets) {
+          pending.end(producer, offset);
+        }
+      }
+    }
+  }
+
+  /**
+   * Only a broker without this feature stores such a record. It gets the longest delay, so that it
+   * is neither lost nor early.
+   */
+  private void keepUndated(
+      long offset, long producer, long appendedMs, IllegalArgumentException why) {
+    pending.schedule(
+        producer, offset, appendedMs + ScheduleHeaders.MAX_DELAY.toMillis(), true, null);
+    if (!hasWarned) {
+      hasWarned = true;
+      LOG.warn(
+          "The record at offset {} of {} gets the longest delay, because {}. The console can cancel it",
+          offset,
+          log.topicPartition(),
+          why.getMessage());
+    }
+  }
+}

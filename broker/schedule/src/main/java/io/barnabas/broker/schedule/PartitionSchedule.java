@@ -1,0 +1,359 @@
+package io.barnabas.broker.schedule;
+
+import io.barnabas.broker.partition.Failure;
+import io.barnabas.console.topics.ScheduleStatus;
+import io.barnabas.console.topics.ScheduleStatus.Entry;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.task.Backoff;
+import io.barnabas.environment.task.Stages;
+import io.barnabas.environment.task.Task;
+import io.barnabas.environment.task.Tasks;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.TopicImage;
+import io.barnabas.metadata.mirror.TopicLock;
+import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.replication.PartitionLeader;
+import io.barnabas.replication.Subscription;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Delivers the records of one schedule partition, for as long as one leader leads it. One shard.
+ */
+final class PartitionSchedule extends Subscription {
+  private static final Logger LOG = LoggerFactory.getLogger(PartitionSchedule.class);
+  private static final int MAX_ROUND_RECORDS = 4_000;
+  private static final int RECEIPT_BYTES_PER_RECORD = 32;
+  private static final int MAX_RETRIED_RECORDS = 500;
+
+  /** Under a steady flow, records wait this long to share a transaction. */
+  private static final long ROUND_PAUSE_MS = 5;
+
+  private static final long RETRY_MS = 10_000;
+  private static final long MAX_SLEEP_MS = 10_000;
+  private static final long OVERDUE_MS = 1_000;
+  private static final Backoff BACKOFF = new Backoff(20, 1_000);
+
+  private final ScheduleContext context;
+  private final Shard shard;
+  private final PartitionLeader leader;
+  private final ShardSchedules owner;
+  private final TopicPartition name;
+  private final LogScan scan;
+  private final PendingRecords pending;
+  private final DeliveryProducer producer;
+  private final Tasks tasks;
+  private final Task scanning;
+  private final Task delivering;
+
+  private CompletableFuture<Void> caughtUp = CompletableFuture.completedFuture(null);
+  private long awaitedOffset;
+  private long chargedBytes;
+  private long deletableBelow;
+  private int roundRecords = MAX_ROUND_RECORDS;
+  private int failures;
+  private long retryAtNs;
+  private long nextRoundNs;
+  private boolean mayBeInTransaction;
+  private boolean hasRetried;
+  private String scanProblem = "";
+  private String deliveryProblem = "";
+  private String refusal = "";
+
+  PartitionSchedule(
+      ScheduleContext context, Shard shard, PartitionLeader leader, ShardSchedules owner) {
+    this.context = context;
+    this.shard = shard;
+    this.leader = leader;
+    this.owner = owner;
+    name = leader.log().topicPartition();
+    scan = new LogScan(leader.log(), context.clock());
+    pending = scan.pending;
+    tasks = new Tasks(shard);
+    producer =
+        new DeliveryProducer(
+            context,
+            shard,
+            tasks,
+            Route.of(context.image().get(), name, Map.of()).transactionalId());
+    mayBeInTransaction = leader.log().logEndOffset() > leader.log().logStartOffset();
+    nextRoundNs = shard.clock().monotonicNs();
+    scanning = tasks.loop("schedule scan", BACKOFF, this::scan).runIn(0);
+    delivering =
+        tasks
+            .loop(
+                "scheduled delivery",
+                BACKOFF,
+                () -> Stages.attempt(this::deliver).exceptionally(Stages.recovery(this::onFailure)))
+            .runIn(0);
+    tasks.every(
+        "schedule cleanup", context.config().storage().retentionCheckIntervalMs(), this::cleanUp);
+  }
+
+  @Override
+  protected void onNews() {
+    scanning.runWithin(0);
+  }
+
+  private CompletionStage<Long> scan() {
+    disarm();
+    leader.watch(this);
+    scanProblem =
+        context.memory().usedBytes() > shard.budget().heapBytes() * 0.6 && scan.isLoading()
+            ? "its pending records do not fit into this broker's heap"
+            : "";
+    if (!scanProblem.isEmpty()) {
+      return CompletableFuture.completedStage(BACKOFF.maxMs());
+    }
+    return (isBehind() ? scan.advance() : Stages.done())
+        .handle(
+            Stages.outcome(
+                (_, failure) -> {
+                  if (failure != null) {
+                    scanProblem = messageOf(failure);
+                    return BACKOFF.maxMs();
+                  }
+                  charge(tasks.isClosed() ? 0 : pending.heapBytes());
+                  if (scan.position() >= awaitedOffset) {
+                    caughtUp.complete(null);
+                  }
+                  if (failures == 0 && !scan.isLoading()) {
+                    delivering.runWithin(pauseMs());
+                  }
+                  return isBehind() ? 0 : Task.IDLE;
+                }));
+  }
+
+  private boolean isBehind() {
+    return scan.position() < leader.log().highWatermark();
+  }
+
+  private void charge(long bytes) {
+    context.memory().add(bytes - chargedBytes);
+    chargedBytes = bytes;
+  }
+
+  private long pauseMs() {
+    long nowMs = scan.nowMs();
+    long untilDueMs = Math.min(pending.index.earliestMs(), nowMs + MAX_SLEEP_MS) - nowMs;
+    long untilRetryMs = pending.refused().findAny().isEmpty() ? MAX_SLEEP_MS : msUntil(retryAtNs);
+    return pending.index.size() == 0
+        ? Task.IDLE
+        : Math.max(msUntil(nextRoundNs), Math.min(untilDueMs, untilRetryMs));
+  }
+
+  private long msUntil(long timeNs) {
+    return Math.max(0, Math.ceilDiv(timeNs - shard.clock().monotonicNs(), 1_000_000));
+  }
+
+  private long nsAfter(long delayMs) {
+    return shard.clock().monotonicNs() + TimeUnit.MILLISECONDS.toNanos(delayMs);
+  }
+
+  /**
+   * The order matters. After the fencing, the log shows all earlier deliveries. And a cancellation
+   * that was acknowledged before a record's time is below the high watermark that is read after
+   * that time.
+   */
+  private CompletionStage<Long> deliver() {
+    if (!producer.isReady() && (mayBeInTransaction || pending.index.size() > 0)) {
+      return producer
+          .initialize()
+          .thenApply(
+              _ -> {
+                mayBeInTransaction = false;
+                return 0L;
+              });
+    }
+    if (scan.isLoading()) {
+      return CompletableFuture.completedStage(BACKOFF.maxMs());
+    }
+    if (pauseMs() > 0) {
+      failures = 0;
+      deliveryProblem = "";
+      return CompletableFuture.completedStage(pauseMs());
+    }
+    return owner
+        .inTurn(
+            () -> {
+              long startNs = shard.clock().monotonicNs();
+              awaitedOffset = leader.log().highWatermark();
+              caughtUp =
+                  isBehind() && !tasks.isClosed()
+                      ? new CompletableFuture<>()
+                      : CompletableFuture.completedFuture(null);
+              return caughtUp.thenCompose(
+                  _ ->
+                      deliverDue(
+                          scan.nowMs()
+                              - Math.ceilDiv(shard.clock().monotonicNs() - startNs, 1_000_000)));
+            })
+        .thenApply(
+            _ -> {
+              failures = 0;
+              return Math.max(1, pauseMs());
+            });
+  }
+
+  private CompletionStage<Void> deliverDue(long timeMs) {
+    int limit =
+        Math.clamp(
+            leader.log().config().messages().maxBytes() / RECEIPT_BYTES_PER_RECORD,
+            1,
+            roundRecords);
+    List<Entry> due = pending.index.due(timeMs, limit);
+    boolean retries =
+        pending.refusedCount() > 0 && msUntil(retryAtNs) == 0 && (due.isEmpty() || !hasRetried);
+    hasRetried = retries;
+    List<Entry> wanted =
+        retries ? pending.refused().limit(Math.min(limit, MAX_RETRIED_RECORDS)).toList() : due;
+    ClusterImage image = context.image().get();
+    TopicImage source = image.topics().find(leader.log().identity().topicId());
+    if (wanted.isEmpty() || source == null || tasks.isClosed()) {
+      return Stages.done();
+    }
+    Route route = Route.of(image, name, context.configsOf(name.topic()));
+    Target target = owner.targetOf(image, route.target());
+    DeliveryRound round =
+        new DeliveryRound(
+            shard, leader.log(), route, target.requireOpen(route), target.maxBatchBytes(), wanted);
+    return round
+        .read()
+        .thenCompose(
+            partitions -> {
+              target.requireWritable(partitions);
+              Target.require(!leader.lacksReplicas(), "the schedule partition is under min ISR");
+              mayBeInTransaction = true;
+              return round.deliver(producer, source);
+            })
+        .thenRun(() -> onDelivered(round, retries, due.size() == limit));
+  }
+
+  private void onDelivered(DeliveryRound round, boolean wasRetry, boolean hasBacklog) {
+    mayBeInTransaction = false;
+    deliveryProblem = "";
+    long nowMs = scan.nowMs();
+    for (Entry it : round.delivered) {
+      pending.remove(it.offset());
+      owner.onDelivered(nowMs - it.dueMs());
+    }
+    if (wasRetry || pending.refusedCount() == 0) {
+      retryAtNs = nsAfter(wasRetry && !round.delivered.isEmpty() ? 0 : RETRY_MS);
+    }
+    round.refused.forEach(
+        (offset, why) -> {
+          pending.refuse(offset);
+          refusal = "offset %d: %s".formatted(offset, why);
+        });
+    if (!round.missing.isEmpty()) {
+      LOG.error(
+          "{} pending records of {} are no longer in its log, the first at offset {}",
+          round.missing.size(),
+          name,
+          round.missing.getFirst());
+      round.missing.forEach(pending::remove);
+    }
+    roundRecords = round.hasUnnamedRefusal ? 1 : Math.min(MAX_ROUND_RECORDS, 2 * roundRecords);
+    nextRoundNs = nsAfter(hasBacklog ? 0 : ROUND_PAUSE_MS);
+  }
+
+  /**
+   * After an abort the rounds start small, so that a lasting failure does not write the same
+   * records again and again.
+   */
+  private long onFailure(Throwable failure) {
+    if (tasks.isClosed()) {
+      return Task.IDLE;
+    }
+    deliveryProblem = messageOf(failure);
+    if (mayBeInTransaction) {
+      producer.reset();
+      roundRecords = 1;
+    }
+    return BACKOFF.pauseMs(++failures, shard.randomness());
+  }
+
+  private static String messageOf(Throwable failure) {
+    return String.valueOf(Failure.of(failure).message());
+  }
+
+  /**
+   * Deletes what was already done at the previous check, so that a mirror has had time to copy it.
+   */
+  private void cleanUp() {
+    if (!leader.awaitsLostStart()
+        && deletableBelow > leader.log().logStartOffset()
+        && !TopicLock.isOn(context.configsOf(name.topic()))) {
+      Stages.watch(leader.deleteRecordsBefore(deletableBelow, (int) RETRY_MS));
+    }
+    deletableBelow =
+        Math.min(
+            pending.index.lowestOffset(),
+            Math.min(scan.position(), leader.log().lastStableOffset()));
+    if (!mayBeInTransaction && producer.isReady()) {
+      producer.brokers.close();
+    }
+  }
+
+  void onImage(ClusterImage before, ClusterImage after) {
+    producer.brokers.onImage(before, after);
+  }
+
+  ScheduleStatus status(ScheduleStatus.Query query) {
+    long nowMs = scan.nowMs();
+    List<Entry> next =
+        pending.index.contains(query.offset())
+            ? List.of(new Entry(pending.index.dueMs(query.offset()), query.offset()))
+            : Stream.concat(
+                    pending
+                        .refused()
+                        .limit(query.count() == 0 ? 0 : Receipt.MAX_OFFSETS)
+                        .filter(it -> it.dueMs() >= query.fromMs()),
+                    pending.index.first(query.fromMs(), query.count()).stream())
+                .sorted(Entry.ORDER)
+                .limit(query.count())
+                .toList();
+    return new ScheduleStatus(
+        pending.count(),
+        scan.isLoading() ? 0 : pending.index.countDue(nowMs - OVERDUE_MS) + pending.refusedCount(),
+        scan.isLoading(),
+        problem(),
+        next);
+  }
+
+  String problem() {
+    String refused =
+        pending.refusedCount() == 0
+            ? ""
+            : "the target refuses some records, which stay pending (%d in all). The latest is at %s"
+                .formatted(pending.refusedCount(), refusal);
+    return Stream.of(
+            scanProblem,
+            deliveryProblem,
+            refused,
+            pending.count() == 0 ? "" : context.clock().problem())
+        .filter(it -> !it.isEmpty())
+        .findFirst()
+        .map(
+            it ->
+                "delivery from %s to %s: %s"
+                    .formatted(
+                        name, ScheduleSettings.targetIn(context.configsOf(name.topic())), it))
+        .orElse("");
+  }
+
+  void close() {
+    cancel();
+    tasks.close();
+    caughtUp.complete(null);
+    producer.close(mayBeInTransaction);
+    charge(0);
+  }
+}

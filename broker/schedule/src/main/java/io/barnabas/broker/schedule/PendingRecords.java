@@ -1,0 +1,183 @@
+package io.barnabas.broker.schedule;
+
+import io.barnabas.console.topics.ScheduleStatus.Entry;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedSet;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a schedule partition's log adds up to. Of two records with the same id, the one with the
+ * higher offset counts. An open transaction holds back only the records that it schedules, cancels,
+ * replaces or delivers.
+ */
+final class PendingRecords {
+  static final long NO_TRANSACTION = -1;
+  private static final long NO_RECORD = -1;
+
+  /** An entry of a hash map with boxed contents. */
+  private static final int MAPPED_BYTES = 100;
+
+  final DueIndex index = new DueIndex();
+  private final IdTable ids = new IdTable(index);
+  private final Map<Long, Transaction> open = new LinkedHashMap<>();
+
+  /** How many open transactions hold each committed record. */
+  private final Map<Long, Integer> locks = new HashMap<>();
+
+  /** What the target has refused, in the order of the next attempts. */
+  private final SequencedSet<Long> refused = new LinkedHashSet<>();
+
+  /**
+   * A transaction's latest word on an id: the offset at which it was written, and its record unless
+   * it cancels.
+   */
+  private record Claim(long offset, long record) {}
+
+  private static final class Transaction {
+    final LongStream.Builder scheduled = LongStream.builder();
+    final Map<IdTable.Id, Claim> claims = new LinkedHashMap<>();
+
+    /** The committed records that end if it commits. */
+    final List<Long> ended = new ArrayList<>();
+
+    long scheduledCount;
+  }
+
+  /** The producer is {@link #NO_TRANSACTION} unless the record is transactional. */
+  void schedule(long producer, long offset, long dueMs, boolean isDelay, IdTable.@Nullable Id id) {
+    index.add(offset, dueMs, isDelay, producer != NO_TRANSACTION);
+    if (producer != NO_TRANSACTION) {
+      Transaction transaction = transactionOf(producer);
+      transaction.scheduled.add(offset);
+      transaction.scheduledCount++;
+    }
+    if (id != null) {
+      claim(producer, id, new Claim(offset, offset));
+    }
+  }
+
+  void cancel(long producer, long offset, IdTable.Id id) {
+    claim(producer, id, new Claim(offset, NO_RECORD));
+  }
+
+  void end(long producer, long record) {
+    if (producer == NO_TRANSACTION) {
+      remove(record);
+    } else {
+      lock(transactionOf(producer), record);
+    }
+  }
+
+  private Transaction transactionOf(long producer) {
+    return open.computeIfAbsent(producer, _ -> new Transaction());
+  }
+
+  private void claim(long producer, IdTable.Id id, Claim claim) {
+    if (producer == NO_TRANSACTION) {
+      apply(id, claim);
+      return;
+    }
+    Transaction transaction = transactionOf(producer);
+    Claim earlier = transaction.claims.put(id, claim);
+    if (earlier != null) {
+      remove(earlier.record());
+    }
+    lock(transaction, ids.offsetOf(id));
+  }
+
+  private void apply(IdTable.Id id, Claim claim) {
+    remove(claim.record() == NO_RECORD ? ids.offsetOf(id) : ids.put(id, claim.record()));
+    for (Transaction other : open.values()) {
+      Claim rival = other.claims.get(id);
+      if (rival != null && rival.offset() < claim.offset()) {
+        other.claims.remove(id);
+        remove(rival.record());
+      } else if (rival != null) {
+        lock(other, claim.record());
+      }
+    }
+  }
+
+  private void lock(Transaction transaction, long record) {
+    if (index.contains(record)) {
+      transaction.ended.add(record);
+      locks.merge(record, 1, Integer::sum);
+      index.hold(record, true);
+    }
+  }
+
+  void onMarker(long producer, boolean isCommit) {
+    Transaction transaction = open.remove(producer);
+    if (transaction == null) {
+      return;
+    }
+    transaction.scheduled.build().forEach(isCommit ? this::release : this::remove);
+    for (long record : transaction.ended) {
+      locks.computeIfPresent(record, (_, count) -> count == 1 ? null : count - 1);
+      if (isCommit) {
+        remove(record);
+      } else {
+        release(record);
+      }
+    }
+    if (isCommit) {
+      transaction.claims.forEach(this::apply);
+    }
+  }
+
+  private void release(long record) {
+    index.hold(record, locks.containsKey(record) || refused.contains(record));
+  }
+
+  void remove(long record) {
+    if (record != NO_RECORD) {
+      index.remove(record);
+      if (!refused.isEmpty()) {
+        refused.remove(record);
+      }
+    }
+  }
+
+  void refuse(long record) {
+    if (index.contains(record)) {
+      refused.addLast(record);
+      index.hold(record, true);
+    }
+  }
+
+  /** The refused records that have waited longest for another attempt. */
+  Stream<Entry> refused() {
+    return refused.stream()
+        .filter(it -> !locks.containsKey(it))
+        .map(it -> new Entry(index.dueMs(it), it));
+  }
+
+  int refusedCount() {
+    return refused.size();
+  }
+
+  /** Without the records that open transactions have scheduled. */
+  long count() {
+    return Math.max(
+        0, index.size() - open.values().stream().mapToLong(it -> it.scheduledCount).sum());
+  }
+
+  /** Frees what it can first. */
+  long heapBytes() {
+    ids.sweep();
+    long bytes = index.heapBytes() + ids.heapBytes() + (long) MAPPED_BYTES * refused.size();
+    for (Transaction it : open.values()) {
+      bytes +=
+          Long.BYTES * it.scheduledCount
+              + (long) MAPPED_BYTES * (it.claims.size() + it.ended.size());
+    }
+    return bytes;
+  }
+}

@@ -1,0 +1,54 @@
+package io.barnabas.broker.schedule;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.protocol.schedule.ScheduleHeaders;
+import io.barnabas.record.RecordBatchBuilder;
+import io.barnabas.record.RecordHeader;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.LongStream;
+
+/** The record by which a leader notes in the schedule partition which offsets it has delivered. */
+final class Receipt {
+  static final int MAX_OFFSETS = 10_000;
+
+  private Receipt() {}
+
+  static RecordBatchBuilder of(LongStream delivered, long nowMs) {
+    long[] offsets = delivered.sorted().toArray();
+    StringJoiner text = new StringJoiner(",");
+    int first = 0;
+    for (int last = 0; last < offsets.length; last++) {
+      if (last + 1 == offsets.length || offsets[last + 1] != offsets[last] + 1) {
+        text.add(offsets[first] + (first == last ? "" : "-" + offsets[last]));
+        first = last + 1;
+      }
+    }
+    return new RecordBatchBuilder()
+        .add(
+            nowMs,
+            null,
+            null,
+            List.of(new RecordHeader(ScheduleHeaders.DONE, UTF_8.encode(text.toString()))));
+  }
+
+  /** Throws an {@link IllegalArgumentException} if the text is malformed. */
+  static long[] offsetsIn(String text) {
+    LongStream.Builder offsets = LongStream.builder();
+    int count = 0;
+    for (String range : text.split(",", -1)) {
+      int dash = range.indexOf('-');
+      long last = Long.parseLong(range.substring(dash + 1));
+      for (long offset = dash < 0 ? last : Long.parseLong(range.substring(0, dash));
+          offset <= last;
+          offset++) {
+        if (++count > MAX_OFFSETS) {
+          throw new IllegalArgumentException("schedule-done names too many offsets");
+        }
+        offsets.add(offset);
+      }
+    }
+    return offsets.build().toArray();
+  }
+}

@@ -1,0 +1,31 @@
+package io.barnabas.broker.schedule;
+
+import io.barnabas.environment.ResourceBudget;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
+import io.barnabas.environment.Transport;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** What all schedule partitions of a broker share. Any thread. */
+record ScheduleContext(
+    BrokerConfig config,
+    Supplier<ClusterImage> image,
+    List<Shard> shards,
+    Function<Shard, Transport> transport,
+    TrustedClock clock,
+    StateMemory.Account memory) {
+  /** Delivery holds a few copies of a record in the heap. */
+  long maxRecordBytes() {
+    return shards.getFirst().budget().largestItem(ResourceBudget.Share.DECOMPRESSION);
+  }
+
+  Map<String, String> configsOf(String topic) {
+    return image.get().configs(ConfigResource.ofTopic(topic));
+  }
+}

@@ -1,0 +1,196 @@
+package io.barnabas.broker.schedule;
+
+import io.barnabas.broker.cluster.ClusterMember;
+import io.barnabas.broker.cluster.NodeTransports;
+import io.barnabas.broker.feature.BrokerServices;
+import io.barnabas.broker.feature.FeatureMetrics;
+import io.barnabas.broker.feature.NodeFeature;
+import io.barnabas.broker.request.Call;
+import io.barnabas.broker.request.RequestHook;
+import io.barnabas.environment.Internal;
+import io.barnabas.environment.Shard;
+import io.barnabas.environment.StateMemory;
+import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.acl.ResourceType;
+import io.barnabas.metadata.config.BrokerConfig;
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.image.FeatureRange;
+import io.barnabas.metadata.image.ImageDelta;
+import io.barnabas.metadata.image.PartitionImage;
+import io.barnabas.metadata.topic.ScheduleSettings;
+import io.barnabas.protocol.ApiKey;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.RefusedException;
+import io.barnabas.protocol.message.DescribeProducersRequest;
+import io.barnabas.protocol.message.ProduceRequest;
+import io.barnabas.record.BatchRule;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Delivers scheduled messages. Nothing else of this module is loaded until the cluster has a
+ * schedule topic.
+ */
+@Internal
+public final class ScheduleFeature implements NodeFeature {
+  private final BrokerConfig config;
+  private final ClusterMember member;
+
+  /** Newer than the published image while replicas get their roles. */
+  private volatile ClusterImage image = ClusterImage.empty("");
+
+  private volatile @Nullable BrokerServices services;
+  private volatile @Nullable BrokerSchedules schedules;
+  private final Set<String> topics = new HashSet<>();
+  private boolean isRunning;
+
+  /** Schedule topics are metadata, so every broker has the feature. */
+  public static final class Factory implements NodeFeature.Factory {
+    @Override
+    public Optional<NodeFeature> create(
+        BrokerConfig config, ClusterMember member, NodeTransports network) {
+      return config.cluster().isBroker()
+          ? Optional.of(new ScheduleFeature(config, member))
+          : Optional.empty();
+    }
+  }
+
+  private ScheduleFeature(BrokerConfig config, ClusterMember member) {
+    this.config = config;
+    this.member = member;
+  }
+
+  @Override
+  public void onLoad(ClusterImage loaded) {
+    follow(loaded, loaded.configs().keySet());
+  }
+
+  @Override
+  public void onImage(ClusterImage before, ClusterImage after, ImageDelta delta) {
+    follow(after, delta.configs().changed());
+    BrokerSchedules used = schedules;
+    if (used != null) {
+      used.tellAll(it -> it.onImage(before, after));
+    }
+  }
+
+  private void follow(ClusterImage current, Collection<ConfigResource> changed) {
+    image = current;
+    for (ConfigResource resource : changed) {
+      if (resource.type() == ConfigResource.Type.TOPIC && isScheduled(current.configs(resource))) {
+        topics.add(resource.name());
+      }
+    }
+    if (!topics.isEmpty()) {
+      topics.removeIf(it -> !isScheduled(current.configs(ConfigResource.ofTopic(it))));
+      Objects.requireNonNullElseGet(schedules, this::load).context.memory().weigh(failoverFactor());
+    }
+  }
+
+  private static boolean isScheduled(Map<String, String> configs) {
+    return !configs.getOrDefault(ScheduleSettings.TARGET, "").isBlank();
+  }
+
+  /** A failover may make this broker the leader of the partitions that it follows. */
+  private double failoverFactor() {
+    List<PartitionImage> hosted =
+        topics.stream()
+            .map(image.topics()::find)
+            .filter(Objects::nonNull)
+            .flatMap(it -> it.partitions().stream())
+            .filter(it -> it.replicas().contains(config.nodeId()))
+            .toList();
+    long led = hosted.stream().filter(it -> it.leader() == config.nodeId()).count();
+    return Math.clamp(
+        (double) hosted.size() / (double) Math.max(1, led),
+        1,
+        hosted.stream().mapToInt(it -> it.replicas().size()).max().orElse(1));
+  }
+
+  private BrokerSchedules load() {
+    Shard home = member.home();
+    var loaded =
+        new BrokerSchedules(
+            new ScheduleContext(
+                config,
+                () -> image,
+                member.partitions().shards(),
+                shard -> Objects.requireNonNull(services).toBrokers().apply(shard),
+                new TrustedClock(home.clock()),
+                home.stateMemory().of(StateMemory.Kind.SCHEDULED_RECORDS)),
+            member.partitions());
+    schedules = loaded;
+    if (isRunning) {
+      loaded.start();
+    }
+    return loaded;
+  }
+
+  @Override
+  public List<RequestHook<?>> attach(BrokerServices broker) {
+    services = broker;
+    return List.of(
+        new RequestHook<DescribeProducersRequest>(
+            ApiKey.DESCRIBE_PRODUCERS,
+            (call, next) -> {
+              BrokerSchedules used = schedules;
+              if (used == null) {
+                next.handle(call);
+              } else {
+                used.describe(call, next);
+              }
+            }));
+  }
+
+  @Override
+  public List<FeatureRange> supportedFeatures() {
+    return List.of(FeatureRange.scheduling());
+  }
+
+  @Override
+  public void start() {
+    isRunning = true;
+    if (schedules != null) {
+      schedules.start();
+    }
+  }
+
+  @Override
+  public @Nullable BatchRule forBatch(
+      Call<?> call, TopicPartition partition, Map<String, String> topicConfigs) {
+    if (!isScheduled(topicConfigs)) {
+      return null;
+    }
+    Route route = Route.of(image, partition, topicConfigs);
+    if (!call.rights().allow(ResourceType.TOPIC, route.target())) {
+      throw new RefusedException(
+          ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+          "Writing to %s also needs the permission WRITE on its target, the topic %s"
+              .formatted(partition.topic(), route.target()));
+    }
+    return new ScheduleRule(
+        route,
+        Objects.toString(((ProduceRequest) call.request()).transactionalId(), ""),
+        Objects.requireNonNull(schedules).context);
+  }
+
+  @Override
+  public FeatureMetrics metrics() {
+    return Objects.requireNonNullElse(schedules, FeatureMetrics.NONE);
+  }
+
+  @Override
+  public void stop() {
+    isRunning = false;
+    if (schedules != null) {
+      schedules.tellAll(ShardSchedules::close);
+    }
+  }
+}

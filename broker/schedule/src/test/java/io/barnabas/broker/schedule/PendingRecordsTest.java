@@ -1,0 +1,86 @@
+package io.barnabas.broker.schedule;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.barnabas.console.topics.ScheduleStatus.Entry;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class PendingRecordsTest {
+  private static final long NONE = PendingRecords.NO_TRANSACTION;
+  private final PendingRecords pending = new PendingRecords();
+
+  private static IdTable.Id id(Object text) {
+    return IdTable.Id.of(UTF_8.encode(text.toString()));
+  }
+
+  private List<Long> due() {
+    return pending.index.due(1_000, 100).stream().map(Entry::offset).toList();
+  }
+
+  @Test
+  void manyRecordsAgreeWithAPlainModelAndGiveTheirMemoryBack() {
+    Random random = new Random(1);
+    Map<Integer, Entry> model = new HashMap<>();
+    for (long offset = 0; offset < 200_000; offset++) {
+      int id = random.nextInt(50_000);
+      if (random.nextInt(3) == 0) {
+        pending.cancel(NONE, offset, id(id));
+        model.remove(id);
+      } else {
+        model.put(id, new Entry(random.nextInt(300_000), offset));
+        pending.schedule(NONE, offset, model.get(id).dueMs(), true, id(id));
+      }
+    }
+    assertThat(pending.index.first(7_000, 20).stream().sorted(Entry.ORDER))
+        .isEqualTo(
+            model.values().stream()
+                .filter(it -> it.dueMs() >= 7_000)
+                .sorted(Entry.ORDER)
+                .limit(20)
+                .toList());
+    assertThat(pending.index.lowestOffset())
+        .isEqualTo(model.values().stream().mapToLong(Entry::offset).min().orElseThrow());
+    Set<Entry> left = new HashSet<>(model.values());
+    long latestMs = 0;
+    while (pending.count() > 0) {
+      for (Entry it : pending.index.due(300_000, 700)) {
+        assertThat(left.remove(it)).isTrue();
+        assertThat(it.dueMs()).isGreaterThan(latestMs - 1_000);
+        latestMs = Math.max(latestMs, it.dueMs());
+        pending.remove(it.offset());
+      }
+    }
+    assertThat(left).isEmpty();
+    assertThat(pending.heapBytes()).isZero();
+  }
+
+  @Test
+  void anOpenCancellationHoldsItsRecordUntilItIsAborted() {
+    pending.schedule(NONE, 0, 5, true, id("a"));
+    pending.cancel(7, 1, id("a"));
+    assertThat(due()).isEmpty();
+    pending.onMarker(7, false);
+    assertThat(due()).containsExactly(0L);
+  }
+
+  @ParameterizedTest
+  @ValueSource(longs = {7, 8})
+  void theHigherOffsetWinsWhicheverTransactionCommitsFirst(long first) {
+    pending.schedule(7, 0, 5, true, id("a"));
+    pending.schedule(8, 1, 5, true, id("a"));
+    pending.onMarker(first, true);
+    assertThat(due()).doesNotContain(0L);
+    pending.onMarker(15 - first, true);
+    assertThat(due()).containsExactly(1L);
+    assertThat(pending.count()).isOne();
+  }
+}

@@ -1,0 +1,89 @@
+package io.barnabas.client;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import io.barnabas.client.admin.ConfigAdmin;
+import io.barnabas.client.admin.ConfigResource;
+import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.schedule.ScheduleHeaders;
+import io.barnabas.record.RecordHeader;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Makes the headers of scheduled messages. It checks them first, because a refused batch fails
+ * other threads' messages too.
+ */
+final class Scheduling {
+  private final Cluster cluster;
+  private final Set<String> checkedTopics = ConcurrentHashMap.newKeySet();
+
+  Scheduling(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  List<RecordHeader> after(String topic, Duration delay, @Nullable String id) {
+    requireWithinLimit(delay);
+    return headers(topic, ScheduleHeaders.DELAY, delay.toString(), id);
+  }
+
+  List<RecordHeader> at(String topic, Instant time, @Nullable String id) {
+    requireWithinLimit(Duration.between(Instant.now(), time));
+    return headers(topic, ScheduleHeaders.AT, time.toString(), id);
+  }
+
+  List<RecordHeader> cancel(String topic, String id) {
+    return headers(topic, ScheduleHeaders.CANCEL, id, null);
+  }
+
+  private static void requireWithinLimit(Duration delay) {
+    if (delay.compareTo(ScheduleHeaders.MAX_DELAY) > 0) {
+      throw new ClientException(
+          "a message can be scheduled at most "
+              + ScheduleHeaders.MAX_DELAY.toDays()
+              + " days ahead");
+    }
+  }
+
+  private List<RecordHeader> headers(String topic, String name, String value, @Nullable String id) {
+    if (value.isEmpty() || "".equals(id)) {
+      throw new ClientException("the id of a scheduled message must not be empty");
+    }
+    if (!checkedTopics.contains(topic)) {
+      requireScheduleTopic(topic);
+      checkedTopics.add(topic);
+    }
+    RecordHeader first = new RecordHeader(name, UTF_8.encode(value));
+    return id == null
+        ? List.of(first)
+        : List.of(first, new RecordHeader(ScheduleHeaders.ID, UTF_8.encode(id)));
+  }
+
+  /**
+   * An ordinary topic would show the message at once. A user without DescribeConfigs can't be
+   * warned.
+   */
+  private void requireScheduleTopic(String topic) {
+    try {
+      if (new ConfigAdmin(cluster)
+          .describe(ConfigResource.topic(topic)).stream()
+              .noneMatch(
+                  it ->
+                      it.name().equals("schedule.target")
+                          && !Objects.toString(it.value(), "").isBlank())) {
+        throw new ClientException(
+            topic
+                + " is not a schedule topic. Create one with the config schedule.target, and name that one here");
+      }
+    } catch (ServerErrorException e) {
+      if (e.code() != ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
+        throw e;
+      }
+    }
+  }
+}

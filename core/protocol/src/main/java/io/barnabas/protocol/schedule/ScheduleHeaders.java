@@ -1,0 +1,134 @@
+package io.barnabas.protocol.schedule;
+
+import io.barnabas.environment.Internal;
+import java.time.DateTimeException;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * The headers of a schedule topic's records. They are stored, so no later release may read them
+ * differently.
+ */
+@Internal
+public final class ScheduleHeaders {
+  public static final String DELAY = "schedule-delay";
+  public static final String AT = "schedule-at";
+  public static final String ID = "schedule-id";
+  public static final String CANCEL = "schedule-cancel";
+
+  /** Offsets of the same partition that are no longer pending, such as {@code 5-9,12}. */
+  public static final String DONE = "schedule-done";
+
+  /** Added on delivery, such as {@code orders-later-0@17}. */
+  public static final String SOURCE = "schedule-source";
+
+  public static final Duration MAX_DELAY = Duration.ofDays(366);
+
+  /** As milliseconds this is in 1973, and as seconds in the year 5138. */
+  private static final long MIN_EPOCH_MS = 100_000_000_000L;
+
+  private static final int MAX_CHARS = 100;
+  private static final Pattern PART =
+      Pattern.compile("\\G(\\d{1,12}(?:\\.\\d{1,3})?) ?(ms|min|s|m|h|d) ?");
+
+  private ScheduleHeaders() {}
+
+  /**
+   * Reads a delay such as {@code 30m}, {@code 1h30m} or {@code PT30M}; throws an {@link
+   * IllegalArgumentException} with the remedy.
+   */
+  public static long delayMs(String value) {
+    String text = unquoted(value);
+    double delayMs = 0;
+    int end = 0;
+    for (Matcher part = PART.matcher(text); part.find(); end = part.end()) {
+      delayMs += Double.parseDouble(part.group(1)) * unitMs(part.group(2));
+    }
+    if (!text.equals("0") && (end == 0 || end < text.length())) {
+      try {
+        delayMs = (double) Duration.parse(text).plusNanos(999_999).toMillis();
+      } catch (DateTimeException | ArithmeticException e) {
+        throw invalid(
+            DELAY, value, "is not a delay with a unit, such as 500ms, 90s, 30m, 1h30m or 7d");
+      }
+    }
+    if (delayMs > (double) MAX_DELAY.toMillis()) {
+      throw invalid(DELAY, value, "is above the limit of " + MAX_DELAY.toDays() + " days");
+    }
+    return (long) Math.ceil(Math.max(0, delayMs));
+  }
+
+  private static double unitMs(String unit) {
+    return switch (unit) {
+      case "ms" -> 1;
+      case "s" -> 1e3;
+      case "m", "min" -> 6e4;
+      case "h" -> 3.6e6;
+      default -> 8.64e7;
+    };
+  }
+
+  /**
+   * Reads epoch milliseconds or ISO 8601; throws an {@link IllegalArgumentException} with the
+   * remedy.
+   */
+  public static long timeMs(String value) {
+    String text = unquoted(value);
+    try {
+      if (text.indexOf(':') >= 0) {
+        return Math.max(
+            0,
+            ZonedDateTime.parse(
+                    text.replace(' ', 'T').replaceFirst("([+-]\\d\\d)(\\d\\d)$", "$1:$2"))
+                .toInstant()
+                .plusNanos(999_999)
+                .toEpochMilli());
+      }
+      long timeMs = Long.parseLong(text);
+      if (timeMs < MIN_EPOCH_MS) {
+        throw invalid(
+            AT,
+            value,
+            "is too small for epoch milliseconds. If it is in seconds, multiply it by 1000");
+      }
+      return timeMs;
+    } catch (DateTimeException | ArithmeticException | NumberFormatException e) {
+      throw invalid(
+          AT,
+          value,
+          "is neither epoch milliseconds as text, nor an ISO 8601 time with a zone, such as 2027-01-31T09:00:00Z");
+    }
+  }
+
+  /** Refuses a time that is too far ahead, as one in microseconds is. */
+  public static void requireWithinLimit(long timeMs, long nowMs) {
+    if (timeMs > nowMs + MAX_DELAY.toMillis()) {
+      throw invalid(
+          AT,
+          Instant.ofEpochMilli(timeMs).toString(),
+          "is more than " + MAX_DELAY.toDays() + " days ahead");
+    }
+  }
+
+  /** Spring's header mapper writes some types as JSON strings. */
+  private static String unquoted(String value) {
+    String text = value.length() > MAX_CHARS ? "" : value.strip();
+    return text.length() > 1 && text.startsWith("\"") && text.endsWith("\"")
+        ? text.substring(1, text.length() - 1)
+        : text;
+  }
+
+  private static IllegalArgumentException invalid(String header, String value, String why) {
+    return new IllegalArgumentException(
+        "%s='%s' %s"
+            .formatted(
+                header,
+                value
+                    .substring(0, Math.min(value.length(), MAX_CHARS))
+                    .replaceAll("\\p{Cntrl}", "?"),
+                why));
+  }
+}

@@ -1,0 +1,144 @@
+package io.barnabas.simulator.cluster;
+
+import io.barnabas.simulator.SavedState;
+import io.barnabas.simulator.Violation;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** What the producers of a schedule topic were promised. A record's value is its number. */
+public final class ScheduleLedger {
+  public static final String SOURCE = "later";
+  public static final String TARGET = "now";
+
+  enum Fate {
+    MUST_COME,
+    MAY_COME,
+    MUST_NOT_COME
+  }
+
+  /** One attempt to schedule a record. */
+  static final class Item {
+    final int number;
+    final int partition;
+    final long earliestMs;
+    final boolean isDelay;
+    Fate fate = Fate.MAY_COME;
+    long offset = -1;
+
+    private Item(int number, int partition, long earliestMs, boolean isDelay) {
+      this.number = number;
+      this.partition = partition;
+      this.earliestMs = earliestMs;
+      this.isDelay = isDelay;
+    }
+
+    @Override
+    public String toString() {
+      return "record %d at %s-%d@%d, due at %d"
+          .formatted(number, SOURCE, partition, offset, earliestMs);
+    }
+  }
+
+  private final List<Item> items = new ArrayList<>();
+  private final List<Site> sites;
+
+  public ScheduleLedger(List<Site> sites) {
+    this.sites = sites;
+  }
+
+  Item add(int partition, long earliestMs, boolean isDelay) {
+    items.add(new Item(items.size(), partition, earliestMs, isDelay));
+    return items.getLast();
+  }
+
+  /** Only these records are ever cancelled or replaced. */
+  static boolean hasId(int number) {
+    return number % 3 == 0;
+  }
+
+  static int numberIn(@Nullable ByteBuffer value) {
+    return Objects.requireNonNull(value).duplicate().getInt();
+  }
+
+  boolean isBeforeDue(Item item, long nowMs) {
+    // The broker's clock tells jumps from rounding only beyond a few milliseconds.
+    long marginMs = sites.stream().anyMatch(it -> it.mix().hasClockJumps()) ? 5 : 0;
+    return nowMs + marginMs < item.earliestMs
+        && sites.stream()
+            .flatMap(it -> it.cluster().nodes().stream())
+            .noneMatch(it -> it.mayHasten(item.isDelay));
+  }
+
+  void requireDue(StoredLog.Stored record, long seenMs) {
+    Item item = items.get(numberIn(record.value()));
+    if (isBeforeDue(item, seenMs)) {
+      throw new Violation("%s is delivered early, at %d".formatted(item, seenMs));
+    }
+  }
+
+  /**
+   * Throws for what must never be; returns what is still missing from the target's committed
+   * partitions.
+   */
+  public Optional<String> audit(List<StoredLog> target) {
+    Set<Integer> seen = new HashSet<>();
+    for (StoredLog log : target) {
+      Map<List<Long>, Long> lastOffsets = new HashMap<>();
+      for (StoredLog.Stored record : log.committed(Long.MAX_VALUE)) {
+        Item item = items.get(numberIn(record.value()));
+        if (!seen.add(item.number)) {
+          throw new Violation(item + " is delivered twice");
+        }
+        if (item.fate == Fate.MUST_NOT_COME) {
+          throw new Violation(item + " is delivered, but was cancelled or aborted");
+        }
+        if (!item.isDelay
+            && item.offset >= 0
+            && !hasId(item.number)
+            && lastOffsets.merge(
+                    List.of((long) item.partition, item.earliestMs), item.offset, Math::max)
+                != item.offset) {
+          throw new Violation(item + " was overtaken");
+        }
+      }
+    }
+    return items.stream()
+        .filter(it -> it.fate == Fate.MUST_COME && !seen.contains(it.number))
+        .findFirst()
+        .map(it -> it + " is never delivered");
+  }
+
+  SavedState.Rule promised() {
+    List<Integer> acknowledged =
+        items.stream()
+            .filter(it -> it.fate == Fate.MUST_COME && !hasId(it.number))
+            .map(it -> it.number)
+            .toList();
+    return state ->
+        state.require(
+            !state.isComplete() || keptIn(state).containsAll(acknowledged),
+            () -> "lacks a scheduled record");
+  }
+
+  /**
+   * The records that a cluster must have delivered in the end, if it is restored from this point.
+   */
+  static Set<Integer> keptIn(SavedState state) {
+    return state.logs().entrySet().stream()
+        .filter(it -> it.getKey().matches("(%s|%s)-\\d".formatted(SOURCE, TARGET)))
+        .flatMap(it -> it.getValue().records().values().stream())
+        .filter(it -> it.value() != null)
+        .map(it -> numberIn(it.value()))
+        .filter(it -> !hasId(it))
+        .collect(Collectors.toSet());
+  }
+}

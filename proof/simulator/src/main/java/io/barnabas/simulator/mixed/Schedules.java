@@ -1,0 +1,99 @@
+package io.barnabas.simulator.mixed;
+
+import io.barnabas.broker.cluster.InternalTopics;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.metadata.mirror.TopicLock;
+import io.barnabas.protocol.mirror.MirrorState;
+import io.barnabas.simulator.cluster.ScheduleLedger;
+import io.barnabas.simulator.cluster.ScheduleWorkload;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/**
+ * Adds a schedule topic to a run, and moves it to the second cluster by a cutover if there is one.
+ */
+final class Schedules {
+  private static final List<String> TOPICS = List.of(ScheduleLedger.SOURCE, ScheduleLedger.TARGET);
+  private final Scene scene;
+  private final ScheduleLedger ledger;
+  private SiteClient home;
+  private ScheduleWorkload workload;
+
+  Schedules(Scene scene, List<SiteClient> clusters) {
+    this.scene = scene;
+    home = clusters.getFirst();
+    ledger = new ScheduleLedger(clusters.stream().map(SiteClient::site).toList());
+    // Its leaders delete what they have delivered.
+    IntStream.range(0, 2)
+        .forEach(
+            it ->
+                home.history(new Partition(ScheduleLedger.SOURCE, it))
+                    .deletionAsked(Long.MAX_VALUE));
+    clusters.forEach(
+        it ->
+            it.site()
+                .create(
+                    it == home
+                        ? ScheduleWorkload.topics(it.site().mix(), scene.chance().chance(500))
+                        : List.of(),
+                    List.of(InternalTopics.TRANSACTIONS)));
+    workload = new ScheduleWorkload(home.site(), ledger);
+    workload.start();
+    home.site().judgePointsBy(List.of(workload));
+  }
+
+  void cutOver(Storms storms, SiteClient second) {
+    scene.tell("link");
+    Link link = new Link(scene, home, second);
+    second.site().watch(TOPICS);
+    link.create(TOPICS);
+    link.awaitTopics(TOPICS);
+    second
+        .site()
+        .awaitKnown(
+            it -> it.topics().find(ScheduleLedger.SOURCE) != null, "A node misses the mirror");
+    storms.begin();
+    scene.pass(3_000);
+    stopProducers();
+    if (!link.locksSource() || scene.chance().chance(500)) {
+      home.configure(
+          ConfigResource.ofTopic(ScheduleLedger.SOURCE), Map.of(TopicLock.SETTING, "true"));
+    }
+    scene.tell("cutover");
+    storms.begin();
+    storms.ambush(second.site(), () -> link.hasReached(MirrorState.SEALING));
+    link.promote(false);
+    workload.stopWatching();
+    home = second;
+    workload = new ScheduleWorkload(home.site(), ledger);
+    workload.start();
+    storms.begin();
+  }
+
+  private void stopProducers() {
+    workload.calm();
+    workload.finish(scene.patience());
+  }
+
+  /** Once the schedule partitions are empty, nothing can be delivered any more. */
+  void finish() {
+    stopProducers();
+    for (Partition it : partitionsOf(ScheduleLedger.SOURCE)) {
+      scene.resolve(
+          () ->
+              Optional.of(it + " keeps records")
+                  .filter(_ -> home.startOffset(it) < home.endOffset(it)));
+    }
+    scene.resolve(
+        () ->
+            ledger.audit(
+                partitionsOf(ScheduleLedger.TARGET).stream().map(it -> home.read(it, 0)).toList()));
+    workload.stopWatching();
+  }
+
+  private List<Partition> partitionsOf(String topic) {
+    return home.partitions().stream().filter(it -> it.topic().equals(topic)).toList();
+  }
+}
