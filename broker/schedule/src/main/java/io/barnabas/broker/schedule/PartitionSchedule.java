@@ -33,6 +33,9 @@ final class PartitionSchedule extends Subscription {
   private static final int RECEIPT_BYTES_PER_RECORD = 32;
   private static final int MAX_RETRIED_RECORDS = 500;
 
+  /** Fewer in a row are part of every failover. */
+  private static final int FAILURES_UNTIL_WARNING = 10;
+
   /** Under a steady flow, records wait this long to share a transaction. */
   private static final long ROUND_PAUSE_MS = 5;
 
@@ -273,6 +276,11 @@ final class PartitionSchedule extends Subscription {
       return Task.IDLE;
     }
     deliveryProblem = messageOf(failure);
+    if (failures == FAILURES_UNTIL_WARNING) {
+      LOG.warn("Scheduled records are held back in the {}", problem());
+    } else {
+      LOG.debug("Scheduled records are held back in the {}", problem());
+    }
     if (mayBeInTransaction) {
       producer.reset();
       roundRecords = 1;

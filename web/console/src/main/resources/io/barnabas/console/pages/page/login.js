@@ -41,7 +41,7 @@ export const Login = () => {
       ${session.value.hasPassword
         ? html`<form class="stack" onSubmit=${logIn}>
             <${Field} name=${t('Username')}><input name="user" autocomplete="username" value=${user} onInput=${(event) => setUser(event.target.value)} /><//>
-            <${Field} name=${t('Password')}><input name="password" type="password" autocomplete="current-password" autofocus value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
+            <${Field} name=${t('Password')}><input name="password" type="password" autocomplete="current-password" autofocus=${!session.value.hasSignOn} value=${password} onInput=${(event) => setPassword(event.target.value)} /><//>
             ${failure && html`<div class="notice bad" role="alert"><div>${failure}</div></div>`}
             <button class="button ${session.value.hasSignOn ? '' : 'main'}" disabled=${!password || busy}>${t('Log in')}</button>
           </form>`
