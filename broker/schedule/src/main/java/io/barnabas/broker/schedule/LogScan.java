@@ -8,6 +8,7 @@ import io.barnabas.record.EndTransactionMarker;
 import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.record.RecordScanner;
+import io.barnabas.replication.PartitionLeader;
 import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -23,7 +24,10 @@ final class LogScan {
   static final long MAX_EXPANDED_BYTES = 1 << 30;
 
   final PendingRecords pending = new PendingRecords();
-  private final PartitionLog log;
+
+  /** Its log is replaced by a move to another log directory. */
+  private final PartitionLeader leader;
+
   private final TrustedClock clock;
   private final HeaderReader headers = new HeaderReader();
 
@@ -38,12 +42,12 @@ final class LogScan {
   private long latestStampMs;
   private boolean hasWarned;
 
-  LogScan(PartitionLog log, TrustedClock clock) {
-    this.log = log;
+  LogScan(PartitionLeader leader, TrustedClock clock) {
+    this.leader = leader;
     this.clock = clock;
     time = clock.read();
-    position = log.logStartOffset();
-    inheritedBelow = log.logEndOffset();
+    position = leader.log().logStartOffset();
+    inheritedBelow = leader.log().logEndOffset();
   }
 
   long position() {
@@ -58,7 +62,7 @@ final class LogScan {
   long nowMs() {
     TrustedClock.Reading now = clock.read();
     if (now.jumps() != time.jumps()) {
-      misstampedBelow = log.logEndOffset();
+      misstampedBelow = leader.log().logEndOffset();
     }
     if (now.originMs() != time.originMs()) {
       pending.index.shiftDelays(now.originMs() - time.originMs());
@@ -69,6 +73,7 @@ final class LogScan {
 
   /** Reads the next piece of the log. */
   CompletionStage<Void> advance() {
+    PartitionLog log = leader.log();
     long endOffset = log.highWatermark();
     position = Math.max(position, log.logStartOffset());
     return log.readBytes(position, READ_BYTES, endOffset, true)
@@ -162,7 +167,7 @@ final class LogScan {
       LOG.warn(
           "The record at offset {} of {} gets the longest delay, because {}. The console can cancel it",
           offset,
-          log.topicPartition(),
+          leader.log().topicPartition(),
           why.getMessage());
     }
   }

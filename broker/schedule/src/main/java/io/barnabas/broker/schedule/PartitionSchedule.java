@@ -77,7 +77,7 @@ final class PartitionSchedule extends Subscription {
     this.leader = leader;
     this.owner = owner;
     name = leader.log().topicPartition();
-    scan = new LogScan(leader.log(), context.clock());
+    scan = new LogScan(leader, context.clock());
     pending = scan.pending;
     tasks = new Tasks(shard);
     producer =
