@@ -57,7 +57,7 @@ final class IdTable {
 
   /** Returns what {@link #offsetOf} gave before. */
   long put(Id id, long offset) {
-    if (counts[id.table()] + 1 > tables[id.table()].length / 2 * 0.85) {
+    if (counts[id.table()] + 1 > tables[id.table()].length / 2.0 * 0.85) {
       rebuild(id.table(), 2);
     }
     long[] table = tables[id.table()];

@@ -42,11 +42,13 @@ record Route(TopicPartition source, int sourcePartitions, String target, String 
   }
 
   int partitionOf(ByteBuffer key, int partitions) {
+    byte[] bytes = new byte[key.remaining()];
+    key.get(key.position(), bytes);
     if (partitioner.equals("crc32")) {
       CRC32 crc = new CRC32();
-      crc.update(key.array());
+      crc.update(bytes);
       return (int) (crc.getValue() % partitions);
     }
-    return Murmur2.partition(key.array(), partitions);
+    return Murmur2.partition(bytes, partitions);
   }
 }

@@ -100,7 +100,7 @@ class OrderDeadlinesTest {
           dueMs.put("kcat" + node, System.currentTimeMillis() + 32_000);
           kcat(servers, "kcat" + node, "-H schedule-delay=32s");
           for (int i = 0; i < ORDERS_PER_ROUND; i++) {
-            dueMs.put(node + "-" + i, System.currentTimeMillis() + 8 * i);
+            dueMs.put(node + "-" + i, System.currentTimeMillis() + 8L * i);
             var _ = send(template, node + "-" + i, "schedule-delay", 8 * i + "ms");
           }
           int begun = dueMs.size() - ORDERS_PER_ROUND * 3 / 4;

@@ -178,7 +178,7 @@ class SchemaValidationTest {
                 "tried", PLAIN, framed(register("tried-value"), 1), framed(99_999, 1), PLAIN))
         .endsWith("offset 3");
     Supplier<String> report = () -> call("GET", consolePort, "/api/topics/tried/validation", "");
-    Eventually.holds(() -> report.get().contains("\"records\":3"), report::get);
+    Eventually.holds(() -> report.get().contains("\"records\":3"), report);
     assertThat(report.get()).contains("legacy app", "tried-value");
     assertThat(call("GET", consolePort, "/metrics", ""))
         .containsPattern("invalidrecords\\w*\\{topic=\"tried\"} 3");

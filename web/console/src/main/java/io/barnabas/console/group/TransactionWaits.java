@@ -11,6 +11,7 @@ import io.barnabas.client.metadata.Outcome;
 import io.barnabas.console.message.RecentMessages;
 import io.barnabas.console.web.BadRequestException;
 import io.barnabas.environment.Internal;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -59,7 +60,7 @@ public final class TransactionWaits {
       Map<PartitionLag, Wait> waits = new LinkedHashMap<>();
       producers.forEach(
           (at, producer) -> waits.put(at, new Wait(producer, ids.getOrDefault(producer, ""))));
-      return waits;
+      return Collections.unmodifiableMap(waits);
     } catch (ClientException | BadRequestException _) {
       // The lag is still reported, only without this explanation.
       return Map.of();

@@ -20,6 +20,8 @@ public record LoginConfig(long maxSessionMs, Optional<OidcSettings> signOn, Stri
       new LoginConfig(TimeUnit.HOURS.toMillis(12), Optional.empty(), "");
 
   /**
+   * Reads the settings of the login.
+   *
    * @throws InvalidConfigException if single sign-on can't work with these settings
    */
   public static LoginConfig of(BrokerConfig config) {

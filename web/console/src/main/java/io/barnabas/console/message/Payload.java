@@ -201,7 +201,8 @@ public record Payload(
   private static String noteOf(ByteBuffer payload) {
     ByteBuffer bytes = payload.slice();
     int size = bytes.remaining();
-    if (numberOf(payload) instanceof Long number) {
+    Long number = numberOf(payload);
+    if (number != null) {
       return "as a number: " + number;
     }
     return size > SCHEMA_HEADER_BYTES && bytes.get(0) == SCHEMA_MARK

@@ -60,7 +60,7 @@ public final class SearchText {
         PayloadFormat.HEX
             .encode(text)
             .filter(_ -> HEX.matcher(text).matches())
-            .map(it -> HexFormat.of().formatHex(it.array()))
+            .map(_ -> text.replaceAll("^0[xX]|\\s", "").toLowerCase(Locale.ROOT))
             .orElse("");
     this.test =
         switch (place) {
@@ -149,7 +149,8 @@ public final class SearchText {
    * Binary data is also searched as the number and as the hexadecimal digits that the page shows.
    */
   private boolean isInBytes(TextMatcher wanted, @Nullable ByteBuffer payload) {
-    if (isNumber && Payload.numberOf(payload) instanceof Long number) {
+    Long number = isNumber ? Payload.numberOf(payload) : null;
+    if (number != null) {
       return number.toString().contains(text) || isInHex(payload);
     }
     return wanted.isIn(payload) || isInHex(payload);
@@ -194,12 +195,16 @@ public final class SearchText {
         .forEach(forms::add);
     JsonNode document = Json.document(text.getBytes(UTF_8));
     String quoted = new String(Json.bytes(text), UTF_8);
-    return it ->
-        forms.contains(it.key())
-            || (textOf(format, decoding.key(it)) instanceof String json
-                && (json.equals(text)
-                    || json.equals(quoted)
-                    || (document != null && document.equals(Json.document(json.getBytes(UTF_8))))));
+    return it -> {
+      if (forms.contains(it.key())) {
+        return true;
+      }
+      String json = textOf(format, decoding.key(it));
+      return json != null
+          && (json.equals(text)
+              || json.equals(quoted)
+              || (document != null && document.equals(Json.document(json.getBytes(UTF_8)))));
+    };
   }
 
   private Predicate<ConsumerRecord<ByteBuffer, ByteBuffer>> ofField(String text) {

@@ -72,11 +72,15 @@ public final class CodeFlow {
   private final OIDCProviderMetadata provider;
 
   /**
+   * The redirect that begins a login.
+   *
    * @param warning why the provider will probably refuse the URL, or empty
    */
   public record Start(String url, String verifier, String warning) {}
 
   /**
+   * The user whom the provider has authenticated.
+   *
    * @param person a name that colleagues recognize, where the user's name is an id
    */
   public record Identity(String user, String person, UserGroups groups, Set<String> claimNames) {}
@@ -152,6 +156,8 @@ public final class CodeFlow {
   }
 
   /**
+   * Redeems the authorization code, and verifies the ID token.
+   *
    * @param query with which the provider has sent the browser back
    */
   public Identity finish(String query, String secret) throws LoginRefusedException {
@@ -248,7 +254,7 @@ public final class CodeFlow {
   private Map<String, Object> userInfo(OIDCTokens tokens, @Nullable Object subject)
       throws IOException, ParseException, LoginRefusedException {
     if (provider.getUserInfoEndpointURI() == null) {
-      return Map.of();
+      return new HashMap<>();
     }
     HTTPResponse response =
         calls.send(
@@ -314,6 +320,7 @@ public final class CodeFlow {
         });
   }
 
+  @SuppressWarnings("AnnotateFormatMethod") // the annotation would be a further dependency
   private static LoginRefusedException refusal(String format, @Nullable Object... arguments) {
     return new LoginRefusedException(format.formatted(arguments));
   }

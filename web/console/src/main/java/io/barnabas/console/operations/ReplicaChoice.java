@@ -126,7 +126,7 @@ final class ReplicaChoice {
   }
 
   private void remove(List<Integer> replicas, Integer broker) {
-    replicas.remove(broker);
+    replicas.removeIf(broker::equals);
     load.merge(broker, -1, Integer::sum);
   }
 }

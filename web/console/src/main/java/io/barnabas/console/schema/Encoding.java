@@ -72,9 +72,10 @@ public record Encoding(
     boolean isText =
         format == PayloadFormat.UUID
             && !recent.anyMatch(
-                it ->
-                    (isKey ? it.key() : it.value()) instanceof ByteBuffer other
-                        && other.remaining() == bytes.remaining());
+                it -> {
+                  ByteBuffer other = isKey ? it.key() : it.value();
+                  return other != null && other.remaining() == bytes.remaining();
+                });
     return isText ? ByteBuffer.wrap(text.strip().toLowerCase(Locale.ROOT).getBytes(UTF_8)) : bytes;
   }
 

@@ -136,7 +136,7 @@ public enum PayloadFormat {
     try {
       return switch (this) {
         case AUTO, SCHEMA, STRING -> Optional.of(ByteBuffer.wrap(typed.getBytes(UTF_8)));
-        case JSON -> STRING.encode(typed).filter(it -> isJson(it.array()));
+        case JSON -> STRING.encode(typed).filter(_ -> isJson(typed.getBytes(UTF_8)));
         case INTEGER ->
             Optional.of(ByteBuffer.allocate(Integer.BYTES).putInt(0, Integer.parseInt(text)));
         case LONG -> Optional.of(ByteBuffer.allocate(Long.BYTES).putLong(0, Long.parseLong(text)));

@@ -48,7 +48,8 @@ final class Evaluation {
   }
 
   static @Nullable Object preferringNumber(Expression operand, Row row) {
-    return row.binaryNumber(operand) instanceof Long number ? number : of(operand, row);
+    Long number = row.binaryNumber(operand);
+    return number != null ? number : of(operand, row);
   }
 
   private static @Nullable Object compare(

@@ -22,9 +22,10 @@ export const Scheduled = ({ topic, target }) => {
   };
   /** @param {Row} row */
   const line = (row) => html`
-    <tr key="${row.message.partition}/${row.message.offset}"><td>${fullTime(row.dueMs)}</td><td class="mono"><${Inline} of=${row.message.key} /></td>
-      <td class="mono wide-only">${row.message.headers.findLast(({ name }) => name === 'schedule-id')?.value.text}</td>
-      <td class="mono wide-only"><${Inline} of=${row.message.value} /></td>
+    <tr class="scheduled" key="${row.message.partition}/${row.message.offset}"><td class="nowrap">${fullTime(row.dueMs)}</td>
+      <td class="mono"><span class="preview"><${Inline} of=${row.message.key} /></span></td>
+      <td class="mono wide-only"><span class="preview">${row.message.headers.findLast(({ name }) => name === 'schedule-id')?.value.text}</span></td>
+      <td class="value mono wide-only"><span class="preview"><${Inline} of=${row.message.value} /></span></td>
       <td class="num"><button class="button quiet" onClick=${() => setChosen(row)}>${t('Cancel…')}</button></td></tr>`;
   return html`
     <div class="row spread">
@@ -32,10 +33,10 @@ export const Scheduled = ({ topic, target }) => {
         ${list.data && ` · ${t('Pending: {pending} · Overdue: {overdue}', { pending: number(list.data.pending), overdue: number(list.data.overdue) })}`}</span>
       <label class="check soft">${t('Due from')}<input type="datetime-local" step="1" name="from"
         onChange=${(/** @type {{ target: HTMLInputElement }} */ event) => list.change({ from: Date.parse(event.target.value) || '' })} /></label></div>
-    ${list.data?.problems.map((/** @type {string} */ problem) => html`<div class="notice bad" role="alert"><div>${problem}</div></div>`)}
+    ${list.data?.problems.map((/** @type {string} */ problem) => html`<div class="notice bad" role="alert"><div>${problem[0].toUpperCase() + problem.slice(1)}</div></div>`)}
     <${Gaps} unavailable=${list.data?.unavailable} />
     <${Table} list=${list} row=${line} empty=${t('No pending messages.')}>
       <th>${t('Due')}</th><th>${t('Key')}</th><th class="wide-only">ID</th><th class="wide-only">${t('Value')}</th><th></th><//>
     ${chosen && html`<${Dialog} danger title=${t('Cancel scheduled message')} action=${t('Never deliver it')} onDo=${cancel} onClose=${() => setChosen(null)}>
-      <p>${t('Due')}: ${fullTime(chosen.dueMs)}</p><p class="mono"><${Inline} of=${chosen.message.key} /> <${Inline} of=${chosen.message.value} /></p><//>`}`;
+      <p>${t('Due')}: ${fullTime(chosen.dueMs)}</p><p class="mono scheduled-message"><${Inline} of=${chosen.message.key} /> <${Inline} of=${chosen.message.value} /></p><//>`}`;
 };
