@@ -136,6 +136,12 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Link {{ $labels.mirror }} is more than five minutes behind its source'
+      - alert: BarnabasScheduleBlocked
+        expr: barnabas_schedule_blockedpartitions > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'Scheduled records of {{ $labels.topic }} are not being delivered; the console names the cause'
       - alert: BarnabasNearLimit
         expr: barnabas_limit_usedpercent >= 80
         for: 5m

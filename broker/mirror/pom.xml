@@ -21,6 +21,7 @@
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-node</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-mirror-source</artifactId></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-backup</artifactId><scope>test</scope></dependency>
+    <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-schedule</artifactId><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-backup</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-node</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
     <dependency><groupId>io.barnabas</groupId><artifactId>barnabas-simulated-environment</artifactId><scope>test</scope></dependency>

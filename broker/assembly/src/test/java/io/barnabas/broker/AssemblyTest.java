@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.barnabas.broker.feature.NodeFeatures;
 import io.barnabas.broker.mirror.feature.MirrorFeature;
 import io.barnabas.broker.remote.RemoteStorageFactory;
+import io.barnabas.broker.schedule.ScheduleFeature;
 import io.barnabas.broker.security.Network;
 import io.barnabas.broker.simulated.SimulatedBroker;
 import io.barnabas.environment.simulated.SimulatedProcess;
@@ -24,7 +25,8 @@ class AssemblyTest {
   @Test
   void remoteStorageComesBeforeMirroring() {
     assertThat(NodeFeatures.assembled())
-        .hasExactlyElementsOfTypes(RemoteStorageFactory.class, MirrorFeature.Factory.class);
+        .hasExactlyElementsOfTypes(
+            RemoteStorageFactory.class, MirrorFeature.Factory.class, ScheduleFeature.Factory.class);
   }
 
   /** Such a node would accept writes to mirror topics. */

@@ -144,8 +144,8 @@ public final class Barnabas implements AutoCloseable {
    * Has a message delivered to the schedule topic's target after a delay. Returns when it is
    * durable.
    *
-   * @param id by which the message can be cancelled, or null. A pending message with the same key
-   *     and id is replaced.
+   * @param id by which the message can be cancelled, or null. It must be unique in the topic: a
+   *     pending message with the same id is replaced.
    * @throws ClientException if it was not written, or the topic is no schedule topic
    */
   public RecordMetadata schedule(
@@ -167,7 +167,10 @@ public final class Barnabas implements AutoCloseable {
     return send(scheduleTopic, key, message, scheduling.at(scheduleTopic, time, id));
   }
 
-  /** Cancels the scheduled message with this key and id. Does nothing if it has been delivered. */
+  /**
+   * Cancels the scheduled message with this id. Give the key that it was scheduled with. Does
+   * nothing if it has been delivered.
+   */
   public void cancelScheduled(String scheduleTopic, @Nullable Object key, String id) {
     send(scheduleTopic, key, null, scheduling.cancel(scheduleTopic, id));
   }

@@ -2,9 +2,9 @@ package io.barnabas.client;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import io.barnabas.client.admin.ConfigAdmin;
-import io.barnabas.client.admin.ConfigResource;
 import io.barnabas.protocol.ErrorCode;
+import io.barnabas.protocol.message.DescribeConfigsRequest;
+import io.barnabas.protocol.message.DescribeConfigsResponse;
 import io.barnabas.protocol.schedule.ScheduleHeaders;
 import io.barnabas.record.RecordHeader;
 import java.time.Duration;
@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * other threads' messages too.
  */
 final class Scheduling {
+  private static final byte TOPIC_RESOURCE = 2;
   private final Cluster cluster;
   private final Set<String> checkedTopics = ConcurrentHashMap.newKeySet();
 
@@ -69,21 +70,25 @@ final class Scheduling {
    * warned.
    */
   private void requireScheduleTopic(String topic) {
-    try {
-      if (new ConfigAdmin(cluster)
-          .describe(ConfigResource.topic(topic)).stream()
-              .noneMatch(
-                  it ->
-                      it.name().equals("schedule.target")
-                          && !Objects.toString(it.value(), "").isBlank())) {
-        throw new ClientException(
-            topic
-                + " is not a schedule topic. Create one with the config schedule.target, and name that one here");
-      }
-    } catch (ServerErrorException e) {
-      if (e.code() != ErrorCode.TOPIC_AUTHORIZATION_FAILED) {
-        throw e;
-      }
+    var request =
+        new DescribeConfigsRequest()
+            .resources(
+                List.of(
+                    new DescribeConfigsRequest.DescribeConfigsResource()
+                        .resourceType(TOPIC_RESOURCE)
+                        .resourceName(topic)
+                        .configurationKeys(List.of("schedule.target"))));
+    var result = cluster.askAny(request, DescribeConfigsResponse.class).results().getFirst();
+    if (result.errorCode() == ErrorCode.TOPIC_AUTHORIZATION_FAILED.code()) {
+      return;
+    }
+    ServerErrorException.check(
+        result.errorCode(),
+        "the schedule topic " + topic + " can't be described. Check that it exists");
+    if (result.configs().stream().allMatch(it -> Objects.toString(it.value(), "").isBlank())) {
+      throw new ClientException(
+          topic
+              + " is not a schedule topic. Create one with the config schedule.target, and name that one here");
     }
   }
 }

@@ -106,8 +106,13 @@ public final class TopicRestore {
     Map<String, String> configs = new TreeMap<>(topic.configs());
     source.point().ifPresent(it -> configs.put(SEALED_AT, it.name().time().toString()));
     if (newName.isPresent() && configs.remove(ScheduleSettings.TARGET) != null) {
+      configs.remove(ScheduleSettings.PAUSED);
       configs.remove(ScheduleSettings.PARTITIONER);
       out.accept("The copy is no schedule topic, so that no record is delivered a second time");
+    } else if (!ScheduleSettings.targetIn(configs).isEmpty()) {
+      configs.put(ScheduleSettings.PAUSED, "true");
+      out.accept(
+          "Delivery from this schedule topic is paused, because records that were delivered or cancelled after the restore point are pending again. Cancel those that you do not want, then delete the topic config schedule.paused");
     }
     if (newName.isPresent()
         && configs.keySet().removeAll(Set.of(ValidationSettings.KEYS, ValidationSettings.VALUES))) {

@@ -5,9 +5,11 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.mirror.MirrorLink;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.TopicLock;
+import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.mirror.Difference;
@@ -138,6 +140,21 @@ final class Comparison {
         topics.stream()
             .filter(it -> it.isPromoted() && !it.isFailover() && !isLockedHere(it.name()))
             .toList();
+    if (!link.locksSource()) {
+      cutOver.stream()
+          .filter(
+              it ->
+                  !ScheduleSettings.targetIn(
+                          local.image().configs(ConfigResource.ofTopic(it.name())))
+                      .isEmpty())
+          .forEach(
+              it ->
+                  found.add(
+                      Selection.of(
+                          Severity.REMARK,
+                          it.name(),
+                          "both clusters deliver its pending records, unless you set schedule.paused=true at the source")));
+    }
     return new SourceLock(source).remarks(cutOver).thenAccept(found::addAll);
   }
 

@@ -5,6 +5,7 @@ import static io.barnabas.environment.task.Stages.recovery;
 import io.barnabas.broker.partition.Failure;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.log.TopicPartition;
+import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.mirror.MirrorLink;
@@ -15,6 +16,7 @@ import io.barnabas.protocol.mirror.Difference;
 import io.barnabas.protocol.mirror.Difference.Severity;
 import io.barnabas.protocol.mirror.MirrorCommand;
 import io.barnabas.protocol.mirror.MirrorProgress;
+import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.fetch.LogBound;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -66,6 +68,7 @@ final class Cutover {
       Supplier<CompletionStage<?>> lastCopy) {
     List<Supplier<CompletionStage<?>>> steps =
         List.of(
+            this::requireWholeSchedules,
             () -> compare(source),
             () ->
                 offsets.copyForCutover(source, topics, waiting).thenAccept(firstPositions::putAll),
@@ -116,6 +119,35 @@ final class Cutover {
                             "its deliveries are being paused at the source, by read.only=true"));
                   }
                 });
+  }
+
+  /**
+   * Neither cluster could deliver if a schedule topic and its target were writable in different
+   * ones.
+   */
+  private CompletionStage<Void> requireWholeSchedules() {
+    Set<String> names = topics.stream().map(MirrorTopic::name).collect(Collectors.toSet());
+    ClusterImage image = local.image();
+    for (MirrorTopic topic : local.mirrors(link.name(), MirrorState.values())) {
+      String target =
+          ScheduleSettings.targetIn(image.configs(ConfigResource.ofTopic(topic.name())));
+      boolean isSplit =
+          !target.isEmpty()
+              && (names.contains(topic.name())
+                  ? !names.contains(target)
+                      && (image.topics().find(target) == null
+                          || MirrorTopic.isReadOnly(image, target))
+                  : names.contains(target) && !topic.isPromoted());
+      if (isSplit) {
+        waiting.add(
+            new Note(
+                "topic",
+                topic.name(),
+                "this schedule topic and its target %s must be cut over together. Mirror both, and name both in --topics"
+                    .formatted(target)));
+      }
+    }
+    return Stages.done();
   }
 
   private boolean lacksRegistry(String topic) {

@@ -13,9 +13,12 @@ import io.barnabas.protocol.message.TxnOffsetCommitResponse;
 import io.barnabas.protocol.mirror.MirrorPartition.End;
 import io.barnabas.protocol.mirror.MirrorState;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("slow")
 class CutoverTest {
@@ -126,5 +129,21 @@ class CutoverTest {
   private void assertWaitsFor(String start) {
     assertThat(both.mirror("in").state()).isEqualTo(MirrorState.DRAINING);
     assertThat(both.report().waitsFor()).anyMatch(it -> it.startsWith(start));
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"later", "now"})
+  void aScheduleTopicAndItsTargetAreOnlyCutOverTogether(String first) {
+    var other = new LinkedClusters();
+    other.create("now", 0);
+    new Topics(other.source).create("later", 1, Map.of("schedule.target", "now"));
+    other.link(".*");
+    other.change(CUTOVER, first);
+    other.settle();
+    assertThat(other.report().toString()).contains("must be cut over together");
+    assertThat(other.mirror(first).isPromoted()).isFalse();
+    other.change(CUTOVER);
+    other.awaitPromoted("later");
+    other.awaitPromoted("now");
   }
 }

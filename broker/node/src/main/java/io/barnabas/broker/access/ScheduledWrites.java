@@ -17,11 +17,22 @@ public final class ScheduledWrites {
 
   /** For the console and the HTTP proxy, which produce with the broker's own rights. */
   public static Permit checkedBy(Permit permit, Supplier<ClusterImage> image) {
-    return (operation, type, name) ->
-        permit.allows(operation, type, name)
+    return new Permit() {
+      @Override
+      public boolean allows(Operation operation, ResourceType type, String name) {
+        return permit.allows(operation, type, name)
             && (operation != Operation.WRITE
                 || type != ResourceType.TOPIC
                 || targetOf(image.get(), name).allMatch(it -> permit.allows(operation, type, it)));
+      }
+
+      @Override
+      public String deniedName(Operation operation, ResourceType type, String name) {
+        return permit.allows(operation, type, name)
+            ? targetOf(image.get(), name).findFirst().orElse(name)
+            : name;
+      }
+    };
   }
 
   static Stream<String> targetOf(ClusterImage image, String topic) {

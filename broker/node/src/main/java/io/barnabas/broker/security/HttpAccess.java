@@ -104,9 +104,8 @@ public final class HttpAccess implements ListenerAccess {
 
   @Override
   @Internal
-  public boolean isScheduleTopic(String topic) {
-    return !ScheduleSettings.targetIn(member.image().get().configs(ConfigResource.ofTopic(topic)))
-        .isEmpty();
+  public String scheduleTarget(String topic) {
+    return ScheduleSettings.targetIn(member.image().get().configs(ConfigResource.ofTopic(topic)));
   }
 
   @Override

@@ -1,5 +1,6 @@
 package io.barnabas.console.web;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.metadata.acl.Operation;
 import io.barnabas.metadata.acl.ResourceType;
 
@@ -10,6 +11,12 @@ public interface Permit {
   Permit NOTHING = (_, _, _) -> false;
 
   boolean allows(Operation operation, ResourceType type, String name);
+
+  /** The resource that a refusal names. For a schedule topic that may be its target. */
+  @Internal
+  default String deniedName(Operation operation, ResourceType type, String name) {
+    return name;
+  }
 
   /** Who may alter the cluster can give itself every other right. */
   default boolean isOfAdministrator() {

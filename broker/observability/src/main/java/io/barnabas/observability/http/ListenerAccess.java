@@ -27,9 +27,10 @@ public interface ListenerAccess {
 
   boolean isCompacted(String topic);
 
+  /** The target of a schedule topic; empty for any other topic. */
   @Internal
-  default boolean isScheduleTopic(String topic) {
-    return false;
+  default String scheduleTarget(String topic) {
+    return "";
   }
 
   /** The same object until this node's metadata of the topic changes; empty if it has none. */

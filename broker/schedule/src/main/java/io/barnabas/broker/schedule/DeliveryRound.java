@@ -22,6 +22,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +42,9 @@ final class DeliveryRound {
   /** Lengths, deltas and the source header, at most. */
   private static final int RECORD_OVERHEAD_BYTES = 64;
 
+  /**
+   * With the time from which lateness counts: the due time, or the append time if that is later.
+   */
   final List<Entry> delivered = new ArrayList<>();
 
   /** By offset, why the target refuses a record. */
@@ -54,6 +58,7 @@ final class DeliveryRound {
 
   private record Due(
       Entry entry,
+      long appendedMs,
       @Nullable ByteBuffer key,
       @Nullable ByteBuffer value,
       List<RecordHeader> headers,
@@ -87,11 +92,22 @@ final class DeliveryRound {
     sourcePrefix = route.source() + "@";
   }
 
+  /** Reads the first of the wanted records, as many as fit. */
+  CompletionStage<Void> read() {
+    return Stages.repeat(shard, this::readNext);
+  }
+
   /**
-   * Reads the first of the wanted records, as many as fit. Completes with their target partitions.
+   * Takes the records for these partitions of the target out of the round, and returns their
+   * offsets.
    */
-  CompletionStage<Set<Integer>> read() {
-    return Stages.repeat(shard, this::readNext).thenApply(_ -> byPartition.keySet());
+  List<Long> leaveOut(Set<Integer> partitions) {
+    return partitions.stream()
+        .map(byPartition::remove)
+        .filter(Objects::nonNull)
+        .flatMap(List::stream)
+        .map(it -> it.entry().offset())
+        .toList();
   }
 
   private CompletionStage<Boolean> readNext() {
@@ -129,7 +145,7 @@ final class DeliveryRound {
               && record.next();
           start = record.expandedBytes()) {
         if (record.offset() == wantedOffset()) {
-          take(record, record.expandedBytes() - start, batch.compression());
+          take(record, record.expandedBytes() - start, batch);
         }
       }
     }
@@ -139,7 +155,7 @@ final class DeliveryRound {
    * A record that may be too large for the target travels alone, so that its refusal affects no
    * other.
    */
-  private void take(RecordScanner record, long recordBytes, CompressionType codec) {
+  private void take(RecordScanner record, long recordBytes, RecordBatch batch) {
     boolean isFirst = bytes == 0;
     bytes += recordBytes + sourcePrefix.length() + RECORD_OVERHEAD_BYTES;
     isFull = bytes + RecordBatch.HEADER_BYTES > Math.min(MAX_BYTES, maxBatchBytes);
@@ -158,7 +174,14 @@ final class DeliveryRound {
         new RecordHeader(
             ScheduleHeaders.SOURCE,
             ByteBuffer.wrap((sourcePrefix + entry.offset()).getBytes(UTF_8))));
-    Due due = new Due(entry, record.keyCopy(), record.valueCopy(), headers, codec);
+    Due due =
+        new Due(
+            entry,
+            batch.maxTimestamp(),
+            record.keyCopy(),
+            record.valueCopy(),
+            headers,
+            batch.compression());
     byPartition
         .computeIfAbsent(
             route.targetPartition(due.key(), entry.dueMs(), target.partitions().size()),
@@ -203,7 +226,10 @@ final class DeliveryRound {
   /** The other records of a refused batch stay due, and come first in the next round. */
   private void settle(List<Due> records, PartitionProduceResponse result) {
     if (result.errorCode() == ErrorCode.NONE.code()) {
-      records.forEach(it -> delivered.add(it.entry()));
+      records.forEach(
+          it ->
+              delivered.add(
+                  new Entry(Math.max(it.entry().dueMs(), it.appendedMs()), it.entry().offset())));
     } else if (!result.recordErrors().isEmpty()) {
       result
           .recordErrors()

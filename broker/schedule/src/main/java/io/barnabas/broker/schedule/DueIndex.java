@@ -13,6 +13,23 @@ import java.util.PriorityQueue;
  */
 final class DueIndex {
   static final long NEVER = Long.MAX_VALUE;
+  static final long MAX_DUE_MS = Long.MAX_VALUE >> 5;
+
+  /** Why a record is held. */
+  enum Hold {
+    /** An open transaction schedules, cancels, replaces or delivers it. */
+    TRANSACTION(1),
+    /** The target has refused it. */
+    REFUSED(2),
+    /** Its partition of the target is offline or under min ISR. */
+    OUTAGE(4);
+
+    private final int bit;
+
+    Hold(int bit) {
+      this.bit = bit;
+    }
+  }
 
   /**
    * In a backlog, records that are due within this time go in offset order, so that the log is read
@@ -25,13 +42,17 @@ final class DueIndex {
   private static final int ENTRY_BYTES = 12;
   private static final int CHUNK_BYTES = 96;
 
-  // An entry is its due time, shifted left, with two flags.
-  private static final int FLAG_BITS = 2;
-  private static final long HELD = 1;
-  private static final long DELAY = 2;
+  // An entry is its due time, shifted left, with four flags.
+  private static final int FLAG_BITS = 4;
+  private static final long HOLDS = 7;
+  private static final long DELAY = 8;
   private static final long REMOVED = Long.MAX_VALUE;
 
   private final List<Chunk> chunks = new ArrayList<>();
+
+  /** The number of entries with each combination of holds. */
+  private final long[] counts = new long[(int) HOLDS + 1];
+
   private long size;
   private long capacity;
 
@@ -83,6 +104,13 @@ final class DueIndex {
       resize(kept);
     }
 
+    void hold(int at, Hold reason, boolean isHeld) {
+      counts[(int) (entries[at] & HOLDS)]--;
+      entries[at] = (entries[at] & ~reason.bit) | (isHeld ? reason.bit : 0);
+      counts[(int) (entries[at] & HOLDS)]++;
+      isStale = true;
+    }
+
     long offsetAt(int at) {
       return baseOffset + deltas[at];
     }
@@ -116,7 +144,7 @@ final class DueIndex {
   }
 
   private static long dueOf(long entry) {
-    return (entry & HELD) == 0 ? entry >> FLAG_BITS : NEVER;
+    return (entry & HOLDS) == 0 ? entry >> FLAG_BITS : NEVER;
   }
 
   /** Offsets must ascend. A delay, unlike a fixed time, moves when the clock is set. */
@@ -126,7 +154,10 @@ final class DueIndex {
     }
     chunks
         .getLast()
-        .append(offset, (dueMs << FLAG_BITS) | (isDelay ? DELAY : 0) | (isHeld ? HELD : 0));
+        .append(
+            offset,
+            (dueMs << FLAG_BITS) | (isDelay ? DELAY : 0) | (isHeld ? Hold.TRANSACTION.bit : 0));
+    counts[isHeld ? Hold.TRANSACTION.bit : 0]++;
     size++;
   }
 
@@ -155,14 +186,50 @@ final class DueIndex {
     return dueMs(offset) != NEVER;
   }
 
-  void hold(long offset, boolean isHeld) {
+  void hold(long offset, Hold reason, boolean isHeld) {
     int index = chunkOf(offset);
     int at = index < 0 ? -1 : chunks.get(index).find(offset);
     if (at >= 0) {
-      Chunk chunk = chunks.get(index);
-      chunk.entries[at] = (chunk.entries[at] & ~HELD) | (isHeld ? HELD : 0);
-      chunk.isStale = true;
+      chunks.get(index).hold(at, reason, isHeld);
     }
+  }
+
+  void releaseAll(Hold reason) {
+    if (count(reason) > 0) {
+      for (Chunk chunk : chunks) {
+        for (int at = 0; at < chunk.length; at++) {
+          if (chunk.entries[at] != REMOVED) {
+            chunk.hold(at, reason, false);
+          }
+        }
+      }
+    }
+  }
+
+  long count(Hold reason) {
+    long count = 0;
+    for (int holds = 0; holds < counts.length; holds++) {
+      count += (holds & reason.bit) == 0 ? 0 : counts[holds];
+    }
+    return count;
+  }
+
+  /** The refused records after an offset that nothing else holds, in offset order. */
+  List<Entry> refusedAfter(long offset, int limit) {
+    List<Entry> found = new ArrayList<>();
+    for (Chunk chunk : chunks.subList(Math.max(0, chunkOf(offset)), chunks.size())) {
+      for (int at = 0; at < chunk.length && found.size() < limit; at++) {
+        if ((chunk.entries[at] & HOLDS) == Hold.REFUSED.bit && chunk.offsetAt(at) > offset) {
+          found.add(new Entry(chunk.entries[at] >> FLAG_BITS, chunk.offsetAt(at)));
+        }
+      }
+    }
+    return found;
+  }
+
+  /** The number of records that are held only because of the target. */
+  private long blocked() {
+    return size - counts[0] - count(Hold.TRANSACTION);
   }
 
   void remove(long offset) {
@@ -170,6 +237,7 @@ final class DueIndex {
     int at = index < 0 ? -1 : chunks.get(index).find(offset);
     if (at >= 0) {
       Chunk chunk = chunks.get(index);
+      counts[(int) (chunk.entries[at] & HOLDS)]--;
       chunk.entries[at] = REMOVED;
       chunk.isStale = true;
       chunk.live--;
@@ -249,9 +317,10 @@ final class DueIndex {
   Collection<Entry> first(long fromMs, int count) {
     PriorityQueue<Entry> found = new PriorityQueue<>(Entry.ORDER.reversed());
     long beforeMs = count == 0 ? Long.MIN_VALUE : NEVER;
+    boolean readsAll = count > 0 && blocked() > 0;
     for (Chunk chunk : chunks) {
-      for (int at = 0; chunk.earliestMs() < beforeMs && at < chunk.length; at++) {
-        long dueMs = dueOf(chunk.entries[at]);
+      for (int at = 0; (readsAll || chunk.earliestMs() < beforeMs) && at < chunk.length; at++) {
+        long dueMs = dueOf(chunk.entries[at] & ~(Hold.REFUSED.bit | Hold.OUTAGE.bit));
         if (dueMs >= fromMs && dueMs < beforeMs) {
           found.add(new Entry(dueMs, chunk.offsetAt(at)));
           if (found.size() > count) {
@@ -264,7 +333,7 @@ final class DueIndex {
   }
 
   long countDue(long timeMs) {
-    long count = 0;
+    long count = blocked();
     for (Chunk chunk : chunks) {
       for (int at = 0; chunk.earliestMs() <= timeMs && at < chunk.length; at++) {
         count += dueOf(chunk.entries[at]) <= timeMs ? 1 : 0;

@@ -124,8 +124,11 @@ final class LogScan {
    */
   private long stampOf(RecordBatch batch) {
     if (batch.baseOffset() < inheritedBelow) {
-      latestStampMs = Math.max(latestStampMs, batch.maxTimestamp());
-      return latestStampMs;
+      // A stamp in the future is wrong itself, and must not postpone the batches after it.
+      if (batch.maxTimestamp() <= time.nowMs()) {
+        latestStampMs = Math.max(latestStampMs, batch.maxTimestamp());
+      }
+      return Math.max(latestStampMs, batch.maxTimestamp());
     }
     return batch.baseOffset() < misstampedBelow
         ? Long.MAX_VALUE
@@ -144,7 +147,7 @@ final class LogScan {
       case DELAY -> pending.schedule(producer, record.offset(), appendedMs + headers.ms, true, id);
       case AT ->
           pending.schedule(
-              producer, record.offset(), Math.min(headers.ms, Long.MAX_VALUE >> 3), false, id);
+              producer, record.offset(), Math.min(headers.ms, DueIndex.MAX_DUE_MS), false, id);
       case CANCEL -> pending.cancel(producer, record.offset(), Objects.requireNonNull(id));
       case DONE -> {
         for (long offset : headers.doneOffsets) {

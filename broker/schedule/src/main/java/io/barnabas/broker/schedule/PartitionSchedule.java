@@ -1,6 +1,7 @@
 package io.barnabas.broker.schedule;
 
 import io.barnabas.broker.partition.Failure;
+import io.barnabas.broker.schedule.DueIndex.Hold;
 import io.barnabas.console.topics.ScheduleStatus;
 import io.barnabas.console.topics.ScheduleStatus.Entry;
 import io.barnabas.environment.Shard;
@@ -15,6 +16,7 @@ import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.replication.PartitionLeader;
 import io.barnabas.replication.Subscription;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -41,6 +43,7 @@ final class PartitionSchedule extends Subscription {
 
   private static final long RETRY_MS = 10_000;
   private static final long MAX_SLEEP_MS = 10_000;
+  private static final long OUTAGE_POLL_MS = 200;
   private static final long OVERDUE_MS = 1_000;
   private static final Backoff BACKOFF = new Backoff(20, 1_000);
 
@@ -64,6 +67,8 @@ final class PartitionSchedule extends Subscription {
   private int failures;
   private long retryAtNs;
   private long nextRoundNs;
+  private long lastRetriedOffset = -1;
+  private Target.Outage outage = Target.Outage.NONE;
   private boolean mayBeInTransaction;
   private boolean hasRetried;
   private String scanProblem = "";
@@ -128,7 +133,7 @@ final class PartitionSchedule extends Subscription {
                     caughtUp.complete(null);
                   }
                   if (failures == 0 && !scan.isLoading()) {
-                    delivering.runWithin(pauseMs());
+                    delivering.runWithin(producer.isReady() ? pauseMs() : 0);
                   }
                   return isBehind() ? 0 : Task.IDLE;
                 }));
@@ -145,8 +150,12 @@ final class PartitionSchedule extends Subscription {
 
   private long pauseMs() {
     long nowMs = scan.nowMs();
-    long untilDueMs = Math.min(pending.index.earliestMs(), nowMs + MAX_SLEEP_MS) - nowMs;
-    long untilRetryMs = pending.refused().findAny().isEmpty() ? MAX_SLEEP_MS : msUntil(retryAtNs);
+    long untilDueMs =
+        Math.min(
+                pending.index.earliestMs(),
+                nowMs + (pending.index.count(Hold.OUTAGE) > 0 ? OUTAGE_POLL_MS : MAX_SLEEP_MS))
+            - nowMs;
+    long untilRetryMs = pending.index.count(Hold.REFUSED) == 0 ? MAX_SLEEP_MS : msUntil(retryAtNs);
     return pending.index.size() == 0
         ? Task.IDLE
         : Math.max(msUntil(nextRoundNs), Math.min(untilDueMs, untilRetryMs));
@@ -178,6 +187,9 @@ final class PartitionSchedule extends Subscription {
     if (scan.isLoading()) {
       return CompletableFuture.completedStage(BACKOFF.maxMs());
     }
+    if (pending.index.count(Hold.OUTAGE) > 0) {
+      var _ = currentTarget();
+    }
     if (pauseMs() > 0) {
       failures = 0;
       deliveryProblem = "";
@@ -205,7 +217,27 @@ final class PartitionSchedule extends Subscription {
             });
   }
 
+  /** When an outage changes, its records become due again before any later record is chosen. */
+  private Target currentTarget() {
+    Target target =
+        owner.targetOf(
+            context.image().get(), ScheduleSettings.targetIn(context.configsOf(name.topic())));
+    if (!target.outage().equals(outage)) {
+      outage = target.outage();
+      pending.index.releaseAll(Hold.OUTAGE);
+    }
+    return target;
+  }
+
+  /** Goes round the refused records, so that those that are refused for good block no others. */
+  private List<Entry> nextRetries(int limit) {
+    List<Entry> next = pending.index.refusedAfter(lastRetriedOffset, limit);
+    retryAtNs = nsAfter(RETRY_MS);
+    return next.isEmpty() ? pending.index.refusedAfter(-1, limit) : next;
+  }
+
   private CompletionStage<Void> deliverDue(long timeMs) {
+    Target target = currentTarget();
     int limit =
         Math.clamp(
             leader.log().config().messages().maxBytes() / RECEIPT_BYTES_PER_RECORD,
@@ -213,25 +245,28 @@ final class PartitionSchedule extends Subscription {
             roundRecords);
     List<Entry> due = pending.index.due(timeMs, limit);
     boolean retries =
-        pending.refusedCount() > 0 && msUntil(retryAtNs) == 0 && (due.isEmpty() || !hasRetried);
+        pending.index.count(Hold.REFUSED) > 0
+            && msUntil(retryAtNs) == 0
+            && (due.isEmpty() || !hasRetried);
     hasRetried = retries;
-    List<Entry> wanted =
-        retries ? pending.refused().limit(Math.min(limit, MAX_RETRIED_RECORDS)).toList() : due;
+    List<Entry> wanted = retries ? nextRetries(Math.min(limit, MAX_RETRIED_RECORDS)) : due;
     ClusterImage image = context.image().get();
     TopicImage source = image.topics().find(leader.log().identity().topicId());
     if (wanted.isEmpty() || source == null || tasks.isClosed()) {
       return Stages.done();
     }
     Route route = Route.of(image, name, context.configsOf(name.topic()));
-    Target target = owner.targetOf(image, route.target());
+
     DeliveryRound round =
         new DeliveryRound(
             shard, leader.log(), route, target.requireOpen(route), target.maxBatchBytes(), wanted);
     return round
         .read()
         .thenCompose(
-            partitions -> {
-              target.requireWritable(partitions);
+            _ -> {
+              round
+                  .leaveOut(outage.partitions())
+                  .forEach(it -> pending.index.hold(it, Hold.OUTAGE, true));
               Target.require(!leader.lacksReplicas(), "the schedule partition is under min ISR");
               mayBeInTransaction = true;
               return round.deliver(producer, source);
@@ -245,16 +280,19 @@ final class PartitionSchedule extends Subscription {
     long nowMs = scan.nowMs();
     for (Entry it : round.delivered) {
       pending.remove(it.offset());
-      owner.onDelivered(nowMs - it.dueMs());
+      owner.onDelivered(Math.max(0, nowMs - it.dueMs()));
     }
-    if (wasRetry || pending.refusedCount() == 0) {
+    if (wasRetry || pending.index.count(Hold.REFUSED) == 0) {
       retryAtNs = nsAfter(wasRetry && !round.delivered.isEmpty() ? 0 : RETRY_MS);
     }
     round.refused.forEach(
         (offset, why) -> {
-          pending.refuse(offset);
+          pending.index.hold(offset, Hold.REFUSED, true);
           refusal = "offset %d: %s".formatted(offset, why);
         });
+    if (wasRetry && !round.refused.isEmpty()) {
+      lastRetriedOffset = Collections.max(round.refused.keySet());
+    }
     if (!round.missing.isEmpty()) {
       LOG.error(
           "{} pending records of {} are no longer in its log, the first at offset {}",
@@ -319,18 +357,13 @@ final class PartitionSchedule extends Subscription {
     List<Entry> next =
         pending.index.contains(query.offset())
             ? List.of(new Entry(pending.index.dueMs(query.offset()), query.offset()))
-            : Stream.concat(
-                    pending
-                        .refused()
-                        .limit(query.count() == 0 ? 0 : Receipt.MAX_OFFSETS)
-                        .filter(it -> it.dueMs() >= query.fromMs()),
-                    pending.index.first(query.fromMs(), query.count()).stream())
+            : pending.index.first(query.fromMs(), query.count()).stream()
                 .sorted(Entry.ORDER)
                 .limit(query.count())
                 .toList();
     return new ScheduleStatus(
         pending.count(),
-        scan.isLoading() ? 0 : pending.index.countDue(nowMs - OVERDUE_MS) + pending.refusedCount(),
+        scan.isLoading() ? 0 : pending.index.countDue(nowMs - OVERDUE_MS),
         scan.isLoading(),
         problem(),
         next);
@@ -338,13 +371,17 @@ final class PartitionSchedule extends Subscription {
 
   String problem() {
     String refused =
-        pending.refusedCount() == 0
+        pending.index.count(Hold.REFUSED) == 0
             ? ""
             : "the target refuses some records, which stay pending (%d in all). The latest is at %s"
-                .formatted(pending.refusedCount(), refusal);
+                .formatted(pending.index.count(Hold.REFUSED), refusal);
     return Stream.of(
             scanProblem,
             deliveryProblem,
+            pending.index.count(Hold.OUTAGE) == 0
+                ? ""
+                : "these partitions of the target are offline or under min ISR: "
+                    + outage.partitions().stream().limit(10).toList(),
             refused,
             pending.count() == 0 ? "" : context.clock().problem())
         .filter(it -> !it.isEmpty())

@@ -1,15 +1,11 @@
 package io.barnabas.broker.schedule;
 
-import io.barnabas.console.topics.ScheduleStatus.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.SequencedSet;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,9 +26,6 @@ final class PendingRecords {
 
   /** How many open transactions hold each committed record. */
   private final Map<Long, Integer> locks = new HashMap<>();
-
-  /** What the target has refused, in the order of the next attempts. */
-  private final SequencedSet<Long> refused = new LinkedHashSet<>();
 
   /**
    * A transaction's latest word on an id: the offset at which it was written, and its record unless
@@ -109,7 +102,7 @@ final class PendingRecords {
     if (index.contains(record)) {
       transaction.ended.add(record);
       locks.merge(record, 1, Integer::sum);
-      index.hold(record, true);
+      index.hold(record, DueIndex.Hold.TRANSACTION, true);
     }
   }
 
@@ -133,34 +126,13 @@ final class PendingRecords {
   }
 
   private void release(long record) {
-    index.hold(record, locks.containsKey(record) || refused.contains(record));
+    index.hold(record, DueIndex.Hold.TRANSACTION, locks.containsKey(record));
   }
 
   void remove(long record) {
     if (record != NO_RECORD) {
       index.remove(record);
-      if (!refused.isEmpty()) {
-        refused.remove(record);
-      }
     }
-  }
-
-  void refuse(long record) {
-    if (index.contains(record)) {
-      refused.addLast(record);
-      index.hold(record, true);
-    }
-  }
-
-  /** The refused records that have waited longest for another attempt. */
-  Stream<Entry> refused() {
-    return refused.stream()
-        .filter(it -> !locks.containsKey(it))
-        .map(it -> new Entry(index.dueMs(it), it));
-  }
-
-  int refusedCount() {
-    return refused.size();
   }
 
   /** Without the records that open transactions have scheduled. */
@@ -172,7 +144,7 @@ final class PendingRecords {
   /** Frees what it can first. */
   long heapBytes() {
     ids.sweep();
-    long bytes = index.heapBytes() + ids.heapBytes() + (long) MAPPED_BYTES * refused.size();
+    long bytes = index.heapBytes() + ids.heapBytes();
     for (Transaction it : open.values()) {
       bytes +=
           Long.BYTES * it.scheduledCount

@@ -88,7 +88,7 @@ final class ShardSchedules implements PartitionListener {
   /** Resolving a topic's configs is slow, so the result is kept until the next image. */
   Target targetOf(ClusterImage image, String name) {
     return targets.computeIfAbsent(
-        name, _ -> new Target(image, name, EffectiveConfig.ofTopic(context.config(), image, name)));
+        name, _ -> Target.of(image, name, EffectiveConfig.ofTopic(context.config(), image, name)));
   }
 
   /** Bounds the rounds that run at once, as when all partitions are due at midnight. */

@@ -1,6 +1,7 @@
 package io.barnabas.broker.schedule;
 
 import io.barnabas.metadata.config.TopicConfig;
+import io.barnabas.metadata.image.BrokerRegistration;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.PartitionImage;
@@ -10,14 +11,38 @@ import io.barnabas.metadata.mirror.TopicLock;
 import io.barnabas.metadata.topic.ScheduleSettings;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
-import java.util.Objects;
+import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * A target as one image shows it. A delivery that is bound to fail is not begun, because its open
  * transaction would hold up the readers of the target's healthy partitions.
  */
-record Target(ClusterImage image, String name, TopicConfig config) {
+record Target(ClusterImage image, String name, TopicConfig config, Outage outage) {
+  /** The target's partitions that are offline or under min ISR, and how many it has in all. */
+  record Outage(Set<Integer> partitions, int partitionCount) {
+    static final Outage NONE = new Outage(Set.of(), 0);
+  }
+
+  static Target of(ClusterImage image, String name, TopicConfig config) {
+    TopicImage topic = image.topics().find(name);
+    List<PartitionImage> all = topic == null ? List.of() : topic.partitions();
+    Set<Integer> unwritable = new TreeSet<>();
+    for (int index = 0; index < all.size(); index++) {
+      PartitionImage partition = all.get(index);
+      // A partition's only replica stays its leader in the image while the broker is fenced.
+      BrokerRegistration leader = image.brokers().get(partition.leader());
+      if (leader == null
+          || leader.isFenced()
+          || partition.isr().size()
+              < Math.min(config.minInsyncReplicas(), partition.replicas().size())) {
+        unwritable.add(index);
+      }
+    }
+    return new Target(image, name, config, new Outage(unwritable, all.size()));
+  }
+
   TopicImage requireOpen(Route route) {
     TopicImage topic = image.topics().find(name);
     if (topic == null) {
@@ -28,7 +53,14 @@ record Target(ClusterImage image, String name, TopicConfig config) {
         "the target is a schedule topic itself");
     require(
         !TopicLock.isOn(image, route.source().topic()),
-        "the schedule topic has read.only=true, which pauses it");
+        "the schedule topic has read.only=true. After a cutover the new cluster delivers these records, so delete the topic here. Otherwise remove that config");
+    require(
+        !Boolean.parseBoolean(
+            image
+                .configs(ConfigResource.ofTopic(route.source().topic()))
+                .getOrDefault(ScheduleSettings.PAUSED, "")
+                .strip()),
+        "the schedule topic has schedule.paused=true. Remove that config to resume");
     require(!TopicLock.isOn(image, name), "the target has read.only=true");
     require(!MirrorTopic.isReadOnly(image, name), "the target is a mirror until its cutover");
     require(
@@ -39,17 +71,6 @@ record Target(ClusterImage image, String name, TopicConfig config) {
 
   int maxBatchBytes() {
     return Math.min(config.maxMessageBytes(), config.segmentBytes());
-  }
-
-  void requireWritable(Set<Integer> partitions) {
-    for (int index : partitions) {
-      PartitionImage partition = Objects.requireNonNull(image.topics().findPartition(name, index));
-      if (partition.leader() == PartitionImage.NO_LEADER
-          || partition.isr().size()
-              < Math.min(config.minInsyncReplicas(), partition.replicas().size())) {
-        throw blocked("partition " + index + " of the target is offline or under min ISR");
-      }
-    }
   }
 
   static void require(boolean condition, String otherwise) {

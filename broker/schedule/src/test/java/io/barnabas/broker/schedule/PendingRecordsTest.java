@@ -83,4 +83,24 @@ class PendingRecordsTest {
     assertThat(due()).containsExactly(1L);
     assertThat(pending.count()).isOne();
   }
+
+  @Test
+  void heldRecordsTakeNoFurtherMemoryAndAreStillListed() {
+    for (long offset = 0; offset < 5_000; offset++) {
+      pending.schedule(NONE, offset, 5, true, null);
+    }
+    long bytes = pending.heapBytes();
+    for (long offset = 0; offset < 4_999; offset++) {
+      pending.index.hold(offset, offset == 7 ? DueIndex.Hold.OUTAGE : DueIndex.Hold.REFUSED, true);
+    }
+    pending.remove(8);
+    pending.end(1, 9);
+    assertThat(pending.heapBytes()).isLessThan(bytes + 200);
+    assertThat(due()).containsExactly(4_999L);
+    assertThat(pending.index.countDue(5)).isEqualTo(4_998);
+    assertThat(pending.index.first(0, 1)).containsExactly(new Entry(5, 0));
+    assertThat(pending.index.refusedAfter(5, 2)).map(Entry::offset).containsExactly(6L, 10L);
+    pending.index.releaseAll(DueIndex.Hold.OUTAGE);
+    assertThat(due()).containsExactly(7L, 4_999L);
+  }
 }

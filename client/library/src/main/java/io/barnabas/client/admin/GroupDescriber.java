@@ -148,7 +148,7 @@ public final class GroupDescriber {
         coordinator,
         null,
         group.members().stream()
-            .map(it -> memberOf(it, group.protocolType().equals("consumer")))
+            .map(it -> memberOf(it, List.of("", "consumer").contains(group.protocolType())))
             .toList());
   }
 

@@ -8,6 +8,8 @@ import java.nio.ByteOrder;
 /**
  * The 32-bit MurmurHash2 of Austin Appleby, with the seed that Kafka's clients use, so that a key
  * goes to the same partition whichever client sends it.
+ *
+ * <p>Internal: applications have no use for it.
  */
 @Internal
 public final class Murmur2 {

@@ -7,6 +7,7 @@ import java.util.Map;
 @Internal
 public final class ScheduleSettings {
   public static final String TARGET = "schedule.target";
+  public static final String PAUSED = "schedule.paused";
   public static final String PARTITIONER = "schedule.partitioner";
 
   /**

@@ -27,8 +27,8 @@ public final class ScheduleHeaders {
 
   public static final Duration MAX_DELAY = Duration.ofDays(366);
 
-  /** As milliseconds this is in 1973, and as seconds in the year 5138. */
-  private static final long MIN_EPOCH_MS = 100_000_000_000L;
+  /** As milliseconds this is in 2001. Epoch seconds and dates such as 202701310900 are below it. */
+  private static final long MIN_EPOCH_MS = 1_000_000_000_000L;
 
   private static final int MAX_CHARS = 100;
   private static final Pattern PART =

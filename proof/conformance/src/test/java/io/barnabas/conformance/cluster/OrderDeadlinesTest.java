@@ -19,6 +19,7 @@ import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -41,11 +42,16 @@ import org.springframework.messaging.support.MessageBuilder;
 class OrderDeadlinesTest {
   private static final int ORDERS_PER_ROUND = 1_000;
 
-  @Test
-  void eachUnpaidOrderExpiresOnceAndNotEarly(@TempDir Path folder) throws Exception {
+  @BeforeAll
+  static void requireKcat() throws IOException {
     assumeTrue(
         Command.run("", List.of("sh", "-c", "command -v kcat")).exitCode() == 0,
         "kcat is not installed");
+  }
+
+  @Test
+  void eachUnpaidOrderExpiresOnceAndNotEarly(@TempDir Path folder) throws Exception {
+
     try (ThreeNodes nodes =
         ThreeNodes.start(folder, _ -> Map.of("console.port", "-1", "num.network.threads", "4"))) {
       String servers =
@@ -62,19 +68,7 @@ class OrderDeadlinesTest {
               "read_committed",
               "auto.offset.reset",
               "earliest");
-      try (Admin admin = Admin.create(settings)) {
-        while (admin.describeCluster().nodes().get().size() < 3) {
-          nodes.process(3).awaitReady();
-        }
-        admin
-            .createTopics(
-                List.of(
-                    new NewTopic("expired", 5, (short) 3),
-                    new NewTopic("deadlines", 3, (short) 3)
-                        .configs(Map.of("schedule.target", "expired"))))
-            .all()
-            .get();
-      }
+      createTopics(nodes, settings);
       var producers =
           new DefaultKafkaProducerFactory<>(
               settings, new StringSerializer(), new StringSerializer());
@@ -123,6 +117,23 @@ class OrderDeadlinesTest {
         listener.stop();
         producers.destroy();
       }
+    }
+  }
+
+  private static void createTopics(ThreeNodes nodes, Map<String, Object> settings)
+      throws Exception {
+    try (Admin admin = Admin.create(settings)) {
+      while (admin.describeCluster().nodes().get().size() < 3) {
+        nodes.process(3).awaitReady();
+      }
+      admin
+          .createTopics(
+              List.of(
+                  new NewTopic("expired", 5, (short) 3),
+                  new NewTopic("deadlines", 3, (short) 3)
+                      .configs(Map.of("schedule.target", "expired"))))
+          .all()
+          .get();
     }
   }
 

@@ -243,7 +243,10 @@ class SchedulingTest extends BrowsedBroker {
     browser.see("stay pending (2 in all)");
     browser.keep("scheduled.png");
     assertThat(call("GET", "/metrics", ""))
-        .contains("overduerecords{topic=\"held-later\"} 2", "latenessms");
+        .contains(
+            "barnabas_schedule_blockedpartitions{topic=\"held-later\"} 1",
+            "overduerecords{topic=\"held-later\"} 2",
+            "latenessms");
     configure("held", "max.message.bytes", "9000");
     configure("held", "cleanup.policy", "delete");
     assertThat(read("held", 22)).hasSize(22);
@@ -271,6 +274,9 @@ class SchedulingTest extends BrowsedBroker {
     browser.click("Scheduled");
     browser.see("Pending: 2");
     browser.clickOn("//tbody/tr[1][td = '%s']//button".formatted(MARKUP));
+    assertThat(call("DELETE", "/api/topics/shop-later/scheduled/0/0", ""))
+        .contains("WRITE TOPIC shop")
+        .doesNotContain("shop-later");
     submitNeeding("Never deliver it", "sue", "WRITE TOPIC shop");
     browser.see("Pending: 1");
     assertAudited("sue", "cancel scheduled message");
@@ -311,5 +317,20 @@ class SchedulingTest extends BrowsedBroker {
         assertThat(responses.get(i).get()).contains(i % 2 == 0 ? "\"error\":null" : "needs a key");
       }
     }
+  }
+
+  @Test
+  void aPausedTopicTakesTheProxysCancellationsOfAKafkaClientsRecords() throws Exception {
+    createPair("paused", 3);
+    configure("paused-later", "schedule.paused", "true");
+    try (var producer = producer(Map.of())) {
+      for (int i = 0; i < 9; i++) {
+        producer.send(later("paused", "o" + i, "paid", "delay=0 id=" + i)).get();
+        post("paused-later", "{'key':'o%d','schedule_cancel':%d}".formatted(i, i));
+        producer.send(later("paused", "o" + i, "unpaid", "delay=0")).get();
+      }
+    }
+    configure("paused-later", "schedule.paused", "false");
+    assertThat(read("paused", 9)).map(ConsumerRecord::value).containsOnly("unpaid");
   }
 }

@@ -305,4 +305,21 @@ class SignOnTest {
       browser.await("//tr[td[contains(., '(alice)')]][td[contains(., 'single sign-on')]]");
     }
   }
+
+  @Test
+  void theScopesAndTheClaimsCanBeChosen(@TempDir Path folder) throws IOException {
+    try (var _ =
+        ready(
+            settings(folder, otherPort)
+                .with("console.oidc.sub.claim.name", "preferred_username")
+                .with("console.oidc.groups.claim.name", "sub"))) {
+      signOn(otherRoot, "ann+devs");
+      browser.see("User:ann may not");
+      browser.see("[Group:ann+devs]");
+    }
+    try (var _ = ready(settings(folder, otherPort).with("console.oidc.scopes", "openid"))) {
+      signOn(otherRoot, "ann+/ops");
+      browser.see("may not describe the cluster");
+    }
+  }
 }

@@ -92,6 +92,7 @@ class GroupAclsTest {
                     "authorizer.class.name",
                     "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("super.users", "User:ANONYMOUS;Group:root")
+                .with("sasl.oauthbearer.groups.claim.name", "teams")
                 .with("delegation.token.secret.key", "secret")
                 .with("schema.registry.port", "" + registryPort)
                 .with("schema.registry.listener.name", "SASL_PLAINTEXT")
@@ -159,15 +160,15 @@ class GroupAclsTest {
       quoteCharacter = '`',
       textBlock =
           """
-          ann   | 'groups':['a','b','c','d','staff'] | 200
-          ann   | 'groups':'staff'                   | 200
-          ann   | 'groups':['root','interns']        | 200
+          ann   | 'teams':['a','b','c','d','staff'] | 200
+          ann   | 'teams':'staff'                   | 200
+          ann   | 'teams':['root','interns']        | 200
           bob   | 'scope':'none'                     | 200
-          ann   | 'groups':['staff','interns']       | 403
-          bob   | 'groups':['interns']               | 403
-          eve   | 'groups':['staff']                 | 403
-          staff | 'groups':['bob','Staff','*']       | 403
-          bob   | '_claim_names':{'groups':'src1'}   | 403
+          ann   | 'teams':['staff','interns']       | 403
+          bob   | 'teams':['interns']               | 403
+          eve   | 'teams':['staff']                 | 403
+          staff | 'teams':['bob','Staff','*']       | 403
+          bob   | '_claim_names':{'teams':'src1'}   | 403
           """)
   void everyDoorDecidesAlike(String user, String claims, int status) throws Exception {
     String token = TokenProvider.SHARED.token(user, Instant.now(), "," + claims);
@@ -203,10 +204,10 @@ class GroupAclsTest {
   void aDelegationTokenIsNoWayAroundAGroupsDenial() throws Exception {
     try (Admin intern =
             Admin.create(
-                client(TokenProvider.SHARED.token("bob", Instant.now(), ",'groups':'interns'")));
+                client(TokenProvider.SHARED.token("bob", Instant.now(), ",'teams':'interns'")));
         Admin staff =
             Admin.create(
-                client(TokenProvider.SHARED.token("bob", Instant.now(), ",'groups':'staff'")))) {
+                client(TokenProvider.SHARED.token("bob", Instant.now(), ",'teams':'staff'")))) {
       assertThatThrownBy(() -> intern.createDelegationToken().delegationToken().get())
           .hasMessageContaining("authorization failed");
       assertThat(staff.createDelegationToken().delegationToken().get().hmac()).isNotEmpty();

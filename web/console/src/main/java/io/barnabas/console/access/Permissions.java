@@ -68,7 +68,12 @@ public record Permissions(AuditSink audit) {
     };
   }
 
-  private Answer refuse(String route, Request request, Need lacking) {
+  private Answer refuse(String route, Request request, Need need) {
+    Need lacking =
+        new Need(
+            need.operation(),
+            need.type(),
+            request.permit().deniedName(need.operation(), need.type(), need.name()));
     audit.note(
         AuditEvent.Kind.REFUSED,
         request.user(),

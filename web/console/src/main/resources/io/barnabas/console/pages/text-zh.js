@@ -825,7 +825,6 @@ export const zh = {
   'The counts of these brokers are missing: {ids}': '缺少以下 Broker 的计数：{ids}',
   'Invalid records': '无效记录',
   'Last failure': '最近失败',
-  'Reason': '原因',
   'Active producers': '活跃的生产者',
   'The scheduled message is cancelled.': '定时消息已取消。',
   'Target': '目标',

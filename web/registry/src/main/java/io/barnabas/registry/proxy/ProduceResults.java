@@ -35,6 +35,14 @@ final class ProduceResults {
     failures[count++] = isSame ? last : failure;
   }
 
+  void requireAllWritten() {
+    for (ClientException failure : failures) {
+      if (failure != null) {
+        throw failure;
+      }
+    }
+  }
+
   int count() {
     return count;
   }

@@ -1,11 +1,15 @@
 package io.barnabas.registry.proxy;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.barnabas.client.metadata.TopicView;
 import io.barnabas.client.produce.ProducerRecord;
 import io.barnabas.http.JsonCodec;
 import io.barnabas.metadata.acl.Operation;
+import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.metadata.quota.QuotaKey;
+import io.barnabas.protocol.schedule.ScheduleHeaders;
 import io.barnabas.registry.http.HttpError;
 import io.barnabas.registry.http.HttpJson;
 import io.barnabas.registry.http.Request;
@@ -14,6 +18,8 @@ import io.barnabas.schema.encode.EncodingBudget;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
@@ -34,13 +40,18 @@ record ProduceRoute(
 
   Response produce(Request request, InputStream in) throws IOException {
     String name = request.path("topic");
+    String target = topics.scheduleTarget(name);
+    if (!target.isEmpty()
+        && request.caller().allows(Operation.DESCRIBE, ResourceType.TOPIC, name)) {
+      request.caller().require(Operation.WRITE, ResourceType.TOPIC, target);
+    }
     ProxyTopics.authorize(request.caller(), Operation.WRITE, name);
     quotas.admit(request.caller(), QuotaKey.PRODUCED_BYTES);
     EmbeddedFormat format = EmbeddedFormat.of(request.contentType());
     String ofPath = request.names().get("partition");
     ProduceBody body =
         ProduceBody.read(in, json, ofPath == null ? null : ProxyTopics.index(ofPath));
-    body.requireSuitedTo(name, topics.isScheduleTopic(name));
+    body.requireSuitedTo(name, !target.isEmpty());
     int count = body.values().size();
     EncodingBudget budget = new EncodingBudget((1 << 20) + 4 * (body.textBytes() + 12L * count));
     Column keys =
@@ -51,12 +62,16 @@ record ProduceRoute(
     TopicView topic = topics.existingOrCreated(request.caller(), name);
     body.partitions().forEach(it -> ProxyTopics.requirePartition(topic, it == null ? 0 : it));
     requireKeysIfCompacted(name, keys);
-    Integer keyId = idOf(request, name + "-key", keys);
-    Integer valueId = idOf(request, name + "-value", values);
+    String consumedFrom = target.isEmpty() ? name : target;
+    Integer keyId = idOf(request, consumedFrom + "-key", keys);
+    Integer valueId = idOf(request, consumedFrom + "-value", values);
     quotas.charge(
         request.caller(),
         QuotaKey.PRODUCED_BYTES,
         keys.bytes() + values.bytes() + (long) RECORD_BYTES * count);
+    if (!target.isEmpty() && format == EmbeddedFormat.JSON) {
+      cancelByPlainKeys(topic, body);
+    }
     ProduceResults results =
         producer.write(
             topic,
@@ -70,6 +85,31 @@ record ProduceRoute(
                     values.framed(i, valueId),
                     body.headersOf(i)));
     return responseOf(results, keyId, valueId);
+  }
+
+  /**
+   * The JSON format stores a string key with its quotes. A record that a Kafka client scheduled
+   * with the same key may therefore be in another partition.
+   */
+  private void cancelByPlainKeys(TopicView topic, ProduceBody body) {
+    List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();
+    for (int i = 0; topic.partitions().size() > 1 && i < body.keys().size(); i++) {
+      byte[] key = body.keys().get(i);
+      if (key != null
+          && key[0] == '"'
+          && body.partitions().get(i) == null
+          && body.headersOf(i).stream().anyMatch(it -> it.key().equals(ScheduleHeaders.CANCEL))) {
+        copies.add(
+            new ProducerRecord<>(
+                topic.name(),
+                null,
+                null,
+                json.read(key).asText().getBytes(UTF_8),
+                null,
+                body.headersOf(i)));
+      }
+    }
+    producer.write(topic, copies.size(), copies::get).requireAllWritten();
   }
 
   /** As in Confluent's proxy, a format without schemas ignores the fields that name them. */

@@ -46,8 +46,8 @@ final class ProxyTopics {
     this.access = access;
   }
 
-  boolean isScheduleTopic(String topic) {
-    return access.isScheduleTopic(topic);
+  String scheduleTarget(String topic) {
+    return access.scheduleTarget(topic);
   }
 
   boolean isCompacted(String topic) {

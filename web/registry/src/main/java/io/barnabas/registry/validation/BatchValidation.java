@@ -113,6 +113,12 @@ final class BatchValidation implements BatchRule {
     if (!onlyReports) {
       throw new Undecided(verdicts.thenAccept(lookedUp::putAll));
     }
+    // Without this entry, a report during an outage would look clean.
+    Stages.onFailure(
+        verdicts,
+        _ ->
+            report.accept(
+                "some records were not checked, because the schema registry was unavailable", 0));
     Stages.onSuccess(
         verdicts,
         found ->

@@ -40,6 +40,9 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
       require(
           wanted.getOrDefault(ScheduleSettings.PARTITIONER, "murmur2").equals("murmur2"),
           "schedule.partitioner needs schedule.target");
+      require(
+          !Boolean.parseBoolean(wanted.getOrDefault(ScheduleSettings.PAUSED, "").strip()),
+          "schedule.paused belongs on a schedule topic, and this topic has no schedule.target");
       return;
     }
     if (isNew) {
