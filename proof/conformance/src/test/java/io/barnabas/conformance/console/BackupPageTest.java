@@ -44,6 +44,7 @@ class BackupPageTest {
       try (BrokerProcess broker = BrokerProcess.start(plain)) {
         browser.open(consoleOf(broker).url());
         browser.click("Backup");
+        browser.type("url", "s3://shop");
         browser.see("remote.backup.enable=true");
         browser.keep("backup-empty.png");
         browser.open("about:blank");

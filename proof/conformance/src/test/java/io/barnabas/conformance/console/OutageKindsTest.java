@@ -155,7 +155,7 @@ class OutageKindsTest {
       assertThat(cluster.post(survivor, "/api/alerts/thresholds", Map.of("group", "mail")))
           .isEqualTo(400);
       cluster.post(survivor, "/api/alerts/thresholds", Map.of("group", "mail", "maxLag", 2));
-      cluster.awaitPosted("[node " + survivor, "group mail exceeds 2: 3 messages");
+      cluster.awaitPosted("[node " + survivor, "group mail exceeds 2. Its lag is 3");
 
       cluster.node(leader).kill();
       cluster.node(other).kill();

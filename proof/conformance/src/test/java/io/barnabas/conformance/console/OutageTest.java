@@ -105,7 +105,7 @@ class OutageTest {
     cluster.awaitPosted("[node " + second + "] ", down, "Offline partitions: 1.");
     browser.see("The cluster has faults");
     browser.see(down);
-    browser.see("Offline partitions: 1");
+    browser.see("One partition of topic lonely is offline");
     assertThat(doctor(cluster, 1))
         .contains("fault    " + down, "fault    Offline partitions: 1 (lonely-0)")
         .contains("Under-replicated partitions: 2 (")
