@@ -117,6 +117,10 @@ public final class JsonFile {
 
   private ClientException bad(String reason) {
     return new ClientException(
-        file + " is not in the format of " + example + System.lineSeparator() + reason);
+        file
+            + " is not in the format of "
+            + example
+            + System.lineSeparator()
+            + reason.replaceAll(" \\([^(]*\\[Source: .*", ""));
   }
 }

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.barnabas.client.ClientException;
 import io.barnabas.network.proxy.Proxies;
+import io.barnabas.network.tls.InvalidTlsException;
 import java.io.PrintWriter;
 import java.nio.file.Path;
 import java.util.List;
@@ -40,6 +41,11 @@ public final class Tool {
             .setColorScheme(CommandLine.Help.defaultColorScheme(CommandLine.Help.Ansi.OFF))
             .setOut(new PrintWriter(console.out(), true, UTF_8))
             .setErr(new PrintWriter(console.err(), true, UTF_8))
+            .setExecutionStrategy(
+                parsed -> {
+                  ClientHints.warnOfMisspellings(console, parsed);
+                  return new CommandLine.RunLast().execute(parsed);
+                })
             .setParameterExceptionHandler((e, _) -> usageError(console, e.getCommandLine(), e))
             .setExecutionExceptionHandler((e, command, _) -> failure(console, command, e));
     addStandardOptions(line);
@@ -92,16 +98,28 @@ public final class Tool {
       case ClientException failed -> {
         console
             .err()
-            .println(command.getCommandSpec().qualifiedName() + ": " + failed.getMessage());
+            .println(
+                command.getCommandSpec().qualifiedName()
+                    + ": "
+                    + ClientHints.messageOf(failed, command.getParseResult()));
         yield FAILED;
       }
+      case InvalidTlsException invalid ->
+          failure(console, command, new ClientException(String.valueOf(invalid.getMessage())));
       default -> throw e;
     };
   }
 
   private static int usageError(Console console, CommandLine command, Exception e) {
     String name = command.getCommandSpec().qualifiedName();
-    console.err().println(name + ": " + e.getMessage());
+    console
+        .err()
+        .println(
+            name
+                + ": "
+                + (e instanceof CommandLine.ParameterException bad
+                    ? ArgumentHints.explain(bad)
+                    : e.getMessage()));
     ParseResult parsed = command.getParseResult();
     if (parsed != null && parsed.originalArgs().isEmpty()) {
       // Guides call a tool without arguments to see its options.

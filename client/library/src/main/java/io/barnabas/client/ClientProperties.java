@@ -1,5 +1,6 @@
 package io.barnabas.client;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.environment.text.ConfigProviders;
 import io.barnabas.environment.text.UserProperties;
 import io.barnabas.environment.text.UserTextException;
@@ -88,6 +89,14 @@ public record ClientProperties(Map<String, String> values) {
     Map<String, String> merged = new HashMap<>(values);
     merged.putAll(others);
     return new ClientProperties(merged);
+  }
+
+  /** Maps each unknown name that resembles a client setting to that setting. */
+  @Internal
+  public Map<String, String> misspellings() {
+    Map<String, String> found = KnownSettings.misspellings(this);
+    found.keySet().removeIf(it -> it.startsWith("config.providers."));
+    return found;
   }
 
   public String text(String name, String defaultValue) {

@@ -2,7 +2,9 @@ package io.barnabas.client;
 
 import io.barnabas.protocol.NearestName;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.regex.Pattern;
 
 /**
@@ -95,15 +97,21 @@ final class KnownSettings {
       throw new ClientException(
           "interceptor.classes names classes for Kafka's interfaces: use barnabas-kafka-clients, or call intercepted(...) of the producer or consumer");
     }
+    misspellings(settings)
+        .forEach(
+            (name, nearest) -> {
+              throw new ClientException(
+                  "there is no setting '%s'; did you mean '%s'?".formatted(name, nearest));
+            });
+  }
+
+  static Map<String, String> misspellings(ClientProperties settings) {
+    Map<String, String> found = new TreeMap<>();
     for (String name : settings.values().keySet()) {
       if (!NAMES.contains(name)) {
-        NearestName.among(NAMES, name)
-            .ifPresent(
-                nearest -> {
-                  throw new ClientException(
-                      "there is no setting '%s'; did you mean '%s'?".formatted(name, nearest));
-                });
+        NearestName.among(NAMES, name).ifPresent(nearest -> found.put(name, nearest));
       }
     }
+    return found;
   }
 }

@@ -1,5 +1,6 @@
 package io.barnabas.client;
 
+import io.barnabas.environment.Internal;
 import io.barnabas.protocol.ErrorCode;
 import java.util.List;
 import java.util.Optional;
@@ -54,6 +55,19 @@ public final class ServerErrorException extends ClientException {
   public static ServerErrorException of(short errorCode, @Nullable String message) {
     ErrorCode code = codeOf(errorCode);
     return new ServerErrorException(code, message == null ? code.message() : message, null);
+  }
+
+  /**
+   * The text of an error whose response has no message. An authorization error names the missing
+   * ACL.
+   */
+  @Internal
+  public static String explain(short errorCode, String operation, String resource) {
+    ErrorCode code = codeOf(errorCode);
+    return code.name().endsWith("_AUTHORIZATION_FAILED")
+        ? "Authorization failed. The user lacks the permission %s on %s"
+            .formatted(operation, resource)
+        : code.message();
   }
 
   /** The error of a number; a number that this release does not know is an unknown error. */

@@ -23,9 +23,10 @@ public final class NearestName {
     return nearest.isEmpty() ? Optional.empty() : Optional.of(nearest);
   }
 
-  /** How many letters must be added, taken away or changed. */
+  /** How many letters must be added, taken away, changed or swapped with a neighbour. */
   private static int distance(String left, String right) {
     int[] previous = new int[right.length() + 1];
+    int[] beforePrevious = previous;
     for (int j = 0; j <= right.length(); j++) {
       previous[j] = j;
     }
@@ -36,7 +37,14 @@ public final class NearestName {
         int change = left.charAt(i - 1) == right.charAt(j - 1) ? 0 : 1;
         int step = Math.min(current[j - 1], previous[j]) + 1;
         current[j] = Math.min(step, previous[j - 1] + change);
+        if (i > 1
+            && j > 1
+            && left.charAt(i - 1) == right.charAt(j - 2)
+            && left.charAt(i - 2) == right.charAt(j - 1)) {
+          current[j] = Math.min(current[j], beforePrevious[j - 2] + 1);
+        }
       }
+      beforePrevious = previous;
       previous = current;
     }
     return previous[right.length()];

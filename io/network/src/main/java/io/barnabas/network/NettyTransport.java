@@ -8,6 +8,8 @@ import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.Transport;
+import io.barnabas.environment.Transport.ConnectionAcceptor;
+import io.barnabas.environment.Transport.Listening;
 import io.barnabas.environment.task.Defects;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.environment.task.Tasks;
@@ -146,10 +148,26 @@ public final class NettyTransport implements TlsCapableTransport {
       opened.complete(listener);
     } else {
       Stages.watch(listener.close());
-      BindException failure = new BindException(address + ": " + bound.cause().getMessage());
+      BindException failure =
+          new BindException(explain(address, String.valueOf(bound.cause().getMessage())));
       failure.initCause(bound.cause());
       opened.completeExceptionally(failure);
     }
+  }
+
+  private static String explain(InetSocketAddress address, String error) {
+    String reason = error.replaceFirst("^bind\\(\\.\\.\\) failed[^:]*: ", "");
+    String remedy =
+        switch (reason) {
+          case "Address already in use" ->
+              "Stop the process that has this port, which may be another broker, or choose another port in listeners";
+          case "Cannot assign requested address" ->
+              "The setting listeners needs an address of this machine. An external address belongs in advertised.listeners";
+          case "Permission denied" -> "Choose a port above 1023 in listeners";
+          default -> "Check the setting listeners";
+        };
+    return "can't listen at %s:%d: %s. %s"
+        .formatted(address.getHostString(), address.getPort(), reason, remedy);
   }
 
   /**

@@ -97,6 +97,10 @@ final class EntryOptions {
         return operation;
       }
     }
-    throw new UsageException("there is no operation '" + text + "'");
+    throw new UsageException(
+        "there is no operation '"
+            + text
+            + "'. Use --producer, --consumer, or one of "
+            + List.of(Operation.values()));
   }
 }

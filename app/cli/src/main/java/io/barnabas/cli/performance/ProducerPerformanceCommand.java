@@ -6,6 +6,7 @@ import static io.barnabas.cli.OptionChecks.require;
 
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
+import io.barnabas.cli.OutageNotice;
 import io.barnabas.cli.Tool;
 import io.barnabas.client.ClientProperties;
 import io.barnabas.client.Cluster;
@@ -148,6 +149,7 @@ public final class ProducerPerformanceCommand implements Callable<Integer> {
     Latencies steady =
         new Latencies(Math.max(1, records - warmUp), Long.MAX_VALUE, " steady state");
     try (Cluster cluster = Cluster.of(properties, "perf-producer-client");
+        var _ = new OutageNotice(cluster, console);
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       boolean isTransactional = !properties.text("transactional.id", "").isEmpty();

@@ -1,8 +1,10 @@
 package io.barnabas.cli.producer;
 
+import io.barnabas.cli.ClientHints;
 import io.barnabas.cli.ClientSettings;
 import io.barnabas.cli.Console;
 import io.barnabas.cli.NeedsKafkaException;
+import io.barnabas.cli.OutageNotice;
 import io.barnabas.cli.Tool;
 import io.barnabas.client.ClientException;
 import io.barnabas.client.ClientProperties;
@@ -16,11 +18,14 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The command behind kafka-console-producer.sh. */
 @Command(
@@ -79,6 +84,8 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
 
   private volatile @Nullable ClientException lastFailure;
 
+  @Spec private @Nullable CommandSpec spec;
+
   @Mixin private final SendingOptions sending = new SendingOptions();
 
   public ConsoleProducerCommand(Console console) {
@@ -101,6 +108,7 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
     ClientProperties properties =
         sending.properties().overriddenBy(Map.of("bootstrap.servers", bootstrapServer));
     try (Cluster cluster = Cluster.of(properties, "console-producer");
+        var _ = new OutageNotice(cluster, console);
         Producer<byte[], byte[]> producer =
             Producer.open(cluster, properties, Serializer.bytes(), Serializer.bytes())) {
       sendLines(producer, new LineParser(topic, reading));
@@ -151,7 +159,12 @@ public final class ConsoleProducerCommand implements Callable<Integer> {
   private void report(@Nullable ClientException failure) {
     if (failure != null && failure != lastFailure) {
       lastFailure = failure;
-      console.err().println("kafka-console-producer.sh: " + failure.getMessage());
+      console
+          .err()
+          .println(
+              "kafka-console-producer.sh: "
+                  + ClientHints.messageOf(
+                      failure, Objects.requireNonNull(spec).commandLine().getParseResult()));
     }
   }
 }

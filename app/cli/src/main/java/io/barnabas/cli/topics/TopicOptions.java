@@ -76,6 +76,12 @@ final class TopicOptions {
     Set<Action> existing = Set.of(Action.ALTER, Action.DELETE, Action.DESCRIBE);
     allow(partitions != null, "--partitions", action, growing);
     allow(replicaAssignment != null, "--replica-assignment", action, growing);
+    require(
+        action != Action.ALTER || configs.isEmpty(),
+        "--config does not go with --alter. Use kafka-configs.sh --alter --topic NAME --add-config name=value");
+    require(
+        action != Action.ALTER || replicationFactor == null,
+        "--replication-factor does not go with --alter. Use kafka-reassign-partitions.sh or the web console");
     allow(replicationFactor != null, "--replication-factor", action, Set.of(Action.CREATE));
     allow(!configs.isEmpty(), "--config", action, Set.of(Action.CREATE));
     allow(ifExists, "--if-exists", action, existing);

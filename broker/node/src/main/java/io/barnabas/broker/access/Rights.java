@@ -14,6 +14,7 @@ import io.barnabas.protocol.RefusedException;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Locale;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -35,6 +36,8 @@ public final class Rights {
           Operation.ALTER,
           Operation.ALTER_CONFIGS,
           Operation.CREATE_TOKENS);
+
+  private static final int MAX_SHOWN_CHARS = 255;
 
   private final AccessControl control;
   private final Requester requester;
@@ -222,7 +225,7 @@ public final class Rights {
    */
   public void require(Operation operation, ResourceType type, String name) {
     if (!allow(operation, type, name)) {
-      throw refusal(type);
+      throw denial(operation, type, name);
     }
   }
 
@@ -283,6 +286,29 @@ public final class Rights {
   /** Tells the audit log of a change that needs no ACL. */
   public void noteChange(String what) {
     control.audit(Kind.CHANGED, requester, "%s (%s)".formatted(what, api.apiName()));
+  }
+
+  /**
+   * A refusal that names the user and the missing ACL. The name must come from the request, so that
+   * it reveals nothing.
+   */
+  @Internal
+  public RefusedException denial(Operation operation, ResourceType type, String name) {
+    return new RefusedException(
+        refusal(type).error(),
+        "Authorization failed. %s lacks the permission %s on the %s%s"
+            .formatted(
+                requester.principal(),
+                operation,
+                type.name().toLowerCase(Locale.ROOT).replace('_', ' '),
+                type == ResourceType.CLUSTER
+                    ? ""
+                    : " " + name.substring(0, Math.min(name.length(), MAX_SHOWN_CHARS))));
+  }
+
+  @Internal
+  public RefusedException denial(ResourceType type, String name) {
+    return denial(operationOn(type), type, name);
   }
 
   /** What to tell who may not do something to a resource of a type. */

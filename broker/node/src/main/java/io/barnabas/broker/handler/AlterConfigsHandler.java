@@ -2,6 +2,7 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
@@ -73,7 +74,9 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
             .thenCompose(
                 invalid -> {
                   List<AlterConfigsResourceResponse> refused = new ArrayList<>();
-                  resources.refused().forEach(it -> refused.add(refusal(it, notAllowed(it))));
+                  resources
+                      .refused()
+                      .forEach(it -> refused.add(refusal(it, notAllowed(call.rights(), it))));
                   if (invalid.isPresent()) {
                     own.forEach(it -> refused.add(refusal(it, invalid.get())));
                     resources.allowed().removeAll(own);
@@ -119,7 +122,8 @@ public final class AlterConfigsHandler implements ApiHandler<AlterConfigsRequest
         .errorMessage(failure.message());
   }
 
-  private static Failure notAllowed(AlterConfigsResource resource) {
-    return Failure.of(ConfigPermission.refusal(resource.resourceType()));
+  private static Failure notAllowed(Rights rights, AlterConfigsResource resource) {
+    return Failure.of(
+        ConfigPermission.refusal(rights, resource.resourceType(), resource.resourceName()));
   }
 }

@@ -25,13 +25,14 @@ final class ConfigPermission {
   }
 
   /** The failure to tell where they are not allowed. */
-  static RefusedException refusal(byte type) {
-    return Rights.refusal(
+  static RefusedException refusal(Rights rights, byte type, String name) {
+    return rights.denial(
         switch (ConfigResource.Type.forId(type)) {
           case TOPIC -> ResourceType.TOPIC;
           case GROUP -> ResourceType.GROUP;
           case BROKER, BROKER_LOGGER, CLIENT_METRICS -> ResourceType.CLUSTER;
           case null -> ResourceType.CLUSTER;
-        });
+        },
+        name);
   }
 }

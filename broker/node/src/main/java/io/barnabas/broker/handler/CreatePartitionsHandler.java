@@ -2,7 +2,6 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
-import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.partition.Failure;
@@ -33,6 +32,10 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
   public void handle(Call<CreatePartitionsRequest> call) {
     Sifted<CreatePartitionsTopic> topics =
         Sifted.of(call.request().topics(), topic -> call.rights().allow(TOPIC, topic.name()));
+    List<CreatePartitionsTopicResult> denials =
+        topics.refused().stream()
+            .map(it -> refusal(it, Failure.of(call.rights().denial(TOPIC, it.name()))))
+            .toList();
     call.answer(
         call.quotas()
             .change(
@@ -43,9 +46,7 @@ public final class CreatePartitionsHandler implements ApiHandler<CreatePartition
                         0, topic.count() - call.quotas().partitionsOf(topic.name(), Uuid.ZERO)),
                 call.version() >= FIRST_STRICT_VERSION)
             .thenCompose(limited -> create(call, limited))
-            .thenApply(
-                answer ->
-                    withRefusals(answer, topics.refused(), Failure.of(Rights.refusal(TOPIC)))));
+            .thenApply(answer -> answer.results(Sifted.together(answer.results(), denials))));
   }
 
   private CompletionStage<CreatePartitionsResponse> create(

@@ -46,7 +46,7 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                 rights.allowOnTopicOrCluster(TO_CREATE_TOPIC, topic.name())
                     && (!(RestoredTopic.isIn(topic) || MirrorOrigin.isIn(topic))
                         || rights.coverCluster(TO_COPY_TOPICS)));
-    Failure refused = new Failure(ErrorCode.TOPIC_AUTHORIZATION_FAILED, "Authorization failed.");
+
     call.answer(
         call.quotas()
             .change(
@@ -56,7 +56,22 @@ public final class CreateTopicsHandler implements ApiHandler<CreateTopicsRequest
                 call.version() >= FIRST_STRICT_VERSION)
             .thenCompose(limited -> create(call, limited))
             .thenApply(answer -> withoutHiddenConfigs(rights, answer))
-            .thenApply(answer -> withRefusals(answer, topics.refused(), refused)));
+            .thenApply(
+                answer ->
+                    answer.topics(
+                        Sifted.together(
+                            answer.topics(),
+                            topics.refused().stream().map(it -> denial(rights, it)).toList()))));
+  }
+
+  private static CreatableTopicResult denial(Rights rights, CreatableTopic topic) {
+    boolean isCopy = RestoredTopic.isIn(topic) || MirrorOrigin.isIn(topic);
+    return refusal(
+        topic,
+        new Failure(
+            ErrorCode.TOPIC_AUTHORIZATION_FAILED,
+            rights.denial(TO_CREATE_TOPIC, TOPIC, topic.name()).getMessage()
+                + (isCopy ? ", or " + TO_COPY_TOPICS + " on the cluster" : "")));
   }
 
   private static int partitions(CreatableTopic topic) {

@@ -18,6 +18,7 @@ import io.barnabas.protocol.message.DeleteTopicsResponse;
 import io.barnabas.protocol.message.DeleteTopicsResponse.DeletableTopicResult;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -52,7 +53,11 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
                 call.version() >= FIRST_STRICT_VERSION)
             .thenCompose(limited -> delete(call, limited))
             .thenApply(
-                answer -> withRefusals(answer, topics.refused(), Failure.of(Rights.refusal(TOPIC))))
+                answer ->
+                    answer.responses(
+                        Sifted.together(
+                            answer.responses(),
+                            topics.refused().stream().map(it -> denial(rights, it)).toList())))
             .thenApply(answer -> withRefusals(answer, known.refused(), unknown))
             .thenApply(answer -> forVersion(call.version(), answer)));
   }
@@ -106,6 +111,11 @@ public final class DeleteTopicsHandler implements ApiHandler<DeleteTopicsRequest
     return known == null
         || ((rights.coverAll() || rights.allow(TOPIC, known))
             && rights.allowOnTopicOrCluster(TO_DELETE_TOPIC, known));
+  }
+
+  private static DeletableTopicResult denial(Rights rights, DeleteTopicState topic) {
+    String name = Objects.toString(topic.name(), topic.topicId().toString());
+    return refusal(topic, Failure.of(rights.denial(TO_DELETE_TOPIC, TOPIC, name)));
   }
 
   private static DeletableTopicResult refusal(DeleteTopicState topic, Failure failure) {

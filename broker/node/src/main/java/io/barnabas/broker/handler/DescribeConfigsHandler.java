@@ -2,6 +2,7 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.protocol.RefusedException.invalidRequest;
 
+import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.handler.mirror.MirrorRequests;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
@@ -57,7 +58,7 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
                     ConfigPermission.allows(
                             call.rights(), resource.resourceType(), resource.resourceName())
                         ? result(current, description, resource, form)
-                        : refusal(resource))
+                        : refusal(call.rights(), resource))
             .toList();
     call.answer(new DescribeConfigsResponse().results(results));
   }
@@ -88,8 +89,9 @@ public final class DescribeConfigsHandler implements ApiHandler<DescribeConfigsR
     }
   }
 
-  private static DescribeConfigsResult refusal(DescribeConfigsResource resource) {
-    RefusedException refusal = ConfigPermission.refusal(resource.resourceType());
+  private static DescribeConfigsResult refusal(Rights rights, DescribeConfigsResource resource) {
+    RefusedException refusal =
+        ConfigPermission.refusal(rights, resource.resourceType(), resource.resourceName());
     return new DescribeConfigsResult()
         .resourceType(resource.resourceType())
         .resourceName(resource.resourceName())

@@ -134,11 +134,11 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
       return new FindCoordinatorResponse()
           .coordinators(
               request.coordinatorKeys().stream()
-                  .map(key -> refused.contains(key) ? refusal(request, key) : find(view, call, key))
+                  .map(key -> refused.contains(key) ? denial(call, key) : find(view, call, key))
                   .toList());
     }
     Coordinator only =
-        refused.isEmpty() ? find(view, call, request.key()) : refusal(request, request.key());
+        refused.isEmpty() ? find(view, call, request.key()) : denial(call, request.key());
     boolean isFound = only.errorCode() == ErrorCode.NONE.code();
     return new FindCoordinatorResponse()
         .errorCode(only.errorCode())
@@ -149,8 +149,10 @@ public final class FindCoordinatorHandler implements ApiHandler<FindCoordinatorR
         .port(only.port());
   }
 
-  private static Coordinator refusal(FindCoordinatorRequest request, String key) {
-    RefusedException refusal = Rights.refusal(resourceType(request));
+  private static Coordinator denial(Call<FindCoordinatorRequest> call, String key) {
+    ResourceType type = resourceType(call.request());
+    RefusedException refusal =
+        type == ResourceType.CLUSTER ? Rights.refusal(type) : call.rights().denial(type, key);
     return refusal(key, refusal.error(), String.valueOf(refusal.getMessage()));
   }
 

@@ -2,6 +2,7 @@ package io.barnabas.broker.handler;
 
 import static io.barnabas.environment.task.Stages.recovery;
 
+import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.access.Sifted;
 import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.broker.cluster.ImageWait;
@@ -98,7 +99,9 @@ public final class IncrementalAlterConfigsHandler
             .thenCompose(
                 invalid -> {
                   List<AlterConfigsResourceResponse> refused = new ArrayList<>(answered);
-                  resources.refused().forEach(it -> refused.add(refusal(it, notAllowed(it))));
+                  resources
+                      .refused()
+                      .forEach(it -> refused.add(refusal(it, notAllowed(call.rights(), it))));
                   if (invalid.isPresent()) {
                     own.forEach(it -> refused.add(refusal(it, invalid.get())));
                     resources.allowed().removeAll(own);
@@ -188,7 +191,8 @@ public final class IncrementalAlterConfigsHandler
         .errorMessage(null);
   }
 
-  private static Failure notAllowed(AlterConfigsResource resource) {
-    return Failure.of(ConfigPermission.refusal(resource.resourceType()));
+  private static Failure notAllowed(Rights rights, AlterConfigsResource resource) {
+    return Failure.of(
+        ConfigPermission.refusal(rights, resource.resourceType(), resource.resourceName()));
   }
 }

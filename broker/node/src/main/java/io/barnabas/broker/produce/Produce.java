@@ -4,7 +4,6 @@ import static io.barnabas.broker.access.ApiPermissions.operationOn;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 import static io.barnabas.metadata.acl.ResourceType.TRANSACTIONAL_ID;
 
-import io.barnabas.broker.access.Rights;
 import io.barnabas.broker.cluster.InternalTopics;
 import io.barnabas.broker.handler.LeaderHints;
 import io.barnabas.broker.handler.ListenerNames;
@@ -177,7 +176,9 @@ public final class Produce {
       Stages.whenDone(
           (isAllowed
               ? append(acks, byId, topic, data, lent)
-              : CompletableFuture.<AppendResult>failedStage(Rights.refusal(TOPIC))),
+              : CompletableFuture.<AppendResult>failedStage(
+                  call.rights()
+                      .denial(Needed.ON_TOPIC, TOPIC, byId ? "of this batch" : topicData.name()))),
           lent);
     }
   }

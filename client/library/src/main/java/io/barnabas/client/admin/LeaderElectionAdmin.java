@@ -60,7 +60,9 @@ public final class LeaderElectionAdmin {
                 .topicPartitions(partitions == null ? null : byTopic(partitions))
                 .timeoutMs(cluster.config().requestTimeoutMs()),
             ElectLeadersResponse.class);
-    ServerErrorException.check(response.errorCode(), null);
+    ServerErrorException.check(
+        response.errorCode(),
+        ServerErrorException.explain(response.errorCode(), "ALTER", "the cluster"));
     SortedMap<TopicPartition, Optional<ServerErrorException>> results = new TreeMap<>();
     for (ReplicaElectionResult topic : response.replicaElectionResults()) {
       for (PartitionResult result : topic.partitionResult()) {

@@ -53,7 +53,9 @@ public final class LogDirAdmin {
   private List<LogDir> describe(int brokerId, DescribeLogDirsRequest request) {
     DescribeLogDirsResponse response =
         cluster.ask(brokerId, request, DescribeLogDirsResponse.class);
-    ServerErrorException.check(response.errorCode(), null);
+    ServerErrorException.check(
+        response.errorCode(),
+        ServerErrorException.explain(response.errorCode(), "DESCRIBE", "the cluster"));
     return response.results().stream().map(LogDirAdmin::logDirOf).toList();
   }
 

@@ -1,10 +1,12 @@
 package io.barnabas.client.admin;
 
 import io.barnabas.client.Cluster;
+import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
 import io.barnabas.client.cluster.Leaders;
 import io.barnabas.client.metadata.ByTopic;
 import io.barnabas.client.metadata.Outcome;
+import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.DeleteRecordsRequest;
 import io.barnabas.protocol.message.DeleteRecordsResponse;
 import java.util.HashMap;
@@ -66,9 +68,19 @@ public final class RecordDeletion {
       for (DeleteRecordsResponse.DeleteRecordsPartitionResult answer : topic.partitions()) {
         outcomes.put(
             new TopicPartition(topic.name(), answer.partitionIndex()),
-            Outcome.of(answer.errorCode(), answer::lowWatermark));
+            answer.errorCode() == 0
+                ? new Outcome.Answered<>(answer.lowWatermark())
+                : new Outcome.Failed<>(
+                    ServerErrorException.of(
+                        answer.errorCode(), explain(answer.errorCode(), topic.name()))));
       }
     }
     return outcomes;
+  }
+
+  private static String explain(short code, String topic) {
+    return code == ErrorCode.POLICY_VIOLATION.code()
+        ? "Records can't be deleted from a topic that is only compacted (cleanup.policy=compact), a mirror topic or a schedule topic."
+        : ServerErrorException.explain(code, "DELETE", "the topic " + topic);
   }
 }

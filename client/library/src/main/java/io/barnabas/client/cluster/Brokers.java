@@ -180,7 +180,7 @@ public final class Brokers {
               && config.bootstrapServers().contains(broker)) {
             misroutedBootstrap = broker;
           }
-          ClientException first = firstFailure == null ? ClientException.of(failure) : firstFailure;
+          ClientException first = firstFailure == null ? explain(failure) : firstFailure;
           if (!(failure instanceof ConnectionException)) {
             lastAnswered = null;
             answer.completeExceptionally(first);
@@ -192,6 +192,12 @@ public final class Brokers {
             askNext(left, question, first, answer);
           }
         });
+  }
+
+  private ClientException explain(Throwable failure) {
+    return nodes.isEmpty() && failure instanceof ConnectionException lost
+        ? lost.atFirstContact(config.security())
+        : ClientException.of(failure);
   }
 
   private List<BrokerAddress> candidates() {

@@ -75,7 +75,7 @@ public final class Coordinator {
                 .ask(broker.address(), request, highestVersion, answerType, timeoutMs)
                 .thenApply(
                     response -> {
-                      ServerErrorException.check((short) errorOf.applyAsInt(response), null);
+                      check(request, (short) errorOf.applyAsInt(response));
                       return response;
                     }));
   }
@@ -106,6 +106,31 @@ public final class Coordinator {
   public CompletionStage<Boolean> serves(ApiKey api) {
     return attempt(
         broker -> connections.serves(broker.address(), api, brokers.config().requestTimeoutMs()));
+  }
+
+  /**
+   * Finding the coordinator has already needed DESCRIBE, so a denial here is about another
+   * operation.
+   */
+  private void check(Message request, short code) {
+    ServerErrorException.check(
+        code,
+        switch (ServerErrorException.codeOf(code)) {
+          case GROUP_AUTHORIZATION_FAILED ->
+              ServerErrorException.explain(
+                  code,
+                  request.apiKey() == ApiKey.DELETE_GROUPS.id()
+                          || request.apiKey() == ApiKey.OFFSET_DELETE.id()
+                      ? "DELETE"
+                      : "READ",
+                  kind == Kind.GROUP ? "the group " + key : "the group");
+          case TRANSACTIONAL_ID_AUTHORIZATION_FAILED ->
+              ServerErrorException.explain(
+                  code,
+                  "WRITE",
+                  kind == Kind.GROUP ? "the transactional id" : "the transactional id " + key);
+          default -> null;
+        });
   }
 
   private <V> CompletionStage<V> attempt(Function<Node, CompletionStage<V>> work) {

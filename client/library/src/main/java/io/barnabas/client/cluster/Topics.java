@@ -248,7 +248,13 @@ public final class Topics {
     return ServerErrorException.ofTopic(
         topic.error(),
         topic.name(),
-        "topic '%s': %s".formatted(topic.name(), topic.error().message()));
+        "topic '%s': %s"
+            .formatted(
+                topic.name(),
+                ServerErrorException.explain(
+                    topic.error().code(),
+                    "DESCRIBE",
+                    "this topic, or CREATE if it does not exist")));
   }
 
   /** A broker that is behind must not bring back a leader that has been replaced (KIP-320). */

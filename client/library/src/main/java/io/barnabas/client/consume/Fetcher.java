@@ -279,7 +279,10 @@ final class Fetcher {
       throw ServerErrorException.ofTopic(
           error,
           place.partition().topic(),
-          "%s can't be read: %s".formatted(place.partition(), error.message()));
+          "%s can't be read: %s"
+              .formatted(
+                  place.partition(),
+                  ServerErrorException.explain(error.code(), "READ", "this topic")));
     } else if (data.divergingEpoch().endOffset() >= 0) {
       // The log was cut where it had parted from its leader's (KIP-320).
       place.jump(data.divergingEpoch().endOffset(), data.divergingEpoch().epoch());

@@ -61,7 +61,11 @@ public record ClusterView(
     if (topic == null || topic.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {
       throw new ClientException("there is no topic '" + name + "', and the broker creates none");
     }
-    ServerErrorException.check(topic.error().code(), null);
+    if (topic.error() != ErrorCode.NONE) {
+      short code = topic.error().code();
+      throw ServerErrorException.of(
+          code, ServerErrorException.explain(code, "DESCRIBE", "the topic " + name));
+    }
     return topic;
   }
 

@@ -1,6 +1,8 @@
 package io.barnabas.client.network;
 
 import io.barnabas.client.ClientException;
+import io.barnabas.environment.Internal;
+import io.barnabas.network.login.ClientSecurity;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.channel.RequestTimeoutException;
 import io.barnabas.protocol.login.LoginRefusedException;
@@ -8,6 +10,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.ProtocolException;
+import java.net.SocketException;
 import java.net.SocketTimeoutException;
 import java.net.UnknownHostException;
 import java.util.Objects;
@@ -76,17 +79,32 @@ public final class ConnectionException extends ClientException {
               e);
       case IOException e when isRefusal(e) ->
           new ConnectionException(
-              "%s with %s failed: %s"
-                  .formatted(
-                      e instanceof SSLException ? "the TLS handshake" : "authentication",
-                      address,
-                      detail(e)),
+              e instanceof SSLException
+                  ? "the TLS handshake with %s failed: %s".formatted(address, detail(e))
+                  : "can't log in at %s. %s".formatted(address, detail(e)),
               e);
       case IOException e -> whileAsking(api, address, e);
       case Throwable other ->
           new ClientException(
               "a %s request to %s failed: %s".formatted(api.apiName(), address, other), other);
     };
+  }
+
+  /** Adds the likely cause if a broker has hung up before its first response. */
+  @Internal
+  public ConnectionException atFirstContact(ClientSecurity security) {
+    boolean hasHungUp =
+        getCause() instanceof EOFException
+            || (getCause() instanceof SocketException
+                && String.valueOf(getMessage()).contains("reset"));
+    if (!hasHungUp || (security.tls().isPresent() && security.credentials().isPresent())) {
+      return this;
+    }
+    String withoutTls = security.credentials().isPresent() ? "TLS" : "TLS or SASL";
+    return new ConnectionException(
+        "%s. This listener may need %s: set security.protocol, for a tool in the file of --command-config"
+            .formatted(getMessage(), security.tls().isPresent() ? "SASL" : withoutTls),
+        (Exception) Objects.requireNonNull(getCause()));
   }
 
   /** Whether credentials or a certificate were refused. Another attempt would fail too. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Cuts a stream into length-prefixed frames, each in a heap buffer of its own. */
 final class FrameDecoder {
+  private static final int HTTP = 'H' << 24 | 'T' << 16 | 'T' << 8 | 'P';
   private static final int MAX_FRAME_BYTES = 1 << 30;
 
   /** A length alone is trusted with this much memory; the rest is allocated as the bytes come. */
@@ -46,6 +47,9 @@ final class FrameDecoder {
   private ByteBuffer allocate(int size) throws IOException {
     if (size >>> Byte.SIZE == TLS_ALERT) {
       throw new IOException("This is a TLS listener: set security.protocol=SSL or SASL_SSL");
+    }
+    if (size == HTTP) {
+      throw new IOException("This is no Kafka listener, but an HTTP server. Check the port");
     }
     if (size <= 0 || size > MAX_FRAME_BYTES) {
       throw new IOException(

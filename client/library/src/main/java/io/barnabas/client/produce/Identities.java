@@ -94,7 +94,9 @@ final class Identities {
   }
 
   private static ProducerIdentity identityOf(InitProducerIdResponse response) {
-    ServerErrorException.check(response.errorCode(), null);
+    ServerErrorException.check(
+        response.errorCode(),
+        ServerErrorException.explain(response.errorCode(), "WRITE", "any topic"));
     return new ProducerIdentity(response.producerId(), response.producerEpoch());
   }
 }

@@ -38,7 +38,7 @@ public final class ClientMetricsRules {
         return Optional.of(
             "Unknown client metrics config name: "
                 + set.getKey()
-                + ConfigRules.hint(table, set.getKey()));
+                + ConfigRules.hint(table, set.getKey(), set.getValue()));
       }
       if (key.parse(set.getValue()) instanceof Integer intervalMs
           && (intervalMs < MIN_INTERVAL_MS || intervalMs > MAX_INTERVAL_MS)) {

@@ -99,7 +99,14 @@ public record ConfigKey(
     } catch (IllegalArgumentException e) {
       String shown = isSensitive() ? "[hidden]" : text;
       throw new InvalidConfigException(
-          "Invalid value " + shown + " for configuration " + name + ": " + e.getMessage(), e);
+          "Invalid value "
+              + shown
+              + " for configuration "
+              + name
+              + ": "
+              + e.getMessage()
+              + ConfigHints.forValue(name, shown),
+          e);
     }
   }
 

@@ -33,7 +33,7 @@ public final class ConfigRules {
               ConfigKey key = ConfigTable.TOPIC.find(name);
               if (key == null) {
                 throw new InvalidConfigException(
-                    "Unknown topic config name: " + name + hint(ConfigTable.TOPIC, name));
+                    "Unknown topic config name: " + name + topicHint(name, value));
               }
               checkValue(key, value);
             });
@@ -92,7 +92,7 @@ public final class ConfigRules {
           ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
           if (key == null) {
             throw new InvalidConfigException(
-                "Unknown broker config name: " + name + hint(ConfigTable.BROKER, name));
+                "Unknown broker config name: " + name + hint(ConfigTable.BROKER, name, value));
           }
           checkValue(key, value);
           checkApplicable(key, value);
@@ -104,7 +104,11 @@ public final class ConfigRules {
           }
         });
     if (!fixed.isEmpty()) {
-      throw new InvalidConfigException("Cannot update these configs dynamically: " + fixed);
+      throw new InvalidConfigException(
+          "Cannot update these configs dynamically: "
+              + fixed
+              + ". Change the broker's properties file and restart the broker"
+              + dynamicAlternative(fixed.getFirst(), values.getOrDefault(fixed.getFirst(), "")));
     }
     if (isForAll && !perBroker.isEmpty()) {
       throw new InvalidConfigException(
@@ -212,7 +216,22 @@ public final class ConfigRules {
     }
   }
 
-  static String hint(ConfigTable table, String name) {
-    return table.nearest(name).map(near -> " (did you mean " + near + "?)").orElse("");
+  private static String topicHint(String name, String value) {
+    return name.matches("(default\\.)?replication.factor|(num\\.)?partitions")
+        ? " (that is no config; kafka-topics.sh has the options --partitions and --replication-factor)"
+        : hint(ConfigTable.TOPIC, name, value);
+  }
+
+  private static String dynamicAlternative(String name, String value) {
+    return ConfigHints.forUnknown(ConfigTable.BROKER, name, value)
+        .filter(_ -> name.matches("log\\.(retention|roll).*\\.(hours|minutes)"))
+        .map(it -> ", or set " + it + " now")
+        .orElse("");
+  }
+
+  static String hint(ConfigTable table, String name, String value) {
+    return ConfigHints.forUnknown(table, name, value)
+        .map(near -> " (did you mean " + near + "?)")
+        .orElse("");
   }
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The names under which one setting is known: a topic's and the broker's, in milliseconds, minutes
@@ -104,6 +105,13 @@ final class ConfigSynonyms {
   static String tableName(String name) {
     Matcher listener = LISTENER_CONFIG.matcher(name);
     return listener.matches() ? listener.group(1) : name;
+  }
+
+  /** The broker's name for a topic config, or the topic's name for a broker config. */
+  static Stream<String> counterparts(String name) {
+    return Stream.concat(
+        ofTopic(name).stream().limit(1).map(BrokerName::name),
+        OF_TOPIC.keySet().stream().filter(it -> ofTopic(it).getFirst().name().equals(name)));
   }
 
   private static List<BrokerName> same(String name) {

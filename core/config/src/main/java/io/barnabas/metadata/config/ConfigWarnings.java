@@ -78,7 +78,7 @@ final class ConfigWarnings {
       }
       ConfigKey key = ConfigTable.BROKER.findPrefixed(name);
       if (key == null && PLUGIN_PREFIXES.stream().noneMatch(name::startsWith)) {
-        warnings.add(unknown(name));
+        warnings.add(unknown(name, property.getValue()));
       } else if (key == null || hasIgnoredPrefix(name)) {
         unused.add(name);
       } else if (!key.isSensitive() && SHELL_HABIT.matcher(property.getValue()).matches()) {
@@ -192,9 +192,11 @@ final class ConfigWarnings {
         .toList();
   }
 
-  private static String unknown(String name) {
+  private static String unknown(String name, String value) {
     return "Unknown configuration "
         + name
-        + ConfigTable.BROKER.nearest(name).map(near -> ": did you mean " + near + "?").orElse("");
+        + ConfigHints.forUnknown(ConfigTable.BROKER, name, value)
+            .map(near -> ": did you mean " + near + "?")
+            .orElse("");
   }
 }

@@ -37,7 +37,7 @@ record GroupOverrides(Map<String, String> values, BrokerConfig broker) {
     ConfigKey key = ConfigTable.GROUP.find(name);
     if (key == null) {
       throw new InvalidConfigException(
-          "Unknown group config name: " + name + ConfigRules.hint(ConfigTable.GROUP, name));
+          "Unknown group config name: " + name + ConfigRules.hint(ConfigTable.GROUP, name, value));
     }
     key.parse(value);
   }

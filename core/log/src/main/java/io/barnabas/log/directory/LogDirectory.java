@@ -17,6 +17,7 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
+import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Path;
 import java.util.EnumMap;
 import java.util.List;
@@ -74,6 +75,9 @@ public final class LogDirectory {
   }
 
   private static String reason(Throwable cause) {
+    if (cause instanceof FileAlreadyExistsException taken) {
+      return taken.getFile() + " exists, but is not a directory. Check log.dirs";
+    }
     return cause instanceof AccessDeniedException denied
         ? "this user may not write to %s. Give the folder to the user, or set log.dirs to another"
             .formatted(denied.getFile())

@@ -9,6 +9,12 @@ public interface ClientExchange {
   /** The SASL mechanism, as the handshake names it. */
   String mechanism();
 
+  /** The user name, for error messages; empty if the mechanism has no password. */
+  @Internal
+  default String user() {
+    return "";
+  }
+
   /** The token that begins it. */
   byte[] first();
 

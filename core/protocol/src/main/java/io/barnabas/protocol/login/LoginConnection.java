@@ -149,11 +149,19 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
     }
     switch (answer) {
       case SaslHandshakeResponse handshake -> {
-        check(handshake.errorCode(), "it offers " + handshake.mechanisms());
+        if (handshake.errorCode() != 0) {
+          throw new LoginRefusedException(
+              handshake.errorCode() == ErrorCode.ILLEGAL_SASL_STATE.code()
+                  ? "this listener does not use SASL. Check the port and security.protocol"
+                  : "this listener does not offer %s. Set sasl.mechanism to one of %s"
+                      .formatted(current.mechanism(), handshake.mechanisms()));
+        }
         sendToken(current.first());
       }
       case SaslAuthenticateResponse step -> {
-        check(step.errorCode(), step.errorMessage());
+        if (step.errorCode() != 0) {
+          throw new LoginRefusedException(reason(current, String.valueOf(step.errorMessage())));
+        }
         byte[] token = new byte[step.authBytes().remaining()];
         step.authBytes().get(token);
         CompletableFuture<byte[]> next = current.answerLater(token).toCompletableFuture();
@@ -182,11 +190,21 @@ final class LoginConnection implements OutboundConnection, AnswerHandler {
     }
   }
 
-  private static void check(short code, @Nullable String message) throws LoginRefusedException {
-    ErrorCode error = ErrorCode.forCode(code);
-    if (error != ErrorCode.NONE) {
-      throw new LoginRefusedException(error + ": " + message);
-    }
+  /**
+   * Kafka's two texts for wrong credentials name no user, and repeat that authentication has
+   * failed.
+   */
+  private static String reason(ClientExchange login, String told) {
+    String account =
+        login.user().isEmpty()
+            ? "the credentials"
+            : "the user " + login.user() + " or its password";
+    return told.contains("Invalid username or password")
+            || told.contains("due to invalid credentials")
+        ? "the broker rejected %s (mechanism %s). Check sasl.jaas.config"
+            .formatted(account, login.mechanism())
+        : "%s (mechanism %s)"
+            .formatted(told.replaceFirst("^Authentication failed: ", ""), login.mechanism());
   }
 
   private void sendToken(byte[] token) {

@@ -1,5 +1,6 @@
 package io.barnabas.protocol.login;
 
+import io.barnabas.environment.Internal;
 import java.nio.charset.StandardCharsets;
 
 /** The client's side of PLAIN (RFC 4616). */
@@ -16,6 +17,12 @@ public final class PlainClient implements ClientExchange {
   @Override
   public String mechanism() {
     return "PLAIN";
+  }
+
+  @Override
+  @Internal
+  public String user() {
+    return user;
   }
 
   @Override

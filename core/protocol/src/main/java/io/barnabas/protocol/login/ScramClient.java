@@ -1,5 +1,6 @@
 package io.barnabas.protocol.login;
 
+import io.barnabas.environment.Internal;
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import org.jspecify.annotations.Nullable;
@@ -10,6 +11,7 @@ public final class ScramClient implements ClientExchange {
 
   private final ScramMechanism mechanism;
   private final Salting password;
+  private final String user;
   private final String nonce;
   private final String first;
   private byte @Nullable [] serverSignature;
@@ -43,6 +45,7 @@ public final class ScramClient implements ClientExchange {
       ScramMechanism mechanism, String user, Salting password, String nonce, boolean isToken) {
     this.mechanism = mechanism;
     this.password = password;
+    this.user = user;
     this.nonce = nonce;
     first =
         "n="
@@ -55,6 +58,12 @@ public final class ScramClient implements ClientExchange {
   @Override
   public String mechanism() {
     return mechanism.saslName();
+  }
+
+  @Override
+  @Internal
+  public String user() {
+    return user;
   }
 
   @Override

@@ -7,6 +7,11 @@ public final class InvalidTlsException extends RuntimeException {
   }
 
   InvalidTlsException(String message, Throwable cause) {
-    super(message + ": " + (cause.getMessage() == null ? cause : cause.getMessage()), cause);
+    this(message, cause, "");
+  }
+
+  InvalidTlsException(String message, Throwable cause, String remedy) {
+    super(
+        message + ": " + (cause.getMessage() == null ? cause : cause.getMessage()) + remedy, cause);
   }
 }

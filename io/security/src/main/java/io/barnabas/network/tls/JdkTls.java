@@ -42,7 +42,10 @@ public final class JdkTls {
         named("ssl.trustmanager.algorithm", names.trustManager(), TrustManagerFactory::getInstance);
     trusted.init(settings.trusted().isSet() ? settings.trusted().readTrusted() : (KeyStore) null);
     context = newContext(names);
-    context.init(keys.getKeyManagers(), trusted.getTrustManagers(), random(names.secureRandom()));
+    context.init(
+        keys.getKeyManagers(),
+        ExplainingTrustManager.around(trusted.getTrustManagers()),
+        random(names.secureRandom()));
     // A server's defaults are all that jdk.tls.disabledAlgorithms leaves.
     SSLEngine server = context.createSSLEngine();
     server.setUseClientMode(false);

@@ -63,6 +63,7 @@ public record StoreSettings(
       throw new InvalidTlsException("Set both ssl.keystore.key and ssl.keystore.certificate.chain");
     }
     return read(
+        "keystore",
         () -> {
           String text = pem();
           if (text == null) {
@@ -103,6 +104,7 @@ public record StoreSettings(
           "Set ssl.truststore.location or ssl.truststore.certificates, not both");
     }
     return read(
+        "truststore",
         () -> {
           String text = pem();
           if (text == null) {
@@ -131,12 +133,17 @@ public record StoreSettings(
     KeyStore run() throws GeneralSecurityException, IOException;
   }
 
-  private KeyStore read(Reading reading) {
+  private KeyStore read(String store, Reading reading) {
     try {
       return reading.run();
     } catch (GeneralSecurityException | IOException | IllegalArgumentException e) {
       String what = location == null ? "the PEM text in the settings" : location;
-      throw new InvalidTlsException("Can't read " + what + " as " + type, e);
+      throw new InvalidTlsException(
+          "Can't read " + what + " as " + type,
+          e,
+          location == null
+              ? ""
+              : ". Check ssl.%1$s.location, ssl.%1$s.type and ssl.%1$s.password".formatted(store));
     }
   }
 

@@ -89,7 +89,7 @@ class JdkTlsTest {
     assertThat(connect(TRUST, "broker", BROKER).getProtocol()).isEqualTo("TLSv1.3");
     assertThatThrownBy(() -> connect(TRUST, "other", BROKER)).hasMessageContaining("other");
     assertThatThrownBy(() -> connect(TRUST.replace("ca.crt", "stranger.crt"), "broker", BROKER))
-        .hasMessageContaining("PKIX");
+        .hasMessageContaining("which is not trusted");
   }
 
   @Test

@@ -84,7 +84,7 @@ class NodesTest {
     mechanism = "SCRAM-SHA-256";
     String account = "ScramLoginModule required username=node password=n0de;";
     nodesKnowEachOtherAndNoStrangerJoins(
-        account, account.replace("n0de", "guess"), "SASL_AUTHENTICATION_FAILED");
+        account, account.replace("n0de", "guess"), "or its password");
   }
 
   @Tag("long")

@@ -52,7 +52,7 @@ class SecuredQuorumTest {
     String guessing =
         secure(3).replace("password=\"", "password=\"x")
             + "initial.broker.registration.timeout.ms=1";
-    assertThatThrownBy(() -> start(guessing)).hasStackTraceContaining("SASL_AUTHENTICATION_FAILED");
+    assertThatThrownBy(() -> start(guessing)).hasStackTraceContaining("or its password");
 
     assertThat(nodes.get(0).observed().audit())
         .anyMatch(event -> event.what().contains("the password of admin is wrong"));

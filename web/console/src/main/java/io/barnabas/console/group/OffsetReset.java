@@ -4,6 +4,7 @@ import io.barnabas.client.ClientException;
 import io.barnabas.client.Cluster;
 import io.barnabas.client.ServerErrorException;
 import io.barnabas.client.TopicPartition;
+import io.barnabas.client.admin.GroupDescriber;
 import io.barnabas.client.admin.OffsetLookup;
 import io.barnabas.client.admin.OffsetSpec;
 import io.barnabas.client.group.CommittedOffset;
@@ -148,10 +149,21 @@ public final class OffsetReset {
         throw e;
       }
       throw new ClientException(
-          "the group %s has active members. Stop its consumers, then reset its offsets"
-              .formatted(group),
+          "the group %s has active members%s. Stop its consumers, then reset its offsets"
+              .formatted(group, someMembersOf(group)),
           e);
     }
+  }
+
+  private String someMembersOf(String group) {
+    return new GroupDescriber(cluster)
+        .describeWithType(group).stream()
+            .flatMap(it -> it.getValue().members().stream())
+            .limit(3)
+            .map(it -> it.clientId() + " at " + it.host().replace("/", ""))
+            .reduce((one, other) -> one + ", " + other)
+            .map(it -> ", such as " + it)
+            .orElse("");
   }
 
   /** Deletes the group's committed offsets in one topic. */

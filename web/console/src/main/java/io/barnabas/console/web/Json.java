@@ -37,6 +37,9 @@ public final class Json {
     try {
       return MAPPER.readValue(json, type);
     } catch (JsonProcessingException e) {
+      if (e.getCause() instanceof BadRequestException known) {
+        throw known;
+      }
       throw new BadRequestException(
           "the request's body is not as expected: " + e.getOriginalMessage());
     } catch (IOException e) {

@@ -251,7 +251,8 @@ public final class ClassicGroup implements Group {
   public void validateDelete() {
     if (!isEmpty()) {
       throw new RefusedException(
-          ErrorCode.NON_EMPTY_GROUP, "The group " + groupId + " is not empty");
+          ErrorCode.NON_EMPTY_GROUP,
+          "The group " + groupId + " is not empty. Stop its consumers first");
     }
   }
 

@@ -96,7 +96,8 @@ public final class ConsumerGroup extends EpochGroup<ConsumerMember, Assignment> 
   public void validateDelete() {
     if (!isEmpty()) {
       throw new RefusedException(
-          ErrorCode.NON_EMPTY_GROUP, "group " + groupId() + " is in the state " + stateName());
+          ErrorCode.NON_EMPTY_GROUP,
+          "The group " + groupId() + " is not empty. Stop its consumers first");
     }
   }
 
