@@ -7,13 +7,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Keeps work that visits all log directories from waiting for a stalled one. */
+/** Stops waiting for a stalled log directory, so that work across all directories can finish. */
 @Internal
 public record DiskWait(Shard shard, Path directory) {
   public static final long STALL_MS = 3_000;
   private static final long CHECK_MS = 1_000;
 
-  /** The work's result, or the fallback once the disk is stalled. Work that has begun goes on. */
+  /**
+   * Returns the work's result, or the fallback if the disk stalls. Started work is not cancelled.
+   */
   public <T> CompletionStage<T> orElse(T fallback, Supplier<CompletionStage<T>> work) {
     return or(() -> CompletableFuture.completedStage(fallback), work);
   }

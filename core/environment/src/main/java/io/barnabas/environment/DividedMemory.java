@@ -4,9 +4,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Memory that the shards divide by need. Fixed parts would leave one busy partition next to nothing
- * on a large machine. So only half is reserved in equal parts, and the shards that use any memory
- * share the other half.
+ * A memory budget that the shards divide by need. Half is reserved in equal parts, and the other
+ * half is shared by the shards that use any memory. Fixed parts alone would leave a single busy
+ * partition very little memory on a large machine.
  */
 @Internal
 public final class DividedMemory {
@@ -20,12 +20,12 @@ public final class DividedMemory {
     poolBytes = bytes - reservedBytes * shards;
   }
 
-  /** To be called once for each shard. Any thread. */
+  /** Creates a shard's account. Call once for each shard, from any thread. */
   public Part newPart() {
     return new Part();
   }
 
-  /** The account of one shard, to be used on that shard. It only counts: its user refuses. */
+  /** Counts a shard's memory usage; the caller enforces the limit. Confined to that shard. */
   public final class Part {
     private long usedBytes;
 
@@ -35,7 +35,7 @@ public final class DividedMemory {
       return usedBytes;
     }
 
-    /** Negative bytes are given back. */
+    /** Adds to the usage. A negative value releases memory. */
     public void add(long bytes) {
       long borrowedBefore = borrowedBytes();
       int joining = Long.signum(usedBytes + bytes) - Long.signum(usedBytes);
@@ -48,7 +48,7 @@ public final class DividedMemory {
       }
     }
 
-    /** How much the shard may use now. That falls as others begin, also below what it has. */
+    /** The shard's current limit. It can fall below the usage when other shards become active. */
     public long limitBytes() {
       long fairBytes = poolBytes / (users.get() + (usedBytes > 0 ? 0 : 1));
       return reservedBytes

@@ -3,46 +3,50 @@ package io.barnabas.environment;
 import java.util.function.LongConsumer;
 
 /**
- * The page cache as it holds one open file. It remembers which bytes were verified, so that they
- * can be sent without another check. The defaults know nothing, which is always safe.
+ * The page cache state of one open file. Tracks which cached bytes were verified, so that they can
+ * be sent without another check. The default methods treat nothing as verified, which is always
+ * safe.
  */
 @Internal
 public interface FileCache {
   FileCache UNKNOWN = new FileCache() {};
 
-  /** Fewer bytes are verified again as quickly as they are remembered. */
+  /** Below this size, verifying a range again costs no more than tracking it. */
   int MIN_VERIFIED_BYTES = 32 << 10;
 
-  /** So much may be read after one call of {@link #beforeRead}. */
+  /** The maximum number of bytes to read after one call of {@link #beforeRead}. */
   int MAX_READ_BYTES = 4 << 20;
 
-  /** Where the remembered bytes from a position on end; the position if there are none. */
+  /** The end of the verified range at the position, or the position itself if there is none. */
   default long verifiedEnd(long position) {
     return position;
   }
 
   /**
-   * Whether a range is in memory, unchanged since it was verified. Any thread: it is brief, and so
-   * is a read of such a range.
+   * Whether a range is in memory and unchanged since it was verified. May be called from any
+   * thread, because both this check and a read of such a range are fast.
    */
   default boolean isVerified(long start, long end) {
     return false;
   }
 
   /**
-   * To be called before a read that may go to the device: that can bring evicted pages back, which
-   * must then not pass for verified.
+   * Call before a read that may reach the device. The read can reload evicted pages, and reloaded
+   * pages must not count as verified.
    */
   default void beforeRead(long position) {}
 
-  /** As {@link #beforeRead}, for a verification. The result takes the end of the intact bytes. */
+  /**
+   * Like {@link #beforeRead}, for a read that verifies the data. Pass the end position of the
+   * intact bytes to the returned callback.
+   */
   default LongConsumer verifying(long start) {
     return end -> {};
   }
 
-  /** Has a range read in the background, and no more than that. */
+  /** Starts a background read of exactly this range. */
   default void willRead(long position, int sizeBytes) {}
 
-  /** Has a range written in the background. That makes nothing durable. */
+  /** Starts background write-back of a range. Does not make the range durable. */
   default void startWriteBack(long position, long sizeBytes) {}
 }

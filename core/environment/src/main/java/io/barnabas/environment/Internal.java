@@ -7,8 +7,8 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * Public only so that other packages of Barnabas can use it. It may change or go in any release. On
- * a type or package, it covers everything inside.
+ * Marks an element that is public only for other packages of Barnabas, and may change or be removed
+ * in any release. On a type or package, the annotation covers everything inside.
  */
 @Documented
 @Retention(RetentionPolicy.CLASS)

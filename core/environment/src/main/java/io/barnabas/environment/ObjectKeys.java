@@ -5,8 +5,9 @@ import java.util.Arrays;
 import java.util.regex.Pattern;
 
 /**
- * The keys that every {@link ObjectStore} takes: names of up to 255 visible ASCII characters, as a
- * folder can hold them. Names that begin with a tilde are the store's own.
+ * Validates {@link ObjectStore} keys. Each slash-separated name has up to 255 visible ASCII
+ * characters, so that it can be a file name. Names that start with a tilde are reserved for the
+ * store.
  */
 @Internal
 public final class ObjectKeys {
@@ -18,7 +19,7 @@ public final class ObjectKeys {
     return Arrays.stream(key.split("/", -1)).allMatch(NAME.asMatchPredicate());
   }
 
-  /** Returns the key, or throws {@code MISCONFIGURED}. */
+  /** Returns the key if it is valid, and otherwise throws with reason {@code MISCONFIGURED}. */
   public static String checked(String key) {
     if (!isValid(key)) {
       throw new ObjectStoreException(Reason.MISCONFIGURED, "not a valid object key: " + key);

@@ -7,37 +7,37 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A bucket, below the configured prefix. Keys are ASCII names separated by slashes. An object is
- * written whole and durably, and reads and lists see every write that has completed.
+ * The objects of a bucket under the configured prefix. Keys are ASCII names separated by slashes.
+ * Writes are atomic and durable, and reads and listings see every completed write.
  *
- * <p>Any thread may call, and no call blocks. A stage completes on any thread. It fails with an
- * {@link ObjectStoreException}, at the latest after the store's timeout without progress. A write
- * or deletion that failed may still take effect, also later. Callers bound how much they ask for at
- * a time, and retry.
+ * <p>Thread-safe and non-blocking. Stages complete on any thread, and fail with an {@link
+ * ObjectStoreException}. A request that makes no progress fails within the store's timeout. A
+ * failed write or deletion may still take effect, even later. Callers limit their own concurrency
+ * and do their own retries.
  */
 @Internal
 public interface ObjectStore extends AutoCloseable {
-  /** The most entries of one listing. */
+  /** The maximum number of entries in one listing. */
   int MAX_LISTED = 1000;
 
   /** Writes the remaining bytes, which the caller must not change afterwards. */
   CompletionStage<Void> put(String key, ByteBuffer content);
 
   /**
-   * Writes unless the key exists. False may also mean that a repeated attempt of this call met its
-   * own object.
+   * Writes the object unless the key exists. The result can also be false if an internal retry
+   * found the object that this same call had written.
    */
   CompletionStage<Boolean> putIfAbsent(String key, ByteBuffer content);
 
-  /** Reads a whole object into the heap; one above the limit is {@code CORRUPT}. */
+  /** Reads a whole object into the heap. Fails with {@code CORRUPT} if it exceeds the limit. */
   CompletionStage<ByteBuffer> get(String key, int maxBytes);
 
-  /** Reads a range into the heap; an object that ends before it does is {@code CORRUPT}. */
+  /** Reads a range into the heap. Fails with {@code CORRUPT} if the object is too short. */
   CompletionStage<ByteBuffer> getRange(String key, long position, int sizeBytes);
 
   /**
-   * Reads a range into the start of an array, or into a new one. After a failure the array may
-   * still be written to.
+   * Reads a range into the start of {@code into}, or into a new array if that is null. The store
+   * may still write to the array after a failure.
    */
   default CompletionStage<ByteBuffer> getRange(
       String key, long position, int sizeBytes, byte @Nullable [] into) {
@@ -52,18 +52,18 @@ public interface ObjectStore extends AutoCloseable {
    */
   CompletionStage<List<Entry>> list(String prefix, String after, int limit);
 
-  /** Succeeds also where there is no such object. */
+  /** Deletes an object. Succeeds even if the object does not exist. */
   CompletionStage<Void> delete(String key);
 
-  /** What is wrong although requests succeed, for the operator. */
+  /** Describes, for the operator, a problem that does not make requests fail. */
   default Optional<String> trouble() {
     return Optional.empty();
   }
 
-  /** Fails what is under way, without waiting for the store. */
+  /** Fails the requests in flight, without waiting for the store. */
   @Override
   void close();
 
-  /** An object; the time is by the store's clock. */
+  /** A listed object. The modification time comes from the store's clock. */
   record Entry(String key, long sizeBytes, long modifiedMs) {}
 }

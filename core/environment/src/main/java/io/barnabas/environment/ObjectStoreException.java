@@ -7,7 +7,7 @@ import java.util.function.Function;
 /** A failed request to an {@link ObjectStore}. The message is for operators, and has no secret. */
 @Internal
 public final class ObjectStoreException extends RuntimeException {
-  /** Why it failed. */
+  /** The reason why a request failed. */
   public enum Reason {
     /** The bucket exists, and has no such object. */
     MISSING,
@@ -18,7 +18,7 @@ public final class ObjectStoreException extends RuntimeException {
     /** No such bucket, a wrong region, or a store without conditional writes. */
     MISCONFIGURED,
     THROTTLED,
-    /** Down or too slow, or any other failure. */
+    /** The store is down or too slow, or the failure has no more specific reason. */
     UNAVAILABLE
   }
 
@@ -33,7 +33,7 @@ public final class ObjectStoreException extends RuntimeException {
     return reason;
   }
 
-  /** Goes another way if a stage fails because an object is missing or corrupt. */
+  /** Runs a fallback if the stage fails because an object is missing or corrupt. */
   public static <T> CompletionStage<T> ifLost(
       CompletionStage<T> stage, Function<Throwable, CompletionStage<T>> instead) {
     return stage.exceptionallyCompose(

@@ -8,8 +8,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds disk space that other processes can't take, and gives it back in steps when the disk is
- * full: recovery has to write, and so has the metadata change that frees the disk. Blocking.
+ * Reserves disk space against other processes, and releases it in steps when the disk is full. Log
+ * recovery needs that space, and so does the metadata change that frees the disk. All calls block.
  */
 @Internal
 public record ReserveFile(Path directory) {
@@ -22,14 +22,17 @@ public record ReserveFile(Path directory) {
     return directory.resolve("disk-reserve");
   }
 
-  /** At most the default of {@code log.disk.reserve.bytes}, so producers don't get it. */
+  /**
+   * The headroom never exceeds the default {@code log.disk.reserve.bytes}, so that producers cannot
+   * use it up.
+   */
   private long headroom(Volume volume) throws IOException {
     return Math.min(MAX_HEADROOM_BYTES, volume.totalBytes(directory) / 100);
   }
 
   /**
-   * Grows towards a base size and what recovery would write, up to an eighth of the file system and
-   * as far as there is room. Never fails; returns whether it has the size that is wanted.
+   * Grows the file towards the base size plus {@code recoveryBytes}, limited by the free space and
+   * by an eighth of the file system. Returns whether the target size was reached, and never throws.
    */
   public boolean grow(Volume volume, long recoveryBytes) {
     try {
@@ -56,7 +59,10 @@ public record ReserveFile(Path directory) {
     }
   }
 
-  /** Spares the device the writes. A file system that copies on write may take no space for it. */
+  /**
+   * Allocates blocks without writing them, and returns whether that consumed space. On a
+   * copy-on-write file system it may not.
+   */
   private boolean allocate(Volume volume, VolumeFile file, long start, long end)
       throws IOException {
     long usableBytes = volume.usableBytes(directory);
@@ -65,9 +71,9 @@ public record ReserveFile(Path directory) {
         && volume.usableBytes(directory) < usableBytes;
   }
 
-  /** Zeros take no space on a file system that compresses. */
+  /** Generates pseudo-random bytes, because zeros take no space on a compressing file system. */
   private static ByteBuffer noise(ByteBuffer bytes, long seed) {
-    long[] values = new long[64]; // a put for each would take most of the time in a young JVM
+    long[] values = new long[64]; // bulk puts: single ones are slow before JIT warm-up
     long value = seed;
     for (LongBuffer longs = bytes.asLongBuffer(); longs.hasRemaining(); longs.put(values)) {
       for (int i = 0; i < values.length; i++) {
@@ -78,18 +84,21 @@ public record ReserveFile(Path directory) {
     return bytes;
   }
 
-  /** Frees what is lacking for some bytes of a log and the small files that follow them. */
+  /** Releases enough space for a log write of this size and the small files written after it. */
   public void makeRoom(Volume volume, long bytes) throws IOException {
     long headroom = headroom(volume);
     release(volume, bytes + headroom - volume.usableBytes(directory), headroom);
   }
 
-  /** Repeats a log's work while a full disk fails it. The end of the file is left for metadata. */
+  /**
+   * Retries a log's work on a full disk, releasing more of the reserve each time. The last part of
+   * the reserve is kept for metadata.
+   */
   public <T> T retryForLog(Volume volume, DiskWork<T> work) throws IOException {
     return retry(volume, work, false);
   }
 
-  /** Repeats a metadata write while a full disk fails it. */
+  /** Retries a metadata write on a full disk, releasing more of the reserve each time. */
   public <T> T retryForMetadata(Volume volume, DiskWork<T> work) throws IOException {
     return retry(volume, work, true);
   }

@@ -1,18 +1,18 @@
 package io.barnabas.environment;
 
 /**
- * What a process may use, divided into shares. Whatever grows with what clients do stays within one
- * share, or within the pool that {@link StateMemory} makes of the shares for state. Nothing is
- * allocated before it is needed.
+ * The memory and file descriptors that a process may use, divided into shares. Everything that
+ * grows with client load is bounded by one share, or by the shares that {@link StateMemory} pools.
+ * Nothing is allocated before it is needed.
  *
  * @param descriptors the limit on open files and sockets
  * @param shards how many shards divide the shares
  */
 public record ResourceBudget(long heapBytes, long directBytes, long descriptors, int shards) {
-  /** The same on every machine: for simulations, tests and tools. */
+  /** A machine-independent budget for simulations, tests and tools. */
   public static final ResourceBudget DEFAULT = new ResourceBudget(1L << 30, 1L << 30, 65_536, 1);
 
-  /** For jars, listeners, journals and the console, and for each shard's event loop. */
+  /** Descriptors set aside for jars, listeners, journals, the console and the event loops. */
   private static final int RESERVED_DESCRIPTORS = 128;
 
   private static final int RESERVED_DESCRIPTORS_PER_SHARD = 4;
@@ -31,7 +31,7 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     DESCRIPTORS
   }
 
-  /** What the shares leave of a resource is headroom for the collector and for fixed costs. */
+  /** A percentage of a resource. The unassigned rest covers garbage collection and fixed costs. */
   public enum Share {
     /** Heap: metadata, replicas and their active segments. */
     PARTITIONS(Resource.HEAP, 25),
@@ -45,7 +45,9 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     TRANSACTIONS(Resource.HEAP, 4),
     /** Heap: partitions, sessions and stored state of share groups. */
     SHARE_GROUPS(Resource.HEAP, 1),
-    /** Heap: the cleaner's offset maps and buffers; journal replay, which ends before it begins. */
+    /**
+     * Heap: the cleaner's offset maps and buffers, and journal replay before the cleaner starts.
+     */
     CLEANER(Resource.HEAP, 5),
     /** Heap: batches while they are decompressed or converted. */
     DECOMPRESSION(Resource.HEAP, 8),
@@ -67,7 +69,7 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     SOCKETS(Resource.DESCRIPTORS, 55),
     /** Descriptors: segment and index files. */
     OPEN_FILES(Resource.DESCRIPTORS, 35),
-    /** Direct memory: the scrub's reads, past the page cache. */
+    /** Direct memory: the scrub's reads, which bypass the page cache. */
     DIRECT_IO(Resource.DIRECT, 12),
     /** Heap: records that share consumers have not finished. */
     SHARE_LOCKS(Resource.HEAP, 2);
@@ -81,7 +83,7 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
     }
   }
 
-  /** The share of the whole process, in bytes or descriptors; at least 1. */
+  /** The size of a share for the whole process, in bytes or descriptors; at least 1. */
   public long of(Share share) {
     long total =
         switch (share.resource) {
@@ -99,8 +101,8 @@ public record ResourceBudget(long heapBytes, long directBytes, long descriptors,
   }
 
   /**
-   * The largest single item that a shard may hold in a share. It does not shrink beyond a few
-   * shards, or a larger machine would refuse a record that a smaller one takes.
+   * The largest single item that a shard may hold in a share. The limit stops shrinking after a few
+   * shards, so that a large machine does not reject a record that a small machine accepts.
    */
   @Internal
   public long largestItem(Share share) {

@@ -8,13 +8,13 @@ import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Pools the heap shares of a {@link ResourceBudget} that hold state. Each kind of state may take
- * 90% of what the others leave. So the largest is refused first, and leaves the others room to
- * grow. Any thread.
+ * Pools the heap shares of a {@link ResourceBudget} that hold state. Each kind of state may use 90%
+ * of the memory that the other kinds leave free. The largest kind therefore reaches its limit
+ * first, while the others still have room to grow. Thread-safe.
  */
 @Internal
 public final class StateMemory {
-  /** Of what the other kinds leave. */
+  /** A kind's limit, as a percentage of the memory that the other kinds leave free. */
   public static final int LIMIT_PERCENT = 90;
 
   private static final List<Share> POOLED =
@@ -26,14 +26,15 @@ public final class StateMemory {
           Share.TRANSACTIONS,
           Share.SHARE_GROUPS);
 
-  /** Each kind has this fraction of the pool, whatever the others take. */
+  /** Each kind is guaranteed the pool size divided by this number. */
   private static final int GUARANTEED_FRACTION = 100;
 
-  /** The kinds of state. Their names, in lower case, are those of metrics and alerts. */
+  /** The kinds of state. Metrics and alerts use these names in lower case. */
   public enum Kind {
     PARTITIONS(100),
     /**
-     * This and the next two are replicated without asking, so a node may get more than it admits.
+     * Segments, producer ids and schemas also arrive by replication, which has no admission check.
+     * A node may therefore hold more of them than its limit.
      */
     SEGMENTS(10),
     PRODUCER_IDS(40),
@@ -63,12 +64,12 @@ public final class StateMemory {
     }
   }
 
-  /** An account that neither borrows nor lends. */
+  /** Creates an account with a fixed limit, independent of any other account. */
   public static Account fixed(long limitBytes) {
     return new StateMemory(ResourceBudget.DEFAULT).new Account(limitBytes, limitBytes);
   }
 
-  /** The heap of a string's characters: one beyond Latin-1 makes all take two bytes each. */
+  /** The heap size of a string's characters: two bytes each if any is outside Latin-1, else one. */
   public static long bytesOf(String text) {
     for (int i = 0; i < text.length(); i++) {
       if (text.charAt(i) > 0xff) {
@@ -82,7 +83,7 @@ public final class StateMemory {
     return Objects.requireNonNull(accounts.get(kind));
   }
 
-  /** The heap of one kind of state. It only counts: its users refuse. */
+  /** Counts the heap usage of one kind of state; callers enforce the limit. */
   public final class Account {
     private final long minLimitBytes;
     private final long maxLimitBytes;
@@ -99,27 +100,27 @@ public final class StateMemory {
       return usedBytes.get();
     }
 
-    /** Negative bytes are given back. */
+    /** Adds to the usage. A negative value releases memory. */
     public void add(long bytes) {
       usedBytes.addAndGet(bytes);
     }
 
-    /** For state that is measured from time to time. */
+    /** Replaces the usage, for state that is measured periodically. */
     public void set(long bytes) {
       usedBytes.set(bytes);
     }
 
-    /** Keeps room for so many times what is used, which a failover may bring. */
+    /** Reserves {@code factor} times the current usage, for the state that a failover may add. */
     public void weigh(double factor) {
       weight = factor;
     }
 
-    /** Lends none of so many bytes, even while they are unused. */
+    /** Withholds this many bytes from the other kinds, even while they are unused. */
     public void reserve(long bytes) {
       reservedBytes = bytes;
     }
 
-    /** How much it may use now. That falls as others grow, also below what it has. */
+    /** The current limit. It can fall below the usage when other kinds grow. */
     public long limitBytes() {
       long leftBytes = poolBytes;
       for (Account other : accounts.values()) {

@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Periodic work that blocks, on a thread of its own. It is supervised as the {@link Tasks} of a
- * shard are: no failure ends it, and {@link ProcessTasks} names it if it keeps failing or hangs.
+ * Runs periodic blocking work on a dedicated thread, supervised like a shard's {@link Tasks}. The
+ * task survives any failure, and {@link ProcessTasks} reports it if it keeps failing or hangs.
  */
 @Internal
 public final class BlockingTask implements AutoCloseable {
@@ -28,7 +28,7 @@ public final class BlockingTask implements AutoCloseable {
   private volatile boolean isWanted;
   private volatile boolean isClosed;
 
-  /** Starts it. The period counts from the end of a run. */
+  /** Starts the task. The period is measured from the end of a run. */
   public BlockingTask(
       Thread.Builder threads, String name, long firstMs, long periodMs, Runnable work) {
     this(threads, name, firstMs, periodMs, periodMs, work);
@@ -56,13 +56,13 @@ public final class BlockingTask implements AutoCloseable {
     thread.start();
   }
 
-  /** Requests a run as soon as the minimum pause is over. Any thread. */
+  /** Requests a run as soon as the minimum pause is over. May be called from any thread. */
   public void runSoon() {
     isWanted = true;
     LockSupport.unpark(thread);
   }
 
-  /** Work that is interrupted by {@link #close} may fail in any way. */
+  /** Ignores exceptions after {@link #close}, because interrupted work may fail in any way. */
   private CompletionStage<Long> run(Runnable work, long periodMs) {
     try {
       work.run();
@@ -83,7 +83,7 @@ public final class BlockingTask implements AutoCloseable {
         isWanted = false;
         task.runWithin(Math.max(0, Math.ceilDiv(earliestNs - clock.monotonicNs(), 1_000_000)));
       }
-      // Work may leave the flag set, and then nothing would wait.
+      // The work may leave the interrupt flag set, which would make parkNanos return at once.
       Thread.interrupted();
       LockSupport.parkNanos(isClosed ? 0 : timers.nextInNs());
     }

@@ -10,15 +10,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Joins an open file to what is remembered of it, which its writer and its readers share. */
+/** Connects an open file to its verified ranges, which the file's writer and readers share. */
 final class CachedFile implements FileCache, VerifiedRanges.Probe {
   private final NioVolumeFile file;
   private final Memory memory;
 
-  /** The inode: the name may be another file's by now. Null where the system has none. */
+  /** The inode, since the path may refer to another file by now. Null if unavailable. */
   private final @Nullable Object key;
 
-  /** What a volume's files share; it has the ranges of those used lately. Reads take no lock. */
+  /** The verified ranges of a volume's recently used files. Lookups take no lock. */
   static final class Memory {
     private static final int MAX_FILES = 4096;
 
@@ -77,11 +77,11 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     try {
       return Files.readAttributes(file.path(), BasicFileAttributes.class);
     } catch (IOException e) {
-      return null; // nothing of it counts as verified
+      return null; // no part of the file will count as verified
     }
   }
 
-  /** By the time of the last change, which unlike that of modification nobody can set back. */
+  /** Uses ctime to detect changes because, unlike mtime, it cannot be set back. */
   @Override
   public @Nullable Object version() {
     try {
@@ -124,7 +124,10 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
         : memory.of(key).verifying(this, start, System.nanoTime());
   }
 
-  /** A small write is followed only so that it voids nothing. */
+  /**
+   * Writes a range and records it as verified. A small write is tracked only if the file already
+   * has ranges, which an untracked write would invalidate.
+   */
   void write(long position, long sizeBytes, ByteBuffer[] sources) throws IOException {
     if (key == null || (sizeBytes < MIN_VERIFIED_BYTES && memory.find(key) == null)) {
       file.write(position, sources);
@@ -133,7 +136,7 @@ final class CachedFile implements FileCache, VerifiedRanges.Probe {
     VerifiedRanges ranges = memory.of(key);
     long end = position;
     long startNs = System.nanoTime();
-    ranges.beforeRead(this, position, startNs); // a write into a part of a page reads the rest
+    ranges.beforeRead(this, position, startNs); // a partial page write reads the page
     ranges.beginWrite(this);
     try {
       file.write(position, sources);

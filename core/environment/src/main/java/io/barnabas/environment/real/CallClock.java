@@ -1,18 +1,18 @@
 package io.barnabas.environment.real;
 
-/** Times one disk thread's current call to the device. Written by that thread, read by any. */
+/** Times a disk thread's current I/O call. Only that thread writes; any thread may read. */
 final class CallClock {
   private static final long IDLE = Long.MIN_VALUE;
   private static final ThreadLocal<CallClock> OF_THREAD = new ThreadLocal<>();
 
   private volatile long sinceNs = IDLE;
 
-  /** To be called by the thread that it times. */
+  /** Must be called on the disk thread that this clock times. */
   void attach() {
     OF_THREAD.set(this);
   }
 
-  /** Work that makes many calls, such as a recovery, is as slow as its slowest call only. */
+  /** Restarts the clock, so that long work such as recovery is judged by its slowest call. */
   static void onNextCall() {
     CallClock clock = OF_THREAD.get();
     if (clock != null) {

@@ -5,25 +5,25 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps background I/O from coming between the write and the sync of a commit. It waits for one
- * commit at most, so steady commits slow it down and never stop it. Any thread.
+ * Keeps background I/O from running between the write and the sync of a commit. Background I/O
+ * waits for at most one commit, so continuous commits cannot starve it. Thread-safe.
  */
 final class CommitPriority {
-  /** A commit that takes longer is large, or its disk hangs; other disks are not to wait for it. */
+  /** Bounds the wait, so that a large commit or a hung disk does not delay I/O on other disks. */
   private static final long MAX_WAIT_NS = 10_000_000;
 
   private record Commit(long startNs, CountDownLatch ended) {}
 
   private volatile @Nullable Commit latest;
 
-  /** The result is to be run when the commit has ended. */
+  /** Marks the start of a commit. Run the returned callback when the commit ends. */
   Runnable begin() {
     Commit commit = new Commit(System.nanoTime(), new CountDownLatch(1));
     latest = commit;
     return commit.ended()::countDown;
   }
 
-  /** Whether no commit is known to be under way afterwards. */
+  /** Waits for the latest commit. Returns false after a timeout or an interrupt. */
   boolean awaitCommit() {
     Commit commit = latest;
     try {

@@ -18,9 +18,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Bounds the descriptors behind the open files of a volume: an idle one that was not used lately is
- * closed, and opened again when it is needed. A lease of an open descriptor takes only the lock of
- * its own file. Any thread; only on Windows is a system call made under the cache's lock.
+ * Limits the descriptors that a volume's open files use, by closing idle descriptors and reopening
+ * them on demand. Thread-safe. Leasing an open descriptor takes only that file's lock, and only on
+ * Windows is a system call made under the cache's lock.
  */
 final class DescriptorCache {
   private static final Logger LOG = LoggerFactory.getLogger(DescriptorCache.class);
@@ -45,8 +45,9 @@ final class DescriptorCache {
   }
 
   /**
-   * One open file, whose descriptor stays open while it has a lease. Its own lock guards the
-   * leases. The descriptor changes under both locks, the cache's first. The cache guards the rest.
+   * An open file, whose descriptor stays open while it is leased. The handle's lock guards the
+   * lease count. Changing the descriptor takes the cache's lock and then the handle's. The cache's
+   * lock guards the other fields.
    */
   final class Handle extends SecondChance.Entry {
     private final OpenOption[] reopenOptions;
@@ -57,7 +58,7 @@ final class DescriptorCache {
     private boolean closed;
     private volatile boolean wasDetached;
 
-    /** Whether its name may mean another file by now. */
+    /** Whether the path may refer to another file by now. */
     private boolean isNameless;
 
     private Handle(Path path, OpenOption[] reopenOptions) {
@@ -92,7 +93,7 @@ final class DescriptorCache {
       }
     }
 
-    /** Returns the descriptor that it had. */
+    /** Returns the previous descriptor. */
     private synchronized @Nullable FileChannel replace(@Nullable FileChannel newChannel) {
       FileChannel before = channel;
       set(newChannel, leases);
@@ -123,16 +124,17 @@ final class DescriptorCache {
     return !changing.isEmpty() && changing.stream().anyMatch(handle.path::startsWith);
   }
 
-  /** Its name may come to mean another file. */
+  /** Pins the descriptor permanently, because reopening the path might open another file. */
   private static void keepForGood(Handle handle) {
     handle.addLeases(1);
     handle.isNameless = true;
   }
 
   /**
-   * Opens the file of a handle once more, in another way; the caller has a lease on the result.
+   * Opens a handle's file a second time, with other options. The caller holds a lease on the
+   * result.
    *
-   * @throws NoSuchFileException if its name is not sure to mean that file
+   * @throws NoSuchFileException if the path may no longer refer to the same file
    */
   Handle openAgain(Handle first, OpenOption... options) throws IOException {
     Path path = nameOf(first);
@@ -162,7 +164,7 @@ final class DescriptorCache {
     return DescriptorShortage.retry(call, () -> evict(0), true);
   }
 
-  /** The descriptor, good until {@link #release}. */
+  /** Leases the descriptor, which stays valid until {@link #release}. */
   FileChannel lease(Handle handle, boolean mayWait) throws IOException {
     handle.markUsed();
     FileChannel channel = handle.leaseIfOpen();
@@ -191,7 +193,7 @@ final class DescriptorCache {
     }
   }
 
-  /** A rename or deletion that came in between has opened it first. */
+  /** Returns the descriptor if a concurrent rename or deletion reopened the file; else rethrows. */
   private synchronized FileChannel afterFailedReopen(Handle handle, IOException failure)
       throws IOException {
     if (handle.channel != null) {
@@ -201,7 +203,7 @@ final class DescriptorCache {
     throw failure;
   }
 
-  /** Of two threads that open a file at once, the first wins. */
+  /** Attaches a descriptor to the handle. If two threads open the file at once, the first wins. */
   private FileChannel attach(Handle handle, FileChannel opened) throws IOException {
     FileChannel winner;
     synchronized (this) {
@@ -227,18 +229,18 @@ final class DescriptorCache {
     handle.addLeases(-1);
   }
 
-  /** Whether it still has its first descriptor. */
+  /** Whether the handle still has its original descriptor. */
   boolean hasStayedOpen(Handle handle) {
     FileChannel channel = handle.channel();
     return channel != null && channel.isOpen() && !handle.wasDetached;
   }
 
-  /** Leases of unknown length, as a slow socket's, get half of the capacity. */
+  /** Open-ended leases, such as for a send to a slow socket, may use half of the capacity. */
   boolean allowsLongLease() {
     return openCount < capacity / 2 || leasedCount.sum() < capacity / 2;
   }
 
-  /** Closes one idle descriptor if more than so many are open, and says whether it did. */
+  /** Closes one idle descriptor if more than {@code allowed} are open. Returns whether it did. */
   private boolean evict(long allowed) {
     List<FileChannel> evicted = new ArrayList<>(1);
     synchronized (this) {
@@ -254,7 +256,10 @@ final class DescriptorCache {
     return true;
   }
 
-  /** Returns false if it has a lease. Otherwise the caller is to close what it has added. */
+  /**
+   * Moves the handle's descriptor to {@code detached}, for the caller to close. Returns false if
+   * the handle is leased.
+   */
   private boolean detachIfIdle(Handle handle, List<FileChannel> detached) {
     synchronized (handle) {
       if (handle.isLeased()) {
@@ -287,12 +292,12 @@ final class DescriptorCache {
     }
   }
 
-  /** Deletes or replaces a name. Who has the file open keeps its descriptor from now on. */
+  /** Deletes or replaces a path. Open handles of the file keep their descriptors from now on. */
   <T> T unlink(Path path, Call<T> change) throws IOException {
     return changeName(path.toAbsolutePath(), change, this::unregister);
   }
 
-  /** Renames a file or folder; open files follow it. */
+  /** Renames a file or folder, and updates the paths of the affected handles. */
   <T> T rename(Path from, Path to, Call<T> change) throws IOException {
     Path source = from.toAbsolutePath();
     Path target = to.toAbsolutePath();
@@ -309,10 +314,10 @@ final class DescriptorCache {
   }
 
   /**
-   * Renames a folder where no file in it may be open. The one change under the lock, which keeps
-   * its files closed.
+   * Renames a folder on a system that forbids open files inside it. Unlike other changes, this runs
+   * under the cache's lock, which keeps the files closed.
    *
-   * @throws AccessDeniedException while one of them has a lease
+   * @throws AccessDeniedException if a file in the folder is leased
    */
   synchronized <T> T renameClosed(Path from, Path to, Call<T> change) throws IOException {
     Path source = from.toAbsolutePath();
@@ -371,7 +376,7 @@ final class DescriptorCache {
   private synchronized List<Handle> beginChange(Path name) {
     changing.add(name);
     List<Handle> affected = within(name);
-    // Nobody knows which file an open call under way will get, so that one is never reopened.
+    // A concurrent open may get the old or the new file, so its handle must never be reopened.
     affected.stream().filter(handle -> handle.opening).forEach(DescriptorCache::keepForGood);
     affected.removeIf(handle -> handle.opening);
     return affected;

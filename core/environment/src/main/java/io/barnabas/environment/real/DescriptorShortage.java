@@ -18,10 +18,11 @@ final class DescriptorShortage {
   private DescriptorShortage() {}
 
   /**
-   * Repeats a call for as long as it fails for lack of descriptors.
+   * Retries a call for as long as it fails for lack of descriptors.
    *
-   * @param freeOne closes a descriptor, and says whether there was one
-   * @param mayWait whether to wait for others to close one; never on a shard
+   * @param freeOne closes an idle descriptor, and returns false if there is none
+   * @param mayWait whether to wait until another thread closes a descriptor; must be false on a
+   *     shard
    */
   static <T> T retry(DescriptorCache.Call<T> call, BooleanSupplier freeOne, boolean mayWait)
       throws IOException {
@@ -50,7 +51,10 @@ final class DescriptorShortage {
     LockSupport.parkNanos(PAUSE_NS);
   }
 
-  /** Java gives the error as text only. In another language, any open fails with the same text. */
+  /**
+   * Whether a descriptor shortage caused the failure. Java reports the error only as text, which
+   * may be localized, so unknown text is compared with the error from opening /dev/null.
+   */
   static boolean caused(FileSystemException failure) {
     String reason = failure.getReason();
     if (reason == null) {

@@ -11,7 +11,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.concurrent.locks.LockSupport;
 
-/** Where the files of Windows differ from those of Linux and macOS. Blocking. */
+/** Handles the file semantics in which Windows differs from Linux and macOS. All calls block. */
 @Internal
 public final class FileRules {
   /** False on Windows. */
@@ -23,7 +23,7 @@ public final class FileRules {
 
   private FileRules() {}
 
-  /** Makes the names in a folder durable. On Windows, Java can't open a folder to do so. */
+  /** Makes a folder's entries durable, except on Windows, where Java cannot open a folder. */
   public static void syncFolder(Path folder) throws IOException {
     if (ARE_POSIX) {
       try (FileChannel channel = FileChannel.open(folder)) {
@@ -41,7 +41,7 @@ public final class FileRules {
         rename.run();
         return;
       } catch (FileSystemException e) {
-        // A sharing violation has no type of its own.
+        // A sharing violation has no dedicated exception type.
         boolean mayPass =
             e instanceof AccessDeniedException || e.getClass() == FileSystemException.class;
         if (!mayPass || pauses == MAX_PAUSES) {

@@ -13,7 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A descriptor of Linux that keeps a file's blocks after its name is gone. Blocking. Close once.
+ * A Linux file descriptor that keeps a file's blocks allocated after the file is unlinked. All
+ * calls block. Must be closed only once.
  */
 record HeldFile(int descriptor) implements AutoCloseable {
   private static final int WRITE_ONLY_CLOSE_ON_EXEC = 0x80001;
@@ -43,14 +44,15 @@ record HeldFile(int descriptor) implements AutoCloseable {
     return call(PAGE_SIZE);
   }
 
-  /** Leads to the file even when it has no name. */
+  /** A path that reaches the file even after it is unlinked. */
   Path path() {
     return Path.of("/proc/self/fd/" + descriptor);
   }
 
   /**
-   * Whether it has no name, and no other descriptor or mapping in any process: only then does Linux
-   * grant a write lease. A broken lease would signal SIGIO, which kills; SIGURG is ignored.
+   * Whether the file is unlinked and no process has another descriptor or mapping of it. Linux
+   * grants a write lease only without such users. The lease-break signal is changed from SIGIO,
+   * which would kill the process, to SIGURG, which is ignored.
    */
   boolean isUnreachable() throws IOException {
     return Files.getAttribute(path(), "unix:nlink").equals(0)
@@ -59,7 +61,7 @@ record HeldFile(int descriptor) implements AutoCloseable {
         && call(FCNTL, descriptor, F_SETLEASE, F_UNLCK) == 0;
   }
 
-  /** Syncs too, or a file system's journal would gather many cuts into one discard. */
+  /** Truncates and syncs, so that the file system does not merge many steps into one discard. */
   boolean cutTo(long sizeBytes) {
     return call(TRUNCATE, descriptor, sizeBytes) == 0 && call(SYNC, descriptor) == 0;
   }

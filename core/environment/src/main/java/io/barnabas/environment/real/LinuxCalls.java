@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /**
- * File calls of Linux that the JDK lacks. It gives out no descriptors, so each call opens the file
- * by its name. Each returns false where it has failed or does not exist. Blocking.
+ * Blocking Linux file calls that the JDK lacks. The JDK does not expose descriptors, so each call
+ * opens the file by path. A call returns false if it fails or is unavailable.
  */
 final class LinuxCalls {
   private static final int WRITE_ONLY_CLOSE_ON_EXEC = 0x80001;
@@ -29,7 +29,7 @@ final class LinuxCalls {
 
   private LinuxCalls() {}
 
-  @SuppressWarnings("restricted") // the signatures are those of the manual pages
+  @SuppressWarnings("restricted") // the signatures match the man pages
   static @Nullable MethodHandle find(String name, MemoryLayout... parameters) {
     if (!System.getProperty("os.name", "").equals("Linux")) {
       return null;
@@ -42,7 +42,7 @@ final class LinuxCalls {
         .orElse(null);
   }
 
-  /** It does not wait for the device, and so leaves a write error for the next sync to report. */
+  /** Starts write-back without waiting for the device. The next sync reports any write error. */
   static boolean startWriteBack(Path file, long position, long sizeBytes) {
     return call(
         SYNC_FILE_RANGE,

@@ -12,17 +12,17 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Tells the mount point of an absent disk from an empty folder.
+ * Distinguishes the mount point of an unmounted disk from an empty folder.
  *
- * @param wanted as {@code /etc/fstab}
- * @param mounted as {@code /proc/self/mounts}
+ * @param wanted the configured mounts, in the format of {@code /etc/fstab}
+ * @param mounted the current mounts, in the format of {@code /proc/self/mounts}
  */
 record MountTable(Path wanted, Path mounted) {
   static final MountTable OF_MACHINE =
       new MountTable(Path.of("/etc/fstab"), Path.of("/proc/self/mounts"));
 
   private record Entry(String device, Path point, boolean isOfCloudInit) {
-    /** An image keeps cloud-init's entry for a scratch disk on a machine that has none. */
+    /** Whether this is a stale cloud-init entry from a VM image, for a missing scratch disk. */
     boolean isLeftOver() {
       return isOfCloudInit
           && point.equals(Path.of("/mnt"))
@@ -32,8 +32,9 @@ record MountTable(Path wanted, Path mounted) {
   }
 
   /**
-   * An absent disk counts only if the path is on the device of its bare mount point. Touches no
-   * mount point but those above the path: another may hang.
+   * Finds the mount that holds a path, or should hold it. A disk counts as unmounted only if the
+   * path is on the same device as the disk's unused mount point. Only mount points above the path
+   * are accessed, because others may hang.
    */
   Optional<Mount> above(Path path) {
     try {
@@ -59,7 +60,7 @@ record MountTable(Path wanted, Path mounted) {
     }
   }
 
-  /** Of several mounts at one point the last hides the others. */
+  /** Finds the innermost mount above a path. The last mount at a mount point hides earlier ones. */
   private static Optional<Entry> holder(List<Entry> mounts, Path real) {
     return mounts.reversed().stream()
         .filter(it -> real.startsWith(it.point()))

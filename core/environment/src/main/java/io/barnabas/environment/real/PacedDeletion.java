@@ -23,19 +23,20 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes a large file's name at once, and frees its blocks in steps. On a file system mounted with
- * {@code discard}, every sync waits while the device discards what was freed. Any thread.
+ * Unlinks a large file at once, but frees its blocks in steps. On a file system mounted with {@code
+ * discard}, every sync waits while the device discards freed blocks. Thread-safe.
  *
- * <p>Whatever can't be paced is freed at once, as is the rest when the process ends.
+ * <p>If pacing is not possible or the process exits, the remaining blocks are freed at once.
  */
 final class PacedDeletion {
   /**
-   * Cuts are at multiples of this, so never within a folio, which has at most 2 MiB where a page
-   * has 4 KiB. Linux would zero the folio's rest, and a socket may still be sending it.
+   * Files are truncated at multiples of this size, so never within a page cache folio (at most 2
+   * MiB with 4 KiB pages). Linux would zero the rest of the folio, which a socket may still be
+   * sending.
    */
   static final long STEP_BYTES = 4 << 20;
 
-  /** Each holds a descriptor. */
+  /** Limits the pending deletions, because each holds a descriptor. */
   static final int MAX_FILES = 128;
 
   private static final int PAGE_BYTES = 4096;
@@ -48,7 +49,7 @@ final class PacedDeletion {
   private final Supplier<Executor> newWorker;
   private final Semaphore places = new Semaphore(MAX_FILES);
 
-  /** By device, so that one that hangs keeps no space of the others. */
+  /** One worker per device, so that a hung device does not delay freeing space on the others. */
   private final Map<Long, Executor> workers = new ConcurrentHashMap<>();
 
   PacedDeletion(LongPredicate discards, Predicate<Path> hasRoom, Supplier<Executor> newWorker) {
@@ -87,7 +88,7 @@ final class PacedDeletion {
     }
   }
 
-  /** As {@link Files#deleteIfExists}. */
+  /** Behaves like {@link Files#deleteIfExists}. */
   boolean delete(Path path) throws IOException {
     Optional<Executor> worker = workerFor(path);
     Optional<HeldFile> held = worker.flatMap(found -> HeldFile.open(path));
@@ -117,11 +118,11 @@ final class PacedDeletion {
           ? Optional.of(workers.computeIfAbsent(device, unknown -> newWorker.get()))
           : Optional.empty();
     } catch (IOException | UnsupportedOperationException e) {
-      return Optional.empty(); // deleting it will tell
+      return Optional.empty(); // the deletion itself will report any real problem
     }
   }
 
-  /** A pause is as long as its step, which leaves commits half of the device's time. */
+  /** Pauses after each step for as long as the step took, leaving commits half the device time. */
   private void free(HeldFile file) {
     try (file) {
       long sizeBytes = file.isUnreachable() ? Files.size(file.path()) : 0;

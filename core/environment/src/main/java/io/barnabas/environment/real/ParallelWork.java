@@ -13,8 +13,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the parts of one piece of disk work at the same time. Its threads exist only while they are
- * used, and no part waits for a thread, so a disk that hangs holds up no other. Any thread.
+ * Runs the parts of one disk operation in parallel. Threads are created on demand and no part waits
+ * for a thread, so a hung disk does not block other disks. Thread-safe.
  */
 final class ParallelWork {
   private static final long KEEP_ALIVE_SECONDS = 5;
@@ -28,7 +28,7 @@ final class ParallelWork {
           new SynchronousQueue<>(),
           Thread.ofPlatform().name("disk-part-", 0).daemon().factory());
 
-  /** Returns when all parts have ended, also if one fails: the others still read their memory. */
+  /** Waits for all parts even if one fails, because running parts still use their buffers. */
   void runAll(Volume volume, List<? extends DiskWork<?>> parts) throws IOException {
     List<Part> others = new ArrayList<>(parts.size() - 1);
     for (DiskWork<?> work : parts.subList(1, parts.size())) {
@@ -54,7 +54,7 @@ final class ParallelWork {
     }
   }
 
-  /** A part that finds no thread, or no memory for one, is left to the caller. */
+  /** A part for another thread. If no thread or buffer is available, the calling thread runs it. */
   private static final class Part implements Runnable {
     final CompletableFuture<Boolean> hasRun = new CompletableFuture<>();
     final DiskWork<?> work;
@@ -73,7 +73,7 @@ final class ParallelWork {
         failure = failureOf(volume, work);
         hasRun.complete(true);
       } catch (OutOfMemoryError noBuffer) {
-        // The caller has its buffer already.
+        // The calling thread, which already has a buffer, will run this part.
       } finally {
         hasRun.complete(false);
       }

@@ -12,12 +12,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * What goes wrong in the background of this process, for metrics, alerts and the doctor. Like
- * {@link Defects} it serves the whole JVM. Any thread; it waits for no shard.
+ * Reports failing background tasks and defects, for metrics, alerts and the doctor command.
+ * JVM-wide, like {@link Defects}. Thread-safe, and never waits for a shard.
  */
 @Internal
 public final class ProcessTasks {
-  /** So long after its last occurrence, a defect is still an alert and a fault. */
+  /** How long after its last occurrence a defect still raises an alert and counts as a fault. */
   public static final long RECENT_SECONDS = 600;
 
   private static final Set<Supervisor> SUPERVISORS = ConcurrentHashMap.newKeySet();
@@ -41,13 +41,16 @@ public final class ProcessTasks {
     }
   }
 
-  /** A node starts. The defects of one that ran in this JVM before are not its own. */
+  /** Called when a node starts, to exclude the defects of earlier nodes in this JVM. */
   public static synchronized void forgetDefects() {
     before = Defects.counts();
     DEFECTS.clear();
   }
 
-  /** By name. They are dated by the call that first finds them, so it is called often. */
+  /**
+   * Returns the defects, sorted by task name. A defect gets the time of the call that first sees
+   * it, so call this often.
+   */
   public static synchronized List<Seen> defects() {
     for (Map.Entry<String, Long> counted : Defects.counts().entrySet()) {
       String task = counted.getKey();
@@ -60,7 +63,10 @@ public final class ProcessTasks {
     return List.copyOf(DEFECTS.values());
   }
 
-  /** One for each name, which the tasks of many partitions may share: a stopped one, if any. */
+  /**
+   * Returns one failing or stopped task per task name, since the tasks of many partitions may share
+   * a name. A stopped task takes precedence.
+   */
   public static List<Trouble> troubles() {
     Map<String, Trouble> byName = new TreeMap<>();
     for (Supervisor supervisor : SUPERVISORS) {

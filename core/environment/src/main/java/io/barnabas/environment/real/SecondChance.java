@@ -6,17 +6,17 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chooses what a cache evicts, by the CLOCK algorithm. Unlike with LRU, a use only marks its own
- * entry, and so needs no lock of the whole cache. The owner guards all calls.
+ * Chooses the entry to evict from a cache, by the CLOCK algorithm. Unlike with LRU, an access only
+ * marks its own entry and needs no cache-wide lock. The owner must synchronize all other calls.
  */
 final class SecondChance<E extends SecondChance.Entry> {
   private final SequencedSet<E> entries = new LinkedHashSet<>();
 
-  /** What is cached. */
+  /** The base class of cached entries. */
   static class Entry {
     private volatile boolean wasUsed;
 
-    /** Any thread. */
+    /** May be called from any thread. */
     final void markUsed() {
       if (!wasUsed) {
         wasUsed = true;
@@ -43,7 +43,7 @@ final class SecondChance<E extends SecondChance.Entry> {
    */
   @Nullable E evict(Predicate<E> evicts) {
     int count = entries.size();
-    // In the second pass marks do not count, or steady use could keep the cache above its bound.
+    // The second pass ignores marks, or constant use could keep the cache above its limit.
     for (int step = 0; step < 2 * count; step++) {
       E oldest = entries.removeFirst();
       Entry marks = oldest;

@@ -13,9 +13,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Keeps other users of the machine out of files with secrets. The group keeps what it has. */
+/** Removes the permissions for other users from files with secrets. Group permissions stay. */
 public final class SecretFiles {
-  /** The log has credentials, tokens and passwords. Its copies and drafts begin with its name. */
+  /**
+   * The metadata log's folder, which holds credentials, tokens and passwords. The names of its
+   * copies and drafts have this prefix too.
+   */
   private static final String METADATA = "__cluster_metadata-0";
 
   private static final Set<PosixFilePermission> OTHERS =
@@ -24,7 +27,7 @@ public final class SecretFiles {
   private SecretFiles() {}
 
   /**
-   * Restricts a folder of the metadata log with all that is in it, or one file of such a folder.
+   * Restricts the path if it is a metadata log folder (with its files) or a file in such a folder.
    */
   static void restrictIfMetadata(Path path) throws IOException {
     if (isMetadataFolder(path.getParent())) {
@@ -60,7 +63,8 @@ public final class SecretFiles {
   }
 
   /**
-   * Warns where it can't be done: some mounts have no permissions, and the data must still open.
+   * Removes the permissions for other users. A failure only logs a warning, because the data must
+   * still open on mounts that do not support permissions.
    */
   public static void restrict(Path path) {
     if (!FileRules.ARE_POSIX) {

@@ -14,7 +14,7 @@ import java.nio.channels.Selector;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 
-/** A shard on a daemon thread that also waits for sockets. It has no disk: it is for clients. */
+/** A shard for clients, which runs on a daemon thread with an NIO selector and has no disk. */
 public final class SelectorShard implements Shard, AutoCloseable {
   private final Inbox<Runnable> inbox = new Inbox<>();
   private final Clock clock = new SystemClock();
@@ -56,11 +56,11 @@ public final class SelectorShard implements Shard, AutoCloseable {
   }
 
   private void turn() throws IOException {
-    // Set before the inbox is read, so that no task slips in between that and the wait.
+    // Set before draining the inbox, so that a task added just before select still wakes it up.
     needsWakeup.set(true);
     boolean worked = inbox.drain(this::runTask);
     worked |= timers.runDue(this::runTask);
-    Thread.interrupted(); // left by a user's callback, it would make every select return at once
+    Thread.interrupted(); // a flag set by a user's callback would make every select return at once
     if (worked || finishing) {
       selector.selectNow(this::onReady);
     } else {
@@ -117,7 +117,7 @@ public final class SelectorShard implements Shard, AutoCloseable {
     throw new UnsupportedOperationException("a client has no disk");
   }
 
-  /** Runs the tasks that wait, closes the channels and ends the thread. */
+  /** Runs the queued tasks, closes the channels and stops the thread. */
   @Override
   public void close() {
     finishing = true;

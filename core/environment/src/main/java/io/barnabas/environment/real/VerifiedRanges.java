@@ -6,30 +6,31 @@ import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of one file that are in the page cache as they were written or verified. Any thread.
+ * Tracks the ranges of a file that have stayed in the page cache since they were written or
+ * verified. Thread-safe.
  *
- * <p>All is forgotten when anybody else changes the file, or when a remembered page is found
- * evicted. The system does not tell of a page that another program has read back meanwhile, so a
- * range also expires.
+ * <p>All ranges are dropped when another writer changes the file, or when a tracked page is found
+ * evicted. Ranges also expire, because an eviction goes unnoticed if another program reloads the
+ * page.
  */
 final class VerifiedRanges {
 
   static final long LIFETIME_NS = 60_000_000_000L;
 
-  /** Neighbours that were verified within this time become one range. */
+  /** Adjacent ranges that were verified within this time of each other are merged. */
   private static final long MERGE_NS = 5_000_000_000L;
 
   private static final int MAX_RANGES = 32;
 
-  /** More than a read, and what the system reads ahead of it by itself. */
+  /** An upper bound on the size of a read plus the kernel's read-ahead. */
   private static final int READ_AHEAD_BYTES = 16 << 20;
 
-  /** The largest page; a read brings in all of the one that it begins in. */
+  /** The largest page size. A read loads the whole page in which it starts. */
   private static final int PAGE_BYTES = 64 << 10;
 
-  /** What the system says of the file. */
+  /** Queries the operating system about the file. */
   interface Probe {
-    /** Equal as long as nobody changes the file; null if that is not known. */
+    /** A value that stays equal while the file is unchanged, or null if unknown. */
     @Nullable Object version();
 
     boolean isCached(long start, long end);
@@ -37,10 +38,12 @@ final class VerifiedRanges {
 
   private record Range(long start, long end, long verifiedNs) {}
 
-  /** Oldest first; they may overlap. */
+  /** The verified ranges, oldest first. They may overlap. */
   private final List<Range> ranges = new ArrayList<>(2);
 
-  /** Of the file as the ranges know it. It lags while {@link #writes} are under way. */
+  /**
+   * The file version for which the ranges are valid. Stale while {@link #writes} are in progress.
+   */
   private @Nullable Object version;
 
   private int writes;
@@ -66,7 +69,7 @@ final class VerifiedRanges {
     return start < end && endOf(start, nowNs) >= end && holds(file, start, end);
   }
 
-  /** Forgets everything if the file has changed, or a part of the range is evicted. */
+  /** Whether the file is unchanged and the range is still cached. If not, drops all ranges. */
   private boolean holds(Probe file, long start, long end) {
     Object found = file.version();
     if (found != null && (found.equals(version) || writes > 0) && file.isCached(start, end)) {
@@ -107,7 +110,7 @@ final class VerifiedRanges {
     writes++;
   }
 
-  /** The range is empty after a write that has failed. */
+  /** Records a written range. After a failed write, pass an empty range. */
   synchronized void endWrite(Probe file, long start, long end, long nowNs) {
     writes--;
     version = start < end ? file.version() : null;

@@ -13,19 +13,19 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs an action at a fixed period while it is armed. Arming and disarming wake no thread, which no
- * timer of the JDK can promise: the watchdog's thread waits on a timerfd of Linux. Any thread.
+ * Runs an action at a fixed period while armed. The thread waits on a Linux timerfd, so arming and
+ * disarming do not wake it; no JDK timer guarantees that. Thread-safe.
  */
 @Internal
 public final class Watchdog implements AutoCloseable {
-  /** Without a timerfd, the thread looks this often whether it is armed. */
+  /** The polling interval when no timerfd is available. */
   private static final long FALLBACK_PERIOD_NS = 10_000_000;
 
   private final long periodNs;
   private final Runnable action;
   private final Thread thread;
 
-  /** A {@code struct itimerspec}, and behind it what a read returns. */
+  /** A {@code struct itimerspec}, followed by the buffer for reading the timerfd. */
   private @Nullable MemorySegment memory;
 
   private int timer;
@@ -33,7 +33,9 @@ public final class Watchdog implements AutoCloseable {
   private volatile boolean isClosed;
 
   /**
-   * @param periodNs less than a second
+   * Creates a disarmed watchdog.
+   *
+   * @param periodNs must be less than a second
    */
   public Watchdog(String name, long periodNs, Runnable action) {
     this.periodNs = periodNs;
@@ -41,7 +43,7 @@ public final class Watchdog implements AutoCloseable {
     thread = Thread.ofPlatform().name(name).daemon().unstarted(this::run);
   }
 
-  /** The calls are linked on the watchdog's thread, so that they do not delay a start. */
+  /** The native calls, linked lazily on the watchdog's thread so that they do not delay startup. */
   private static final class Calls {
     static final int CLOCK_MONOTONIC = 1;
     static final int CLOSE_ON_EXEC = 0x80000;
@@ -58,7 +60,7 @@ public final class Watchdog implements AutoCloseable {
     thread.start();
   }
 
-  /** Returns whether that is a change. The first run comes a period after the arming. */
+  /** Returns whether the state changed. The action first runs one period after arming. */
   public synchronized boolean setArmed(boolean armed) {
     if (armed == isArmed || isClosed) {
       return false;
@@ -131,7 +133,7 @@ public final class Watchdog implements AutoCloseable {
     }
   }
 
-  /** Ends the thread, and waits for that. */
+  /** Stops the thread and waits for it to exit. */
   @Override
   public void close() {
     synchronized (this) {

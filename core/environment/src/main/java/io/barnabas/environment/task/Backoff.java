@@ -8,13 +8,13 @@ public record Backoff(long firstMs, long maxMs) {
     return new Backoff(pauseMs, pauseMs);
   }
 
-  /** Without jitter, after so many failures in a row. */
+  /** The pause after this many consecutive failures, without jitter. */
   public long nominalMs(int failures) {
     int doublings = Math.clamp(failures - 1L, 0, Long.numberOfLeadingZeros(firstMs) - 1);
     return Math.min(maxMs, firstMs << doublings);
   }
 
-  /** After so many failures in a row. */
+  /** The pause after this many consecutive failures, with jitter. */
   public long pauseMs(int failures, Randomness randomness) {
     long pauseMs = Math.min(nominalMs(failures), Long.MAX_VALUE / 2);
     int spread = (int) Math.min(pauseMs / 5, Integer.MAX_VALUE / 4);

@@ -18,21 +18,17 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/**
- * Logs and counts unexpected failures. Like the log, it serves the whole JVM, so that any callback
- * can reach it. Any thread.
- */
+/** Logs and counts unexpected failures. JVM-wide, so that any callback can use it. Thread-safe. */
 public final class Defects {
-  /** Starts each log line. */
   public static final String LOG_PREFIX = "Unexpected failure in ";
 
-  /** Beyond so many of one place, only the 32nd, 64th and so on are logged. */
+  /** After this many defects in one place, only the 32nd, 64th and so on are logged. */
   private static final int ALWAYS_LOGGED = 16;
 
-  /** By task name or method, of which the code has a fixed number. */
+  /** Keyed by task or method name. The code has a fixed set of names, so the map is bounded. */
   private static final Map<String, Long> COUNTS = new ConcurrentHashMap<>();
 
-  /** A failure passes many handlers, and counts once. */
+  /** Ensures that a failure counts once, even if it passes through many handlers. */
   private static final Set<Throwable> REPORTED =
       Collections.synchronizedSet(Collections.newSetFromMap(new WeakHashMap<>()));
 
@@ -41,8 +37,9 @@ public final class Defects {
   private Defects() {}
 
   /**
-   * Whether a failure is a bug. Those that code expects are checked exceptions, or have a type of
-   * ours or of a library. The JDK's other unchecked exceptions and all errors are not expected.
+   * Whether a failure is a bug: an {@link Error}, or an unchecked JDK exception that signals
+   * neither an I/O failure nor a shutdown. Checked exceptions and the exception types of Barnabas
+   * or a library are expected failures.
    */
   public static boolean isDefect(Throwable cause) {
     return cause instanceof Error
@@ -62,13 +59,13 @@ public final class Defects {
   }
 
   /**
-   * Reports a failure of any type, unless it only says that a shard or an owner has ended.
+   * Reports a failure of any type, unless it only signals that a shard or task owner has shut down.
    *
-   * @param task a constant, never users' text
+   * @param task a constant name, never user input
    */
   public static void report(String task, Throwable failure) {
     Throwable cause = Stages.causeOf(failure);
-    // The JIT compiler throws one shared instance without a stack from code that often fails.
+    // Stackless exceptions always count: the JIT reuses one instance in code that often throws.
     if (isShutdown(cause) || (!REPORTED.add(cause) && cause.getStackTrace().length > 0)) {
       return;
     }
@@ -96,9 +93,9 @@ public final class Defects {
     return check(null, failure);
   }
 
-  /** Counts the defect under a task's name; with null, under the method that threw it. */
+  /** Counts a defect under the task's name, or under the throwing method if the name is null. */
   static Throwable check(@Nullable String task, Throwable failure) {
-    // A callback of whenComplete that throws on a failed stage is only added to that failure.
+    // If a whenComplete callback throws on a failed stage, its exception is added as suppressed.
     Throwable cause = Stages.causeOf(failure);
     for (Throwable seen : List.of(failure, cause)) {
       Arrays.stream(seen.getSuppressed()).filter(Defects::isDefect).forEach(Defects::report);
@@ -118,7 +115,9 @@ public final class Defects {
     }
   }
 
-  /** Visits all items, so that one which always fails does not starve those after it. */
+  /**
+   * Runs the work on every item and reports exceptions, so that a failing item starves no other.
+   */
   public static <T> void guardEach(Iterable<? extends T> items, Consumer<? super T> work) {
     for (T item : items) {
       try {
@@ -129,12 +128,15 @@ public final class Defects {
     }
   }
 
-  /** Since the start of the JVM, by task or method. */
+  /** The defect counts since the JVM started, by task or method. */
   public static Map<String, Long> counts() {
     return new TreeMap<>(COUNTS);
   }
 
-  /** The first few since the last call. Every test ends with this, and fails unless it is empty. */
+  /**
+   * Returns the first few defects since the last call. Every test calls this at its end, and fails
+   * if there are any.
+   */
   public static List<Throwable> drain() {
     List<Throwable> drained = new ArrayList<>();
     for (Throwable next = UNDRAINED.poll(); next != null; next = UNDRAINED.poll()) {

@@ -21,28 +21,29 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends and combines stages. A stage keeps what its callback throws, so one that is dropped hides
- * it. Handlers that are attached here get the unwrapped cause, after {@link Defects#check}.
+ * Terminates and combines chains of completion stages. A stage captures its callback's exception,
+ * so discarding the stage would hide the exception. Handlers attached here receive the unwrapped
+ * cause, after {@link Defects#check}.
  */
 public final class Stages {
   private Stages() {}
 
-  /** The end of a chain. Whatever the callback throws is a defect. */
+  /** Terminates a chain. Any exception from the callback is reported as a defect. */
   public static <T> void whenDone(CompletionStage<T> stage, Callback<? super T> callback) {
     CompletionStage<T> unused = stage.whenComplete(callback);
   }
 
-  /** The end of a chain whose expected failures need no reaction here. */
+  /** Terminates a chain with a callback for success. Expected failures are ignored. */
   public static <T> void onSuccess(CompletionStage<T> stage, Success<? super T> callback) {
     CompletionStage<T> unused = stage.whenComplete(callback);
   }
 
-  /** As {@link #onSuccess}, without the result. */
+  /** Like {@link #onSuccess}, for a callback that does not need the result. */
   public static void runAfter(CompletionStage<?> stage, Runnable callback) {
     onSuccess(stage, result -> callback.run());
   }
 
-  /** The end of a chain whose success needs no reaction. */
+  /** Terminates a chain with a callback for failure. */
   public static void onFailure(CompletionStage<?> stage, Consumer<Throwable> callback) {
     whenDone(
         stage,
@@ -53,22 +54,24 @@ public final class Stages {
         });
   }
 
-  /** For work that nobody waits for, and whose expected failures need no reaction here. */
+  /** Terminates a fire-and-forget chain. Reports defects and ignores expected failures. */
   public static void watch(CompletionStage<?> stage) {
     onSuccess(stage, result -> {});
   }
 
-  /** Completes the target as the stage completes. */
+  /** Completes the target with the stage's result or failure. */
   public static <T> void forward(CompletionStage<? extends T> stage, CompletableFuture<T> target) {
     whenDone(stage, (result, failure) -> complete(target, result, failure));
   }
 
-  /** The argument of {@code exceptionally} and {@code exceptionallyCompose}. */
+  /**
+   * Wraps a handler for {@code exceptionally} or {@code exceptionallyCompose} to report defects.
+   */
   public static <T> Function<Throwable, T> recovery(Function<Throwable, T> handler) {
     return failure -> handler.apply(Defects.check(failure));
   }
 
-  /** The argument of {@link CompletionStage#handle}. */
+  /** Wraps a handler for {@link CompletionStage#handle} to report defects. */
   public static <T, R> BiFunction<T, Throwable, R> outcome(Outcome<T, R> handler) {
     return handler;
   }
@@ -78,7 +81,7 @@ public final class Stages {
     return stage.handle(outcome((result, cause) -> null));
   }
 
-  /** Starts the work; what it throws at once fails the stage. */
+  /** Starts the work, and turns a synchronous exception into a failed stage. */
   public static <T> CompletionStage<T> attempt(Supplier<? extends CompletionStage<T>> work) {
     try {
       return work.get();
@@ -87,7 +90,7 @@ public final class Stages {
     }
   }
 
-  /** What made a stage fail, without the wrappers of stages. */
+  /** Returns the cause of a stage's failure, without completion and execution wrappers. */
   public static Throwable causeOf(Throwable failure) {
     Throwable cause = failure.getCause();
     boolean wraps = failure instanceof CompletionException || failure instanceof ExecutionException;
@@ -98,7 +101,7 @@ public final class Stages {
     return CompletableFuture.completedStage(null);
   }
 
-  /** Runs a message on its receiver: at once if that is the sender, which is the current shard. */
+  /** Runs a task on the receiver shard, inline if that is the sender. Call on the sender shard. */
   @SuppressWarnings("ReferenceEquality")
   public static void tell(Shard sender, Shard receiver, Runnable message) {
     if (sender == receiver) {
@@ -108,14 +111,17 @@ public final class Stages {
     }
   }
 
-  /** Asks the owner, at once if that is the asker. The answer comes on the asker, which calls. */
+  /**
+   * Runs work on the {@code owner} shard, inline if that is also the {@code asker}. Call on the
+   * {@code asker} shard, where the result also completes.
+   */
   @SuppressWarnings("ReferenceEquality")
   public static <R> CompletionStage<R> ask(
       Shard asker, Shard owner, Supplier<CompletionStage<R>> question) {
     return owner == asker ? question.get() : askLater(asker, owner, question);
   }
 
-  /** Asks in a task of its own, wherever both are. Any shard may call. */
+  /** Like {@link #ask}, but never runs the work inline. May be called from any shard. */
   public static <R> CompletionStage<R> askLater(
       Shard asker, Shard owner, Supplier<CompletionStage<R>> question) {
     CompletableFuture<R> answer = new CompletableFuture<>();
@@ -141,7 +147,7 @@ public final class Stages {
     return pause;
   }
 
-  /** Completes when all have, also where one has failed. */
+  /** Completes only when all stages have completed, even if one fails earlier. */
   public static CompletionStage<Void> all(List<? extends CompletionStage<?>> stages) {
     // The result has only one of the failures, which could hide a defect among the others.
     stages.forEach(Stages::watch);
@@ -151,7 +157,7 @@ public final class Stages {
             .toArray(CompletableFuture[]::new));
   }
 
-  /** Works on all items at once. */
+  /** Runs the work on all items concurrently. */
   public static <T> CompletionStage<Void> all(
       Collection<T> items, Function<T, CompletionStage<?>> work) {
     return all(items.stream().map(work).toList());
@@ -171,13 +177,16 @@ public final class Stages {
             });
   }
 
-  /** Works on all items at once, and completes with the results in their order. */
+  /** Runs the work on all items concurrently, and completes with the results in item order. */
   public static <T, R> CompletionStage<List<R>> gather(
       Collection<T> items, Function<T, CompletionStage<R>> work) {
     return gather(items.stream().map(work).toList());
   }
 
-  /** Works on so many items at a time, and on no further one after a failure. One shard. */
+  /**
+   * Runs the work on up to {@code width} items at a time, and starts no more after a failure.
+   * Confined to one shard.
+   */
   public static <T> CompletionStage<Void> each(
       Shard shard, Collection<T> items, int width, Function<T, CompletionStage<?>> work) {
     Queue<T> left = new ArrayDeque<>(items);
@@ -192,7 +201,7 @@ public final class Stages {
             .toList());
   }
 
-  /** Takes a step until it completes with false, without a chain of stages that grows. */
+  /** Repeats a step until it completes with false, without building a growing chain of stages. */
   public static CompletionStage<Void> repeat(Shard shard, Supplier<CompletionStage<Boolean>> step) {
     CompletableFuture<Void> end = new CompletableFuture<>();
     repeat(shard, step, end);
@@ -214,7 +223,7 @@ public final class Stages {
     shard.execute(() -> whenDone(attempt(step), next));
   }
 
-  /** Asks one after the other, until one has an answer. */
+  /** Tries the items in order, and completes with the first non-empty result. */
   public static <T, R> CompletionStage<Optional<R>> first(
       Iterator<T> items, Function<T, CompletionStage<Optional<R>>> question) {
     return !items.hasNext()
@@ -228,7 +237,7 @@ public final class Stages {
                         : first(items, question));
   }
 
-  /** Its guard is a default method and no wrapper, so that a callback stays one object. */
+  /** A callback that reports defects. Uses a default method to avoid allocating a wrapper. */
   public interface Callback<T> extends BiConsumer<T, Throwable> {
     void done(T result, @Nullable Throwable cause);
 

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
-/** Knows the tasks of one shard that are scheduled or running. Any thread. */
+/** Tracks the scheduled and running tasks of one shard. Thread-safe. */
 public final class Supervisor {
   private final Set<Task> active = ConcurrentHashMap.newKeySet();
   private final Clock clock;
@@ -16,15 +16,17 @@ public final class Supervisor {
   }
 
   /**
-   * A task that keeps failing, or has stopped: it is long overdue, or its run does not end.
+   * A task that keeps failing or has stopped. A stopped task is long overdue, or its run does not
+   * end.
    *
-   * @param failures in a row
-   * @param forMs since the first of them, or since it should have run or ended
-   * @param error the last failure; empty without one
+   * @param failures the number of consecutive failures
+   * @param forMs the time since the first of those failures or, for a stopped task, since its run
+   *     was due or started
+   * @param error the last failure, or empty if there was none
    */
   public record Trouble(String task, boolean hasStopped, int failures, long forMs, String error) {}
 
-  /** By name. Needs nothing of the shard, so it also tells of one that is stuck. */
+  /** Returns the failing and stopped tasks, sorted by name. Works even if the shard is stuck. */
   public List<Trouble> troubles() {
     long nowNs = clock.monotonicNs();
     return active.stream()

@@ -12,15 +12,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Named work that runs on a timer, one run at a time. {@link Tasks} makes it. One shard. */
+/**
+ * Named work that runs on a timer, one run at a time. Created by {@link Tasks}. Confined to one
+ * shard.
+ */
 public final class Task {
-  /** The pause of a task that waits to be scheduled again. */
+  /** The delay that leaves a task idle until it is scheduled again. */
   public static final long IDLE = Long.MAX_VALUE;
 
-  /** A run that lasts longer, or is so late, counts as stopped. */
+  /** A task counts as stopped if a run takes longer than this, or is overdue by this much. */
   private static final long STOPPED_AFTER_MS = 120_000;
 
-  /** Fewer failures in a row, or for a shorter time, are part of every failover. */
+  /** A task counts as failing only past both thresholds; every failover causes brief failures. */
   private static final int FAILING_AFTER_RUNS = 3;
 
   private static final long FAILING_AFTER_MS = 30_000;
@@ -33,15 +36,15 @@ public final class Task {
   private boolean isRunning;
   private boolean isCancelled;
 
-  /** What was asked for during the run. */
+  /** The shortest delay that was requested during the current run. */
   private long wantedMs = IDLE;
 
-  // The supervisor reads these from other threads.
+  // Volatile, like the next two fields, because the supervisor reads them from other threads.
   private volatile long dueNs;
   private volatile long limitMs = STOPPED_AFTER_MS;
   private volatile @Nullable Streak streak;
 
-  /** Failures in a row, from the first to the last. */
+  /** A series of consecutive failures, with the times of the first and the last. */
   private record Streak(int failures, long sinceNs, long untilNs, String error) {
     boolean isLong() {
       return failures >= FAILING_AFTER_RUNS && untilNs - sinceNs >= nanos(FAILING_AFTER_MS);
@@ -55,13 +58,13 @@ public final class Task {
     this.work = work;
   }
 
-  /** For a task whose healthy runs can last over two minutes. */
+  /** Sets the time limit for a task whose healthy runs can take more than two minutes. */
   public Task mayTake(long runMs) {
     limitMs = runMs;
     return this;
   }
 
-  /** Moves the next run, in either direction. During a run, as {@link #runWithin}. */
+  /** Reschedules the next run, earlier or later. During a run, acts like {@link #runWithin}. */
   public Task runIn(long delayMs) {
     isCancelled = false;
     if (isRunning) {
@@ -83,8 +86,8 @@ public final class Task {
   }
 
   /**
-   * Moves the next run forward only. During a run it limits the pause after it, but not the
-   * back-off of a failure.
+   * Schedules the next run within the delay, and never postpones it. During a run, this caps the
+   * following pause, but does not shorten the back-off after a failure.
    */
   public void runWithin(long delayMs) {
     if (timer == null || nowNs() + nanos(delayMs) - dueNs < 0) {
@@ -92,7 +95,7 @@ public final class Task {
     }
   }
 
-  /** Runs inside this call, or else right after the run that is under way. */
+  /** Runs the task inline or, if it is already running, right after the current run. */
   public void runNow() {
     if (isRunning) {
       runIn(0);
@@ -103,7 +106,7 @@ public final class Task {
     }
   }
 
-  /** No further run, until it is scheduled again. */
+  /** Prevents further runs until the task is scheduled again. */
   public void cancel() {
     runIn(IDLE);
     wantedMs = IDLE;
@@ -141,7 +144,7 @@ public final class Task {
     long nowNs = nowNs();
     Streak now =
         new Streak(failures, before == null ? nowNs : before.sinceNs(), nowNs, cause.toString());
-    // Each partition may have a task of this name, and one warning speaks for all.
+    // Every partition may have a task of this name, so warn only once per name.
     boolean isNews = now.isLong() && !owner.supervisor.keepsFailing(name);
     streak = now;
     if (isNews && !Defects.isDefect(cause) && !owner.isClosed()) {
@@ -174,7 +177,7 @@ public final class Task {
     return owner.clock.monotonicNs();
   }
 
-  /** Settings say "never" with huge numbers, which must not overflow into "now". */
+  /** Clamps the delay, because configs express "never" as a huge number that could overflow. */
   static long nanos(long delayMs) {
     return Math.clamp(MILLISECONDS.toNanos(delayMs), 0, Long.MAX_VALUE / 4);
   }

@@ -14,9 +14,9 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * The background work of one owner, which ends with it. No failure ends a task: a defect is
- * reported, and the shard's {@link Supervisor} names a task that keeps failing. Task names are
- * constants. One shard; it may be created on any thread.
+ * The background tasks of one owner, which closes them when it shuts down. Tasks survive any
+ * failure: defects are reported, and the shard's {@link Supervisor} lists tasks that keep failing.
+ * Task names must be constants. Confined to one shard, but may be created on any thread.
  */
 public final class Tasks {
   private static final Backoff AFTER_DEFECT = new Backoff(100, 30_000);
@@ -34,7 +34,7 @@ public final class Tasks {
     this(shard.clock(), shard.timers(), shard.randomness(), shard.supervisor());
   }
 
-  /** For an owner that has only these parts of a shard. */
+  /** Creates the tasks of an owner that has no {@link Shard}. */
   public Tasks(Clock clock, Timers timers, Randomness randomness, Supervisor supervisor) {
     this.clock = clock;
     this.timers = timers;
@@ -42,26 +42,26 @@ public final class Tasks {
     this.supervisor = supervisor;
   }
 
-  /** Starts work that runs after each period, also when the last run has failed. */
+  /** Starts a periodic task, which continues even after a failed run. */
   public Task every(String name, long periodMs, Runnable work) {
     return repeat(name, periodMs, () -> sync(name, work));
   }
 
-  /** As {@link #every}, for work that completes later. The period counts from its end. */
+  /** Like {@link #every}, for asynchronous work. The period is measured from the end of a run. */
   public Task repeat(String name, long periodMs, Supplier<? extends CompletionStage<?>> work) {
     return loop(name, Backoff.fixed(periodMs), () -> work.get().thenApply(result -> periodMs))
         .runIn(periodMs);
   }
 
   /**
-   * Work that completes on this shard with the pause before its next run, in ms, or with {@link
-   * Task#IDLE}. A failed run is followed by the back-off. It is not scheduled yet.
+   * Creates a task without scheduling it. The work must complete on this shard with the delay until
+   * its next run in ms, or with {@link Task#IDLE}. A failed run is retried after the back-off.
    */
   public Task loop(String name, Backoff backoff, Supplier<? extends CompletionStage<Long>> work) {
     return new Task(this, name, backoff, work);
   }
 
-  /** Work that runs once each time it is scheduled, and again if it throws. Not scheduled yet. */
+  /** Creates an unscheduled task that runs once per scheduling, and is retried if it throws. */
   public Task timer(String name, Runnable work) {
     return loop(name, AFTER_DEFECT, () -> sync(name, work));
   }
@@ -76,17 +76,17 @@ public final class Tasks {
     }
   }
 
-  /** Attempts the work at once, and again until it succeeds. */
+  /** Runs the work now, and retries until it succeeds. */
   public <T> CompletionStage<T> retry(
       String name, Backoff backoff, Supplier<? extends CompletionStage<T>> work) {
     return retry(name, backoff, Long.MAX_VALUE, cause -> true, work);
   }
 
   /**
-   * Attempts the work at once, and again after each retriable failure within the time-out. Fails
-   * with the last cause, or with a {@link CancellationException} if the owner ends first.
+   * Runs the work now, and retries after retriable failures until the timeout. Fails with the last
+   * cause, or with a {@link CancellationException} if {@link #close} is called first.
    *
-   * @param work completes on this shard
+   * @param work must complete on this shard
    */
   public <T> CompletionStage<T> retry(
       String name,
@@ -124,7 +124,7 @@ public final class Tasks {
     return isClosed;
   }
 
-  /** Nothing starts from now on. A run that is under way goes on to its end. */
+  /** Prevents further runs. A run in progress is allowed to finish. */
   public void close() {
     isClosed = true;
     List.copyOf(active).forEach(Task::cancel);

@@ -1,6 +1,6 @@
 /**
- * Background work that has an owner, and whose failures are seen. The client library ships it: Java
- * 21 only.
+ * Supervised background work, whose failures are always reported. The client library ships this
+ * package, so it must compile for Java 21.
  */
 @Internal
 @NullMarked

@@ -11,11 +11,11 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
-/** A source of values: one of Kafka's three (KIP-421, KIP-632, KIP-887, KIP-993), or a plugin. */
+/** A config provider: one of Kafka's built-in three (KIP-421, 632, 887, 993), or a plugin. */
 sealed interface ConfigProvider {
   String PACKAGE = "org.apache.kafka.common.config.provider.";
 
-  /** What the customary aliases stand for where no class is named. */
+  /** The provider classes of the customary aliases, used when no class is configured. */
   Map<String, String> CLASS_BY_ALIAS =
       Map.of(
           "env", PACKAGE + "EnvVarConfigProvider",
@@ -84,7 +84,7 @@ sealed interface ConfigProvider {
     }
   }
 
-  /** Links are followed first, so that none leads out of the allowed paths. */
+  /** Checks the allowed paths after resolving symlinks, so that a link cannot escape them. */
   private static Path allowed(Path file, List<String> roots) throws UserTextException {
     if (roots.isEmpty() || roots.stream().anyMatch(r -> real(file).startsWith(real(Path.of(r))))) {
       return file;
@@ -132,7 +132,9 @@ sealed interface ConfigProvider {
   }
 
   record Directory(List<String> roots) implements ConfigProvider {
-    /** The line end that editors and echo add is no part of a secret. */
+    /**
+     * Strips trailing newlines, which editors and echo add but which are not part of the secret.
+     */
     @Override
     public String get(String path, String key) throws UserTextException {
       if (path.isEmpty() || Path.of(key).getParent() != null) {
@@ -142,7 +144,7 @@ sealed interface ConfigProvider {
     }
   }
 
-  /** What a plugin has given, by path and key. */
+  /** The values that a plugin returned, by path and key. */
   record Fetched(Map<String, Map<String, String>> values) implements ConfigProvider {
     @Override
     public String get(String path, String key) throws UserTextException {

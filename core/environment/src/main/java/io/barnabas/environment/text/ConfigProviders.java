@@ -13,11 +13,12 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Replaces {@code ${provider:[path:]key}} in settings, as {@code config.providers} says.
+ * Replaces {@code ${provider:[path:]key}} in settings, using the providers in {@code
+ * config.providers}.
  *
- * <p>Kafka leaves a placeholder that it can't resolve in place, so that its text becomes the
- * password. Here it is an error. Providers read this process's files and environment: never resolve
- * settings that came over the network.
+ * <p>An unresolvable placeholder is an error. Kafka leaves it in place, so that its text becomes
+ * the password. Providers read this process's files and environment: never resolve settings that
+ * came over the network.
  */
 public final class ConfigProviders {
   private static final String PROVIDERS = "config.providers";
@@ -54,7 +55,7 @@ public final class ConfigProviders {
     return Collections.unmodifiableMap(resolved);
   }
 
-  /** What the settings ask of one provider. Kafka asks for all keys of a path at once. */
+  /** Groups the keys requested from a provider by path. Kafka reads a path's keys in one call. */
   static Map<String, Set<String>> keysByPath(String alias, Map<String, String> settings) {
     return settings.values().stream()
         .flatMap(value -> PLACEHOLDER.matcher(value).results())
@@ -65,7 +66,7 @@ public final class ConfigProviders {
                 Collectors.mapping(found -> found.group(3), Collectors.toSet())));
   }
 
-  /** Whether the value is meant for a provider, and so must not be used as it stands. */
+  /** Whether the value has an unresolved placeholder, and so must not be used literally. */
   public static boolean hasPlaceholder(String name, String value) {
     return shellVariable(name, value).isPresent()
         || PLACEHOLDER
@@ -77,7 +78,7 @@ public final class ConfigProviders {
                         || (SECRET_NAME.matcher(name).find() && standsAlone(found.group(), value)));
   }
 
-  /** A secret such as {@code ${PASSWORD}}, which a template was to fill in and did not. */
+  /** Finds an unexpanded template variable, such as {@code ${PASSWORD}}, in a secret setting. */
   private static Optional<String> shellVariable(String name, String value) {
     return SHELL_VARIABLE
         .matcher(value)
@@ -87,7 +88,10 @@ public final class ConfigProviders {
         .findFirst();
   }
 
-  /** A random password may contain what looks like a placeholder, but does not consist of one. */
+  /**
+   * Whether the placeholder is the whole value or a whole quoted string. A mere substring could be
+   * part of a random password.
+   */
   private static boolean standsAlone(String placeholder, String value) {
     return value.strip().equals(placeholder)
         || value.contains('"' + placeholder + '"')

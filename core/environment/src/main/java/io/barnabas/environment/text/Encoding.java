@@ -18,7 +18,10 @@ public record Encoding(Charset charset, int markBytes) {
   private static final List<Charset> MARKED =
       List.of(UTF_8, Charset.forName("UTF-32LE"), Charset.forName("UTF-32BE"), UTF_16LE, UTF_16BE);
 
-  /** Decides by the first four bytes: a byte order mark, UTF-16's zero bytes, or else UTF-8. */
+  /**
+   * Detects the encoding from a byte order mark or UTF-16's zero bytes in the first four bytes.
+   * Defaults to UTF-8.
+   */
   public static Encoding detect(byte[] head) {
     for (Charset charset : MARKED) {
       byte[] mark = "\uFEFF".getBytes(charset);

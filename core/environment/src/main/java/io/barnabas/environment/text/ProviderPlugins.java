@@ -5,14 +5,14 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
 
-/** Runs config providers that were written for Kafka. A service, which the client library lacks. */
+/** A service that runs config providers written for Kafka. Not available in the client library. */
 @Internal
 public interface ProviderPlugins {
   /**
-   * Opens a provider, reads, and closes it. Blocks.
+   * Opens a provider, reads the values, and closes the provider. Blocking.
    *
-   * @param settings the whole file, which may say where the class is
-   * @return the values that it has, by path and key
+   * @param settings all settings of the file, which may give the location of the class
+   * @return the values that were found, by path and key
    */
   Map<String, Map<String, String>> read(
       String className,

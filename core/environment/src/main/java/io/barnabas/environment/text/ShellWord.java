@@ -2,7 +2,7 @@ package io.barnabas.environment.text;
 
 import io.barnabas.environment.Internal;
 
-/** Writes a value as one word of a shell command, such as one that is printed to be pasted. */
+/** Quotes a value as a single shell argument, for example in a command for the user to paste. */
 @Internal
 public final class ShellWord {
   private ShellWord() {}

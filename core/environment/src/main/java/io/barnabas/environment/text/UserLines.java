@@ -14,8 +14,8 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a stream as {@link UserText#decode} does, a line at a time. It never waits for more input
- * than the line that it returns, so a person can type.
+ * Reads a stream line by line, decoded as by {@link UserText#decode}. Never waits for input beyond
+ * the current line, so it works interactively.
  */
 public final class UserLines {
   private static final int BUFFER_CHARS = 1 << 16;
@@ -29,16 +29,16 @@ public final class UserLines {
   private @Nullable BufferedReader reader;
   private int number;
 
-  /** Messages call the stream by {@code source}. */
+  /** Creates a reader. Error messages refer to the stream as {@code source}. */
   public UserLines(InputStream in, String source) {
     this.in = new BufferedInputStream(in);
     this.source = source;
   }
 
   /**
-   * The next line without its end; null after the last.
+   * Returns the next line without its terminator, or null at the end of the stream.
    *
-   * @throws UserTextException if it is not Unicode
+   * @throws UserTextException if the line is not valid Unicode
    */
   public @Nullable String next() throws IOException {
     if (reader == null) {
@@ -54,7 +54,7 @@ public final class UserLines {
     return line;
   }
 
-  /** The number of the line that was returned last, from 1. */
+  /** The 1-based number of the last line returned. */
   public int number() {
     return number;
   }

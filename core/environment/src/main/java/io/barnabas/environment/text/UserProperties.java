@@ -10,15 +10,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 
-/** Java's properties format. Names and values are trimmed; the last of two equal names counts. */
+/** Parses Java properties. Names and values are trimmed, and the last duplicate of a name wins. */
 public final class UserProperties {
   private UserProperties() {}
 
   /**
-   * One setting as it is written.
+   * One setting as written in the file.
    *
-   * @param value untrimmed, for the few settings whose blanks count, such as separators
-   * @param line where it begins, from 1
+   * @param value untrimmed, because whitespace matters in a few settings, such as separators
+   * @param line the 1-based line on which the setting starts
    */
   public record Entry(String name, String value, int line) {
     @Override
@@ -32,7 +32,7 @@ public final class UserProperties {
     return parse(UserText.readLenient(file), file.toString());
   }
 
-  /** As {@link #read}; messages call the text by {@code source}. */
+  /** Like {@link #read}, for a string. Error messages refer to the text as {@code source}. */
   public static Map<String, String> parse(String text, String source) throws UserTextException {
     Map<String, String> values = new LinkedHashMap<>();
     entries(text, source).forEach(entry -> values.put(entry.name(), UserText.strip(entry.value())));

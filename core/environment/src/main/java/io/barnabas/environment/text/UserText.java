@@ -16,8 +16,9 @@ import java.nio.file.Path;
 import java.util.StringJoiner;
 
 /**
- * Text as editors, shells and spreadsheets save it: UTF-8, UTF-16 or UTF-32, with any line ends.
- * The result has no byte order marks, and its lines end with LF. No byte becomes U+FFFD.
+ * Decodes text as editors, shells and spreadsheets save it: UTF-8, UTF-16 or UTF-32, with any line
+ * endings. The result has LF line endings and no byte order marks. Malformed bytes are never
+ * replaced with U+FFFD.
  */
 public final class UserText {
   /** The largest file that is read. */
@@ -27,7 +28,7 @@ public final class UserText {
 
   private UserText() {}
 
-  /** Reads data, such as JSON or CSV. Bytes that are not Unicode are refused with their line. */
+  /** Reads data such as JSON or CSV. Invalid Unicode fails with an error that names the line. */
   public static String read(Path file) throws UserTextException {
     return decode(bytes(file), file.toString());
   }
@@ -40,7 +41,7 @@ public final class UserText {
     return decodeLenient(bytes(file), file.toString());
   }
 
-  /** As {@link #read}; messages call the text by {@code source}. */
+  /** Like {@link #read}, for bytes. Error messages refer to the text as {@code source}. */
   public static String decode(byte[] bytes, String source) throws UserTextException {
     return normalize(decodeKeepingLineEnds(bytes, source));
   }
@@ -59,7 +60,7 @@ public final class UserText {
     return text;
   }
 
-  /** As {@link #readLenient}; messages call the text by {@code source}. */
+  /** Like {@link #readLenient}, for bytes. Error messages refer to the text as {@code source}. */
   public static String decodeLenient(byte[] bytes, String source) throws UserTextException {
     Encoding encoding = Encoding.detect(bytes);
     if (!encoding.charset().equals(UTF_8)) {
@@ -130,7 +131,9 @@ public final class UserText {
     }
   }
 
-  /** Concatenated files have a byte order mark at the start of each part. */
+  /**
+   * Normalizes line endings, and strips byte order marks, including those of concatenated files.
+   */
   static String normalize(String text) {
     String lines = text.replace("\r\n", "\n").replace('\r', '\n').replace("\n\uFEFF", "\n");
     int start = lines.startsWith("\uFEFF") ? 1 : 0;

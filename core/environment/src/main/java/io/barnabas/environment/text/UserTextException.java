@@ -2,7 +2,7 @@ package io.barnabas.environment.text;
 
 import java.io.IOException;
 
-/** User-written text can't be used. The message is complete: it names the place and the cause. */
+/** Thrown when user-written text is unusable. The message names both the place and the cause. */
 public final class UserTextException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -1,6 +1,6 @@
 /**
- * Reads the files that users write, for broker, tools, client and console. It blocks, so it is not
- * for shards. The client library ships it: Java 21 only.
+ * Reads user-written files for the broker, tools, client and console. Calls block, so they must not
+ * run on a shard. The client library ships this package, so it must compile for Java 21.
  */
 @NullMarked
 package io.barnabas.environment.text;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What counts as verified, with the system's own page cache. */
+/** Tests which bytes count as verified, using the real page cache. */
 class CachedFileTest {
   private static final int BYTES = 100_000;
   private static final int LAST_PAGE = BYTES & -Volume.BLOCK_BYTES;
@@ -39,7 +39,7 @@ class CachedFileTest {
     file.close();
   }
 
-  /** GNU dd asks for it by posix_fadvise(2) when it is to copy nothing. */
+  /** Evicts the file from the page cache: GNU dd calls posix_fadvise(2) with these options. */
   private void evict() throws Exception {
     Process dd = new ProcessBuilder("dd", "if=" + file.path(), "iflag=nocache", "count=0").start();
     try (VolumeFile other = volume.open(file.path(), OpenMode.READ)) {

@@ -31,7 +31,7 @@ class DirectReadsTest {
     return bytes;
   }
 
-  /** Written past the page cache. */
+  /** Writes a file with direct I/O, so that it is not in the page cache. */
   private VolumeFile cold(Volume volume, String name, byte[] bytes) throws IOException {
     try (VolumeFile file = volume.open(folder.resolve(name), OpenMode.DIRECT)) {
       file.write(0, ByteBuffer.wrap(bytes));

@@ -8,7 +8,7 @@ import io.barnabas.environment.Timers;
 import java.util.Comparator;
 import java.util.TreeMap;
 
-/** A shard whose time passes when told, and whose jitter is always in the middle. */
+/** A shard with a manually advanced clock and no jitter. */
 final class ManualShard implements Shard, Clock, Randomness {
   private final TreeMap<Due, Runnable> timers =
       new TreeMap<>(Comparator.comparingLong(Due::ms).thenComparingLong(Due::sequence));
@@ -27,7 +27,7 @@ final class ManualShard implements Shard, Clock, Randomness {
     nowMs = endMs;
   }
 
-  /** Time passes, and nothing runs. */
+  /** Advances the clock without running any timers. */
   void stall(long ms) {
     nowMs += ms;
   }
