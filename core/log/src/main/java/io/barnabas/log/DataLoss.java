@@ -3,15 +3,15 @@ package io.barnabas.log;
 /**
  * Whether acknowledged records may be missing at the end of a log.
  *
- * @param reason for the operator
+ * @param reason an explanation for the operator
  */
 public record DataLoss(Level level, String reason) {
   public static final DataLoss NONE = new DataLoss(Level.NONE, "");
 
-  /** In ascending order. */
+  /** How probable a loss is, in ascending order. */
   public enum Level {
     NONE,
-    /** What was found may be the harmless trace of a crash, or damage. */
+    /** The evidence could be either a harmless result of a crash or corruption. */
     POSSIBLE,
     /** Something that was durable is gone. */
     LIKELY
@@ -33,7 +33,7 @@ public record DataLoss(Level level, String reason) {
     return level == Level.LIKELY;
   }
 
-  /** The graver of the two; this one if they are equal. */
+  /** Returns the more severe of the two findings, or this one if their levels are equal. */
   public DataLoss or(DataLoss other) {
     return other.level.compareTo(level) > 0 ? other : this;
   }

@@ -8,14 +8,14 @@ import io.barnabas.log.segment.Segment;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Tells a log's listener what is wrong with its files, as long as a state is the log's: a read that
- * a truncation has overtaken fails too.
+ * Reports corruption and read failures to a log's listener. Reports are dropped once {@code state}
+ * is no longer the log's current state, because a concurrent truncation also makes reads fail.
  */
 record IntegrityReports(PartitionLog log, LogState state, LogListener listener)
     implements LogIntegrity {
   /**
-   * Bad bytes that are not synced yet may be a failed write-back. Then the flush fails, and the log
-   * reopens from the journal.
+   * Flushes before reporting, because corrupt unsynced bytes may come from a failed write-back. In
+   * that case the flush fails, and the log reopens from the journal.
    */
   @Override
   public void report(Throwable failure) {

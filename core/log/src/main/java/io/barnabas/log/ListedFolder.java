@@ -15,10 +15,12 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The volume as one opening of a log sees it. Its checks look at the same few files, so names and
- * sizes come from one listing, and the last segment stays open, with its first block in memory.
- * Writes and syncs go straight through; once a name has changed, so does everything. Nobody else
- * may change the folder. Blocking.
+ * A caching view of the volume, used while one log is opened. The opening checks read the same few
+ * files, so names and sizes come from a single listing, and the last segment stays open with its
+ * first block in memory.
+ *
+ * <p>Writes and syncs pass straight through. Creating, renaming or deleting a file turns the cache
+ * off. No other code may change the folder meanwhile. Blocking.
  */
 final class ListedFolder implements Volume, Closeable {
   private final Volume volume;
@@ -36,19 +38,19 @@ final class ListedFolder implements Volume, Closeable {
         ListedFile file = new ListedFile(entry);
         files.put(entry.name(), file);
         lastSegment = entry.name().endsWith(SegmentPaths.LOG) ? file : lastSegment;
-        knowsNames &= !entry.isFolder(); // which may be a broken link
+        knowsNames &= !entry.isFolder(); // a folder entry may be a broken link
       }
     } catch (NoSuchFileException e) {
       knowsNames = false;
     }
   }
 
-  /** Has the last segment opened for writing at once, and not a second time for that. */
+  /** Makes the first open of the last segment writable, which saves reopening it for the write. */
   void expectWrite() {
     lastSegmentMode = OpenMode.WRITE;
   }
 
-  /** Null where the listing says nothing about the path. */
+  /** The file name of a path, or null if the cached listing does not cover the path. */
   private @Nullable String nameOf(Path path) {
     String whole = path.toString();
     String prefix = folder.toString();
@@ -99,7 +101,7 @@ final class ListedFolder implements Volume, Closeable {
     return entries;
   }
 
-  /** A deleted segment that stayed open would keep its disk space. */
+  /** Drops the cache before a change, because an open segment keeps its space after deletion. */
   private Volume changing() throws IOException {
     close();
     return volume;
@@ -154,7 +156,7 @@ final class ListedFolder implements Volume, Closeable {
     return volume.totalBytes(path);
   }
 
-  /** Opened when its bytes are needed. */
+  /** A file of the listing, opened lazily when its content is needed. */
   private final class ListedFile implements VolumeFile {
     private final String name;
     private @Nullable VolumeFile opened;
@@ -162,7 +164,7 @@ final class ListedFolder implements Volume, Closeable {
     private OpenMode mode = OpenMode.READ;
     private int owners;
 
-    /** -1 where the file has to be asked. */
+    /** The cached size, or -1 if it must be read from the file. */
     private long sizeBytes;
 
     ListedFile(Entry entry) {
@@ -235,7 +237,7 @@ final class ListedFolder implements Volume, Closeable {
 
     @Override
     public void sync() throws IOException {
-      firstBlock = null; // a failed write-back may have taken it
+      firstBlock = null; // a failed write-back may have lost this block
       file().sync();
     }
 

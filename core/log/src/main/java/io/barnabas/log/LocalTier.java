@@ -20,27 +20,27 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** What tiered storage needs of the local part of a log. To be used on the log's shard. */
+/** The operations that tiered storage needs on the local log. Confined to the log's shard. */
 @Internal
 public record LocalTier(PartitionLog log) {
-  /** The file in a partition's folder that tells what lies below the local log start offset. */
+  /** The file in a partition's folder that describes the log below the local log start offset. */
   public static final String CHECKPOINT_FILE = "remote-log-checkpoint";
 
-  /** The end of the committed segments that are beyond an age or a size; -1 is no limit. */
+  /** The end offset of the committed segments that exceed an age or size limit; -1 is no limit. */
   public CompletionStage<Long> endOfExpired(long ms, long bytes) {
     return new LogRetention(log.state(), lanes().read())
         .newStartOffset(new LogConfig.Retention(ms, bytes, false))
         .thenApply(end -> end.orElse(0));
   }
 
-  /** The same for the limits that only move segments to the bucket. */
+  /** Like {@link #endOfExpired}, for the local retention limits of a tiered topic. */
   public CompletionStage<Long> endOfOffloadable(long ms, long bytes) {
     return new LogRetention(log.state(), lanes().read())
         .newLocalStartOffset(new LogConfig.Retention(ms, bytes, false))
         .thenApply(end -> end.orElse(0));
   }
 
-  /** The files of the segments that some work deletes skip {@code file.delete.delay.ms}. */
+  /** Runs work whose segment deletions ignore {@code file.delete.delay.ms}. */
   public CompletionStage<Void> withoutDeleteDelay(Supplier<CompletionStage<Void>> work) {
     LogState state = log.state();
     state.skipDeleteDelay(true);
@@ -56,7 +56,7 @@ public record LocalTier(PartitionLog log) {
                 end == log.logEndOffset() ? end : log.segments().floor(end).baseOffset(), reason));
   }
 
-  /** The size of a range of offsets, if all records of a segment were equally large. */
+  /** Estimates the size of an offset range, assuming equally sized records within a segment. */
   public long estimateBytes(long fromOffset, long toOffset) {
     long bytes = 0;
     long end = log.logEndOffset();
@@ -71,26 +71,26 @@ public record LocalTier(PartitionLog log) {
     return bytes;
   }
 
-  /** No cleaning that is planned from now on reaches beyond the offset. */
+  /** Limits compaction runs that are planned from now on to offsets below this one. */
   public void cleanUpTo(long offset) {
     log.state().limitCleaning(offset);
   }
 
-  /** Works on a file of the folder, before the log is moved or deleted. */
+  /** Runs disk work in the log's folder, ordered before any later move or deletion of the log. */
   public <T> CompletionStage<T> inFolder(DiskWork<T> work) {
     return ifAvailable(() -> lanes().flush().submit(work));
   }
 
   /**
-   * Makes the folder of a deleted log anew, so that it begins at an offset with a producer
-   * snapshot.
+   * Recreates the folder of a deleted log, so that the log starts at the offset with the given
+   * producer snapshot.
    */
   public CompletionStage<Void> prepareFolder(long offset, ByteBuffer producers) {
     FileChange seed = volume -> seed(volume, log.identity(), offset, producers, _ -> {});
     return lanes().flush().submit(FileChange.work(seed)).thenAccept(_ -> {});
   }
 
-  /** Makes a log's folder. The segment comes last, for it makes the log begin there. Blocking. */
+  /** Creates a log's folder. The segment is written last, as it sets the start offset. Blocking. */
   public static void seed(
       Volume volume, LogIdentity log, long offset, ByteBuffer producers, FileChange otherFiles)
       throws IOException {
@@ -113,7 +113,7 @@ public record LocalTier(PartitionLog log) {
         .thenCompose(_ -> coldLane().submit(new ProducersAt(folder, offset)));
   }
 
-  /** Brings a read into the heap. Corruption is reported to the log's owner. */
+  /** Loads a read's batches into the heap. Corruption is reported to the log's owner. */
   public CompletionStage<ByteBuffer> load(ReadResult read) {
     if (!(read.data() instanceof Outbound.FileBytes(FileSlice slice))) {
       return CompletableFuture.completedStage(((Outbound.Bytes) read.data()).buffer());
@@ -124,7 +124,7 @@ public record LocalTier(PartitionLog log) {
         .thenCompose(intact -> lane.submit(_ -> intact.load()));
   }
 
-  /** For work that no append must wait for. */
+  /** The lane for disk work that must not delay appends. */
   public Lane coldLane() {
     return log.state()
         .shard()

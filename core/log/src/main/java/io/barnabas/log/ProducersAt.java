@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
 
-/** Makes the producer snapshot of an earlier offset. It changes no file, for the log is open. */
+/** Computes the producer snapshot at an earlier offset. Read-only, because the log is open. */
 record ProducersAt(Path folder, long offset) implements DiskWork<ByteBuffer> {
   @Override
   public ByteBuffer run(Volume volume) throws IOException {
@@ -39,7 +39,7 @@ record ProducersAt(Path folder, long offset) implements DiskWork<ByteBuffer> {
     return replay(volume, logs, first, new ProducerStates());
   }
 
-  /** Empty for one that is being written or deleted. */
+  /** Reads a snapshot. Returns empty if the file is being written or deleted. */
   private Optional<ProducerStates> snapshot(Volume volume, long at) throws IOException {
     try (VolumeFile file =
         volume.open(new SegmentPaths(folder, at).producerSnapshot(), OpenMode.READ)) {

@@ -12,17 +12,17 @@ import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The batches of a log that are in memory while their sync runs. A failed write or a crash takes
- * them back. To be used on the log's shard.
+ * The batches at the end of a log that are in memory but not yet synced. A failed write or a crash
+ * loses them. Confined to the log's shard.
  */
 @Internal
 public record UnsyncedEnd(PartitionLog log) {
-  /** Tells a watcher the size of each write that begins in the active segment. */
+  /** Passes the size of each write to the active segment to the watcher, when the write starts. */
   public void watch(IntConsumer watcher) {
     log.segments().active().watchTail(watcher);
   }
 
-  /** The offset behind them; the written offset if there are none. */
+  /** The offset after the unsynced batches, or the written offset if there are none. */
   public long endOffset() {
     Segment active = log.segments().active();
     SegmentTail tail = active.tail();
@@ -32,8 +32,8 @@ public record UnsyncedEnd(PartitionLog log) {
   }
 
   /**
-   * Reads at least one batch, up to {@link #endOffset}. Null if all is written, or memory can't
-   * serve the offset.
+   * Reads at least one batch, up to {@link #endOffset}. Returns null if no batch is unsynced, or if
+   * the offset cannot be served from memory.
    */
   public @Nullable ReadResult read(long offset, int maxBytes) {
     SegmentTail tail = log.segments().active().tail();

@@ -3,7 +3,7 @@ package io.barnabas.log;
 import com.sun.management.ThreadMXBean;
 import java.lang.management.ManagementFactory;
 
-/** Counts what the calling thread allocates: in a simulated world that is all the work. */
+/** Measures the calling thread's allocations, which in a simulation cover all the work. */
 public final class Allocation {
   private Allocation() {}
 

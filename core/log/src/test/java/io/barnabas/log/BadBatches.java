@@ -12,14 +12,14 @@ import java.util.List;
 import java.util.zip.CRC32C;
 import net.jpountz.xxhash.XXHashFactory;
 
-/** Batches as faulty clients make them: wrong inside, with a correct size and checksum. */
+/** Builds batches as faulty clients do: invalid content, with a correct size and checksum. */
 public final class BadBatches {
   public static final int MAX_TIMESTAMP = 35;
   private static final int RECORDS = RecordBatch.HEADER_BYTES;
 
   private BadBatches() {}
 
-  /** Renews size and checksum. */
+  /** Recomputes the batch's size and checksum. */
   public static ByteBuffer sealed(ByteBuffer batch) {
     CRC32C crc = new CRC32C();
     crc.update(batch.slice(21, batch.limit() - 21));

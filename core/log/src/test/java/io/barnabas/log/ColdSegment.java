@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Assumptions;
 
-/** Writes real segments past the page cache. */
+/** Writes real segment files with direct I/O, so that they are not in the page cache. */
 public final class ColdSegment {
   public static final int BYTES = 12 << 20;
 

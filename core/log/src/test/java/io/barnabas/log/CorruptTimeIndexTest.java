@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A look-up by time gives the right offset or an error, whatever became of a segment's files. */
+/** A timestamp lookup returns the right offset or an error, however a segment is corrupted. */
 class CorruptTimeIndexTest {
   private static final int RECORDS = 25;
   private static final int BATCH_BYTES = LogFixture.batch("a").remaining();
@@ -92,7 +92,7 @@ class CorruptTimeIndexTest {
     assertThat(log.logStartOffset()).isEqualTo(RECORDS);
   }
 
-  /** In the length, the magic byte and the maximum timestamp. */
+  /** Corrupts the length, the magic byte or the maximum timestamp. */
   @ParameterizedTest
   @ValueSource(ints = {8, 16, 41})
   void aCorruptBatchIsNotPassedOver(int position) throws IOException {

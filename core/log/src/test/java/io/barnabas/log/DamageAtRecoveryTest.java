@@ -43,7 +43,7 @@ class DamageAtRecoveryTest {
         .hasRootCauseInstanceOf(DamagedSegmentException.class);
   }
 
-  /** In the middle of a batch, between two, and a flipped sequence number. */
+  /** Truncates the segment within a batch or between two, or flips a bit of a sequence number. */
   @ParameterizedTest
   @ValueSource(strings = {"torn", "shortened", "flipped"})
   void producerStateFromADamagedSealedSegmentIsReported(String damage) throws IOException {
@@ -70,7 +70,7 @@ class DamageAtRecoveryTest {
         .contains(sealed.toString());
   }
 
-  /** The checksum does not cover the offset, and a negative producer id looks like none. */
+  /** The checksum does not cover the offset, and a negative producer id looks like no producer. */
   @ParameterizedTest
   @CsvSource({"43, -128", "7, 1", "7, 4", "0, -128"})
   void soIsAChangedProducerIdOrOffset(int position, byte mask) throws IOException {
@@ -95,7 +95,7 @@ class DamageAtRecoveryTest {
         .contains(sealed.toString());
   }
 
-  /** The entries of a quiet log are all older than its flush, and so is their recovery point. */
+  /** An idle log's journal entries all predate its flush, so their recovery points are stale. */
   @Test
   void whatLiesBeforeTheFirstJournalEntryIsNotTruncatedAsTorn() throws IOException {
     LogFixture fixture = new LogFixture(1, true);
@@ -108,7 +108,7 @@ class DamageAtRecoveryTest {
     fixture.process = fixture.world.start(fixture.volume, 1);
     List<Path> journal = files(fixture, ".journal").stream().sorted().toList();
     assertThat(journal).hasSize(2);
-    fixture.volume.lose(journal.getFirst()); // as when it is used again
+    fixture.volume.lose(journal.getFirst()); // as if the file had been reused
     Path segment = files(fixture, ".log").getFirst();
     fixture.volume.flipBit(segment, 8 * 100);
     byte[] before = fixture.volume.content(segment);
@@ -130,7 +130,7 @@ class DamageAtRecoveryTest {
     fixture.process.kill();
     fixture.process = fixture.world.start(fixture.volume, 1);
     for (Path file : files(fixture, ".journal")) {
-      fixture.volume.lose(file); // as at a clean shutdown
+      fixture.volume.lose(file); // as a clean shutdown does
     }
     log = fixture.open(LogFixture.CONFIG, new StartPoint(0, 3, true));
     fixture.await(log.truncateTo(2));

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The system takes a segment's bytes, and fails to write them later. */
+/** Tests segment writes that the kernel accepts, but later fails to write back. */
 class FailedWriteBackTest implements LogListener {
   private LogFixture fixture;
   private PartitionLog log;
@@ -46,7 +46,7 @@ class FailedWriteBackTest implements LogListener {
   }
 
   private void failWriteBack() {
-    fixture.await(log.offsetForTimestamp(0)); // puts the tail into its file
+    fixture.await(log.offsetForTimestamp(0)); // writes the tail to the segment file
     fixture.volume.failWriteBack(it -> it.startsWith(IDENTITY.folder()));
   }
 
@@ -109,7 +109,7 @@ class FailedWriteBackTest implements LogListener {
     assertReopensWhole();
   }
 
-  /** Recovery has closed its files, so no sync hears of the error. */
+  /** Recovery has closed the files, so no later sync reports the write-back error. */
   @Test
   void anErrorThatTheSystemHasForgottenIsFoundByReadingBack() {
     open(1, 1 << 20);
@@ -121,7 +121,7 @@ class FailedWriteBackTest implements LogListener {
     assertReopensWhole();
   }
 
-  /** As ext4 does: reads of the lost range fail until the file is truncated. */
+  /** Mimics ext4: reads of the lost range fail until the file is truncated. */
   @ParameterizedTest
   @CsvSource({"false", "true"})
   void anUnreadableEndIsReplaced(boolean restarts) {

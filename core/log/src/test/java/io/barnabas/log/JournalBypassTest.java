@@ -36,7 +36,7 @@ class JournalBypassTest {
     log = fixture.open(config, StartPoint.UNKNOWN);
     acknowledged.clear();
     append("first");
-    fixture.await(log.flush()); // until then, large groups take the journal too
+    fixture.await(log.flush()); // large groups bypass the journal only after a flush
   }
 
   private void append(String... values) {
@@ -124,7 +124,7 @@ class JournalBypassTest {
     }
   }
 
-  /** In the first bypassed batch, in the last, and in the last one's offset. */
+  /** Corrupts the first bypassed batch, the last batch, or the last batch's offset. */
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2})
   void corruptionOfABypassedBatchIsNoTornTail(int place) throws IOException {
@@ -150,7 +150,7 @@ class JournalBypassTest {
     assertThatThrownBy(this::afterCrash).rootCause().hasMessageContaining("from offset 2 to 2");
   }
 
-  /** The mark of a failed commit may be on the disk, and must not tell of a loss later. */
+  /** A failed commit's sync mark may reach the disk, and must not cause a false report of loss. */
   @ParameterizedTest
   @CsvSource({".journal, SYNC", ".journal, WRITE", ".log, SYNC", ".log, WRITE"})
   void aLogThatFailedInABypassedWriteOpensAgain(String suffix, Kind kind) {
@@ -169,7 +169,7 @@ class JournalBypassTest {
     }
   }
 
-  /** The retry is answered as a duplicate, so what the start has found must be durable. */
+  /** The retry is acknowledged as a duplicate, so the batch found at startup must be durable. */
   @Test
   void theFirstWriteAfterACleanStartIsDurableWhenItsRetryIsAnswered() {
     for (int steps = 0; steps < 40; steps++) {
@@ -189,7 +189,7 @@ class JournalBypassTest {
     }
   }
 
-  /** A refused entry may be on the disk. Only a later entry voids it. */
+  /** A failed journal entry may still reach the disk. Only a later entry invalidates it. */
   @Test
   void aRefusedEntryIsNotReplayedBehindOtherRecords() {
     for (int seed = 0; seed < 200; seed++) {
@@ -219,7 +219,7 @@ class JournalBypassTest {
     }
   }
 
-  /** The folder's name goes to another log then. */
+  /** After a discard, another log may reuse the folder's name. */
   @Test
   void aFailedLogWritesNothingOnceItIsDiscarded() throws IOException {
     open(1, LogFixture.CONFIG);

@@ -71,7 +71,7 @@ class LargeTailReadTest {
     return LogFixture.values(LogFixture.batches(slice.load()).getFirst()).getFirst();
   }
 
-  /** A simulated file has no verified ranges of its own. */
+  /** Adds a stub cache, because a simulated file does not track verified ranges. */
   private VolumeFile withCache(VolumeFile file) {
     FileCache cache =
         new FileCache() {

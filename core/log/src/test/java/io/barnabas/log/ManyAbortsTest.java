@@ -26,7 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Aborted transactions that are in files only, and those files damaged. */
+/** Tests aborted transactions that are held only in index files, and corruption of those files. */
 class ManyAbortsTest {
   private static final long SLOW = 9;
 
@@ -35,7 +35,7 @@ class ManyAbortsTest {
   private final List<Long> committedOffsets = new ArrayList<>();
   private PartitionLog log;
 
-  /** One aborted transaction spans all the others, of which each tenth is committed. */
+  /** Writes transactions and commits every tenth. One more aborted transaction spans them all. */
   private void fill(int transactions, int segmentBytes) {
     log =
         fixture.open(

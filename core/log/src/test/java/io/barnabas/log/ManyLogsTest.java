@@ -17,7 +17,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A sync that each log waits for in turn takes minutes on a broker with many. */
+/** Logs must not wait for syncs one after another, which would take minutes with many logs. */
 @Tag("slow")
 class ManyLogsTest {
   private static final long SYNC_NS = 1_000_000_000;

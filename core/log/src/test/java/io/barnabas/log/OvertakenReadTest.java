@@ -11,9 +11,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
-/**
- * Consumers give up at CORRUPT_MESSAGE, so a file that the log itself removed must not cause it.
- */
+/** CORRUPT_MESSAGE stops consumers, so a file that the log itself deleted must not cause it. */
 class OvertakenReadTest {
   @Test
   void aReadThatADeletionOvertakesIsSentElsewhere() {
@@ -44,7 +42,7 @@ class OvertakenReadTest {
         fixture.append(written, batch("value " + i));
       }
       PartitionLog log = fixture.restart(written);
-      // Other reads are ahead on the lane.
+      // Queue other reads ahead on the lane.
       for (int i = 0; i < seed; i++) {
         log.read(0, 1000, 10, true);
       }

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A directory is copied while it is in use, and after a clean shutdown again without deleting. */
+/** Copies a live directory, then copies it again after a clean shutdown without deleting files. */
 @Tag("slow")
 class SecondCopyTest implements LogListener {
   private static final LogConfig CONFIG =
@@ -84,7 +84,7 @@ class SecondCopyTest implements LogListener {
     }
   }
 
-  /** Also within a swap, and not all files: some vanish before their turn. */
+  /** Copies files at random times, even during a swap. Skips some, as if they had just vanished. */
   private void copyNowAndThen(Random chance) {
     fixture.volume.setFaults(
         it -> {
@@ -106,7 +106,7 @@ class SecondCopyTest implements LogListener {
         fixture.volume.replace(file.getKey(), ByteBuffer.wrap(file.getValue()));
       }
     }
-    for (Path file : last) { // they are newer than those of the first pass
+    for (Path file : last) { // make these newer than the files of the first pass
       fixture.world.runFor(1_000_000);
       fixture.volume.replace(file, fixture.volume.readFully(file));
     }
@@ -119,7 +119,7 @@ class SecondCopyTest implements LogListener {
             this);
   }
 
-  /** What a fetch at each offset begins with. */
+  /** The first batch that a fetch returns at each offset. */
   private List<String> served() {
     log.advanceHighWatermark(log.writtenOffset());
     List<String> batches = new ArrayList<>();
@@ -218,7 +218,7 @@ class SecondCopyTest implements LogListener {
     assertThat(reported).isEmpty();
   }
 
-  /** After a flush, the recovery point of a clean shutdown is that segment's base offset. */
+  /** After a flush and a clean shutdown, the recovery point is the last segment's base offset. */
   @Test
   void aLastSegmentOfOneOldRecordIsNotStale() throws IOException {
     open(1);

@@ -60,7 +60,7 @@ class SyncsBeforeAcknowledgementTest {
         .isEqualTo(log.leaderEpochs().encode());
   }
 
-  /** Some of the others share a disk thread with its flushes. */
+  /** Some of the other logs share a disk thread with the rolling log's flushes. */
   @Test
   void aLogThatKeepsRollingCostsAnotherOneSyncAtMost() {
     PartitionLog rolling = fixture.open(LogFixture.segmentsOf(100), StartPoint.UNKNOWN);
@@ -90,7 +90,9 @@ class SyncsBeforeAcknowledgementTest {
     }
   }
 
-  /** Two for the leader epochs, one for the renamed segments, and its own. */
+  /**
+   * Expects four syncs: two for leader epochs, one for renamed segments, and one for the append.
+   */
   @Test
   void retentionSyncsNoFlushedSnapshotAgain() {
     PartitionLog log = fixture.open(LogFixture.segmentsOf(300), StartPoint.UNKNOWN);

@@ -12,7 +12,7 @@ import java.nio.file.Path;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A folder with records and no topic id would pass for the log of a recreated topic. */
+/** A folder with records but no topic id could be mistaken for the log of a recreated topic. */
 class TopicIdFileTest {
   private static final Path FILE = IDENTITY.folder().resolve(PartitionMetadata.FILE_NAME);
 

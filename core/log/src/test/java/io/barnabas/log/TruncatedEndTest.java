@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A truncation in a compaction gap or in a batch leaves the log shorter than it asked for. */
+/** Truncating inside a compaction gap or a batch leaves the log shorter than requested. */
 class TruncatedEndTest {
   private final LogFixture fixture = new LogFixture(1, true);
 
@@ -23,7 +23,7 @@ class TruncatedEndTest {
     fixture.await(log.append(bytes, 0, AppendOrigin.REPLICATION));
   }
 
-  /** Offsets 0, 1 and 10 to 13, of which the journal has nothing. */
+  /** Creates a log with offsets 0, 1 and 10 to 13, none of them in the journal. */
   private PartitionLog logWithAGap() {
     PartitionLog log = fixture.open(CONFIG, StartPoint.UNKNOWN);
     replicate(log, 0, "a", "b");

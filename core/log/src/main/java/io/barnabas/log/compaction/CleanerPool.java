@@ -4,9 +4,9 @@ import io.barnabas.environment.Shard;
 import java.util.ArrayDeque;
 
 /**
- * Lets the shards of a broker take turns at compaction, {@code log.cleaner.threads} at a time. So
- * memory and throughput are divided among the cleanings, however many shards there are. Its state
- * belongs to the home shard.
+ * Limits a broker to {@code log.cleaner.threads} concurrent compaction runs. The runs divide the
+ * cleaner's memory and throughput, regardless of the number of shards. The pool's state is confined
+ * to the home shard.
  */
 public final class CleanerPool {
   private final Shard home;
@@ -17,8 +17,10 @@ public final class CleanerPool {
   private volatile CleanerLimits each;
 
   /**
-   * @param total for all cleanings together
-   * @param threads 0 lets none begin
+   * Creates a pool.
+   *
+   * @param total the limits for all compaction runs together
+   * @param threads the maximum number of concurrent runs; 0 disables compaction
    */
   public CleanerPool(Shard home, CleanerLimits total, int threads) {
     this.home = home;
@@ -27,19 +29,19 @@ public final class CleanerPool {
     this.each = share(total, threads, 0);
   }
 
-  /** Changes the limits, on the home shard. A cleaning under way keeps its offset map. */
+  /** Changes the limits. Call on the home shard. A running compaction keeps its offset map. */
   public void configure(CleanerLimits changed, int changedThreads) {
     total = changed;
     threads = changedThreads;
     admit();
   }
 
-  /** What one cleaning may use now. */
+  /** The current limits for one compaction run. */
   CleanerLimits limits() {
     return each;
   }
 
-  /** Runs the task on a shard when its turn has come; it is to {@link #release} that. */
+  /** Runs the task on the shard once a slot is free. The task must call {@link #release}. */
   void acquire(Shard shard, Runnable task) {
     home.execute(
         () -> {

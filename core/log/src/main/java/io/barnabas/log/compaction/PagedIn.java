@@ -4,8 +4,8 @@ import io.barnabas.environment.VolumeFile;
 import java.io.IOException;
 
 /**
- * Brings a file into the page cache just ahead of its reader. The system would read megabytes at
- * once, and commits would wait behind them. Blocking.
+ * Loads a file into the page cache in small pieces, just ahead of its reader. Kernel read-ahead
+ * would load megabytes at once and delay commits. Blocking.
  */
 final class PagedIn {
   private static final int PIECE_BYTES = 128 << 10;
@@ -20,7 +20,7 @@ final class PagedIn {
     this.end = start;
   }
 
-  /** Loads all before a position. */
+  /** Loads the file up to the position. */
   void reach(long position) throws IOException {
     while (end < Math.min(limit, position)) {
       int sizeBytes = (int) Math.min(PIECE_BYTES, limit - end);

@@ -6,7 +6,7 @@ import io.barnabas.record.RecordScanner;
 import io.barnabas.record.legacy.LegacyMessages;
 import java.util.function.ObjIntConsumer;
 
-/** Walks the records of a stored batch, which earlier versions accepted without validation. */
+/** Iterates over a stored batch's records, which earlier releases may not have validated. */
 final class StoredRecords {
   private StoredRecords() {}
 
@@ -15,9 +15,9 @@ final class StoredRecords {
   }
 
   /**
-   * Visits each record with its index in the batch, and returns their number.
+   * Visits each record with its index in the batch, and returns the record count.
    *
-   * @throws InvalidBatchException if one is malformed, or its offset is out of order
+   * @throws InvalidBatchException if a record is malformed, or its offset is out of order
    */
   static int forEach(RecordBatch batch, ObjIntConsumer<RecordScanner> visitor) {
     long previous = batch.isLegacy() ? -1 : batch.baseOffset() - 1;

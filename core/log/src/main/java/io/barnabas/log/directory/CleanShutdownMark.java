@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Kafka's mark of a clean shutdown, with fields that tie it to a generation and an {@link
- * Inventory}. Kafka and earlier releases ignore those, and their own marks have none. Blocking.
+ * Kafka's clean shutdown file, with extra fields that tie it to a generation and an {@link
+ * Inventory}. Kafka and earlier releases neither read nor write the extra fields. Blocking.
  */
 record CleanShutdownMark(Path directory, ByteBuffer content) {
   private static final Logger LOG = LoggerFactory.getLogger(CleanShutdownMark.class);
@@ -30,7 +30,10 @@ record CleanShutdownMark(Path directory, ByteBuffer content) {
         : Optional.empty();
   }
 
-  /** Writes an inventory, and returns its mark. A disk without room for one still gets a mark. */
+  /**
+   * Writes the inventory and returns a mark for it, or a plain mark if the write fails, for example
+   * on a full disk.
+   */
   static CleanShutdownMark prepare(Volume volume, Path directory, List<Inventory.Folder> folders) {
     String text = "{\"version\":0,\"brokerEpoch\":-1}";
     Path path = directory.resolve(Inventory.FILE_NAME);
@@ -70,14 +73,17 @@ record CleanShutdownMark(Path directory, ByteBuffer content) {
     return field("generation").isPresent();
   }
 
-  /** Whether no broker has run since. Kafka begins no generation, but writes the checkpoint. */
+  /**
+   * Whether no broker has run since the mark was written. A Kafka run starts no generation, so it
+   * is detected by a changed high watermark checkpoint.
+   */
   boolean isOfLastRun(Volume volume) throws IOException {
     Path checkpoint = checkpoint(directory);
     return has("generation", Generations.current(volume, directory))
         && (!isOlderThan(volume, checkpoint) || has("checkpointCrc", crcOf(volume, checkpoint)));
   }
 
-  /** Empty if it is missing, corrupt or of another shutdown. */
+  /** Reads the inventory. Returns empty if it is missing, corrupt or from another shutdown. */
   Optional<ByteBuffer> inventory(Volume volume) throws IOException {
     Path file = directory.resolve(Inventory.FILE_NAME);
     return volume.exists(file)

@@ -7,15 +7,16 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Remembers that the logs of a directory may lack records, until each has been compared with its
- * replicas. Recovery removes the evidence, so a second crash would hide the loss. Blocking.
+ * A file that records that a directory's logs may have lost records, kept until each log has been
+ * compared with its replicas. Recovery removes the original evidence, so without this file a second
+ * crash would hide the loss. Blocking.
  */
 public record DataLossMarker(Path directory) {
   Path file() {
     return directory.resolve("possible-data-loss");
   }
 
-  /** Durably adds a finding to what is remembered; returns the graver of both. */
+  /** Durably stores the more severe of the new and the stored finding, and returns it. */
   public DataLoss add(Volume volume, DataLoss found) throws IOException {
     DataLoss known = read(volume);
     DataLoss loss = known.or(found);
@@ -47,7 +48,7 @@ public record DataLossMarker(Path directory) {
         : DataLoss.likely(reason);
   }
 
-  /** Returns whether there was one. */
+  /** Deletes the marker, and returns whether it existed. */
   public boolean clear(Volume volume) throws IOException {
     return volume.delete(file());
   }

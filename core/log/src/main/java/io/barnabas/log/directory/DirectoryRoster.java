@@ -18,11 +18,12 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The file in which each directory of a node names all its log directories. The registration can't
- * do that: it has no paths, drops failed directories, and may be on the missing disk.
+ * The list of all log directories of a node, stored as a file in each of them. The broker
+ * registration is no substitute: it has no paths, omits failed directories, and may be on the
+ * missing disk.
  *
- * @param paths where each directory was last seen
- * @param mounts the mount point above each
+ * @param paths the last known path of each directory
+ * @param mounts the mount point of each directory
  * @param closed the directories that were shut down cleanly, and have not been opened since
  */
 record DirectoryRoster(
@@ -34,8 +35,8 @@ record DirectoryRoster(
       Pattern.compile("(?m)^([\\w-]{21}[AQgw]) (given-up|closed|(at|on) (.+))$");
 
   /**
-   * Release 0.4.0 ignores {@link #closed}, which its run would make untrue. It rewrites a roster
-   * that names the mount of an unknown directory, and thereby drops those lines.
+   * A dummy mount entry that makes release 0.4.0 rewrite the roster after a rollback. The rewrite
+   * drops the {@link #closed} lines, which 0.4.0 ignores and would otherwise leave stale.
    */
   private static final String REWRITE_ON_ROLLBACK = new Uuid(-1, -1) + " on shutdown\n";
 
@@ -45,8 +46,8 @@ record DirectoryRoster(
   }
 
   /**
-   * Empty if the file is absent or corrupt. Its good lines would pass for the whole roster, and an
-   * unmounted disk that they don't name for a new one. Blocking.
+   * Returns an empty roster if the file is absent or corrupt. A partial roster is unsafe: an
+   * unmounted disk that it omits would be mistaken for a new disk. Blocking.
    */
   static DirectoryRoster read(Volume volume, Path directory) throws IOException {
     return readUnlessCorrupt(volume, directory.resolve(FILE_NAME)).orElseGet(DirectoryRoster::new);
@@ -86,7 +87,7 @@ record DirectoryRoster(
     return paths.isEmpty() && givenUp.isEmpty();
   }
 
-  /** Leaves out {@link #closed}: the other roster may be outdated. */
+  /** Merges another roster, except for its {@link #closed} set, which may be outdated. */
   void addAll(DirectoryRoster other) {
     paths.putAll(other.paths);
     givenUp.addAll(other.givenUp);
@@ -95,7 +96,7 @@ record DirectoryRoster(
     mounts.keySet().retainAll(paths.keySet());
   }
 
-  /** Keeps what the operator has given up since the file was read. Blocking. */
+  /** Writes the roster, preserving any give-up that the operator has recorded since. Blocking. */
   void write(Volume volume, Path directory) throws IOException {
     Path file = directory.resolve(FILE_NAME);
     Optional<DirectoryRoster> stored = readUnlessCorrupt(volume, file);

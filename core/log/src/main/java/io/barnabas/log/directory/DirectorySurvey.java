@@ -22,9 +22,9 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Decides which folders of a node are its own, new, missing or foreign, before anything is written
- * into them. An unmounted disk looks like a new one, so the evidence comes from the other folders.
- * The broker and the format tool both go by {@link #verdict}.
+ * Classifies a node's folders as its own, new, missing or foreign, before anything is written to
+ * them. An unmounted disk looks like a new disk, so the evidence comes from the other folders. Both
+ * the broker and the format tool use {@link #verdict}.
  */
 @Internal
 public final class DirectorySurvey {
@@ -33,10 +33,10 @@ public final class DirectorySurvey {
   public static final String JOURNAL_SUFFIX = ".journal";
   public static final String JOURNAL_CHECKPOINT = "journal-checkpoint";
 
-  /** An empty file in a folder that a container formatted unasked. It still counts as bare. */
+  /** An empty file that marks a folder formatted by a container, which counts as unformatted. */
   public static final String AUTO_FORMATTED = "auto-formatted";
 
-  /** The upper half of the id that stands for a directory of a node that came back with none. */
+  /** The high bits of the placeholder ids for a node that restarts without any directory. */
   private static final long MAYBE_REPLACED = 0;
 
   private final int nodeId;
@@ -48,30 +48,31 @@ public final class DirectorySurvey {
   private final DirectoryRoster roster = new DirectoryRoster();
   private boolean wasShutDownCleanly;
 
-  /** What a folder is. */
+  /** The classification of a folder. */
   public enum Verdict {
     UNREADABLE,
-    /** Another node's or cluster's. */
+    /** The folder belongs to another node or cluster. */
     FOREIGN,
-    /** Its partitions have begun anew elsewhere. */
+    /** The operator gave the directory up, and its partitions were recreated elsewhere. */
     GIVEN_UP,
     OWN,
-    /** Unused, and under a mount point without its disk. What is written there would be hidden. */
+    /** The folder is unused and its disk is not mounted. Mounting would hide anything written. */
     UNMOUNTED,
-    /** Unused, where a directory was that is nowhere else. */
+    /** The folder is unused, and the directory that used to be at its path cannot be found. */
     MISSING,
-    /** Unused: new if the node lacks no partition, which only the metadata can tell. */
+    /** The folder is unused. It is new only if the metadata shows that no partition is missing. */
     UNDECIDED,
     NEW
   }
 
   /**
-   * What the metadata tell of a node that lacks some of its partitions.
+   * What the metadata shows about a node that lacks some of its partitions.
    *
-   * @param lastRun the directories of its last registration; empty if it has none
-   * @param hasPeers whether the metadata outlive its disks
-   * @param hasLogs whether a directory has a partition, or the mark of a clean shutdown
-   * @param lacksOldReplica whether it lacks one that can't have been assigned while it was down
+   * @param lastRun the directories in the node's last registration; empty if it has no registration
+   * @param hasPeers whether the metadata survives the loss of this node's disks
+   * @param hasLogs whether any directory has a partition or a clean shutdown mark
+   * @param lacksOldReplica whether a missing replica must have been assigned before the node went
+   *     down
    */
   public record History(
       Optional<List<Uuid>> lastRun,
@@ -83,7 +84,7 @@ public final class DirectorySurvey {
   private enum Content {
     UNREADABLE,
     NOTHING,
-    /** A broker's files. Some reach a bare mount point before the unmount is noticed. */
+    /** The folder has broker files. Some may have been written just after an unnoticed unmount. */
     FILES,
     ROSTER
   }
@@ -101,9 +102,9 @@ public final class DirectorySurvey {
   }
 
   /**
-   * Changes nothing. Blocking.
+   * Inspects the folders without changing them. Blocking.
    *
-   * @param metadataDir empty with ZooKeeper
+   * @param metadataDir empty in ZooKeeper mode
    */
   public static DirectorySurvey read(
       Volume volume, int nodeId, List<Path> logDirs, Optional<Path> metadataDir) {
@@ -149,7 +150,7 @@ public final class DirectorySurvey {
     }
   }
 
-  /** The first row that fits decides. */
+  /** Classifies a folder. The first matching condition wins. */
   public Verdict verdict(Path path) {
     Folder folder = folder(path);
     if (folder.content() == Content.UNREADABLE) {
@@ -171,24 +172,24 @@ public final class DirectorySurvey {
   }
 
   /**
-   * The directories that the node has had and no roster names. Once they are recorded, {@link
-   * #verdict} misses them.
+   * Finds the node's former directories that are in no roster. Once they are recorded, {@link
+   * #verdict} treats them as missing.
    *
    * @param open the ids of the folders that were opened after this survey
    */
   public Map<Uuid, String> unrecorded(History past, Map<Path, Uuid> open, Supplier<Uuid> newId) {
     ArrayDeque<Uuid> gone = new ArrayDeque<>(past.lastRun().orElse(List.of()));
     boolean hadSharedId = Set.copyOf(gone).size() < gone.size();
-    // Initial controllers are formatted with the same id each time.
+    // Initial controllers get the same directory id each time they are formatted.
     boolean isSameMachine = gone.removeAll(open.values()) && autoFormatted.isEmpty();
     if (isSameMachine
         && (hasRoster() || (gone.isEmpty() && !hadSharedId && !past.lacksOldReplica()))) {
       return new HashMap<>();
     }
-    // A node that was formatted anew, restored or imported lacks all its partitions, and no disk.
+    // A reformatted, restored or imported node lacks all its partitions, but no disk is missing.
     boolean hasRun = isSameMachine || past.hasLogs();
     boolean isKnownToPeers = past.lastRun().isPresent() && past.hasPeers();
-    // Without one, a wiped node is repaired from its peers.
+    // Unless it held a partition's only replica, a wiped node is repaired from its peers.
     boolean lacksOnlyReplica = isKnownToPeers && past.lacksOnlyReplica();
     // Restored metadata have no registrations, and Kafka leaves none in ZooKeeper.
     boolean mayHaveRun = past.lastRun().isPresent() || metadataDir.isEmpty();
@@ -227,7 +228,7 @@ public final class DirectorySurvey {
         || !owner.clusterId().or(() -> cluster).equals(cluster);
   }
 
-  /** Being formatted is not enough: containers format at every boot. */
+  /** Whether a broker has used the folder. Formatting is no proof, as containers always format. */
   private boolean isUsed(Path path) {
     Folder folder = folder(path);
     return folder.content() == Content.ROSTER
@@ -236,16 +237,19 @@ public final class DirectorySurvey {
             && (folder.owner().isPresent() || !hasRoster() || (isCopy(path) && !mayLackJournal())));
   }
 
-  /** A running broker adopts no copy either, because the copying may not have finished. */
+  /**
+   * Whether copied partition folders may lack records from a missing directory's journal. Also true
+   * while the broker runs, because the copy may be unfinished.
+   */
   private boolean mayLackJournal() {
-    // An only log directory has taken the mark of the shutdown with it.
+    // With a single log directory, the clean shutdown mark went missing along with it.
     boolean isStopped = wasShutDownCleanly || logDirs.size() == 1;
     return missing().keySet().stream().anyMatch(it -> !isStopped || !roster.closed().contains(it));
   }
 
   /**
-   * Whether partition folders were copied there without the rest of their directory. After a crash
-   * they lack the records that only its journal has.
+   * Whether partition folders were copied to the path without the rest of their log directory.
+   * After a crash, such a copy lacks the records that were only in the journal.
    */
   private boolean isCopy(Path path) {
     return folder(path).content() == Content.FILES
@@ -254,7 +258,7 @@ public final class DirectorySurvey {
         && !mayBeBareMountPoint(path);
   }
 
-  /** Where mounts are not known, a missing directory's disk may yet be mounted over the folder. */
+  /** Whether a missing disk may still be mounted over the folder; assumed if mounts are unknown. */
   private boolean mayBeBareMountPoint(Path path) {
     return isInFstabOnly(path)
         || hasLostMount(path)
@@ -277,7 +281,7 @@ public final class DirectorySurvey {
     return folder(path).mount().filter(it -> !it.isMounted()).isPresent();
   }
 
-  /** Whether the directory that was at a path had a mount point that is none now. */
+  /** Whether the missing directory at this path was on a mount that no longer exists. */
   private boolean hasLostMount(Path path) {
     Optional<Path> now = folder(path).mount().map(Mount::point);
     return missingAt(path)
@@ -286,7 +290,7 @@ public final class DirectorySurvey {
         .anyMatch(was -> now.filter(it -> was.startsWith(it) && !was.equals(it)).isPresent());
   }
 
-  /** Why a node without data must not begin empty: the absent disk may have all of it. */
+  /** Why a node without data must not start empty, such as an unmounted disk that may hold it. */
   public Optional<String> objectionToBeginning() {
     return folders.keySet().stream()
         .filter(it -> !isAnyUsed() && verdict(it) == Verdict.UNMOUNTED)
@@ -315,7 +319,7 @@ public final class DirectorySurvey {
     return folders.keySet().stream().anyMatch(this::isUsed);
   }
 
-  /** That of the first formatted folder. */
+  /** The cluster id of the first formatted folder. */
   public Optional<String> clusterId() {
     return folders.values().stream()
         .flatMap(it -> it.owner().flatMap(MetaProperties::clusterId).stream())
@@ -326,19 +330,19 @@ public final class DirectorySurvey {
     return folder(path).owner();
   }
 
-  /** Kafka and releases up to 0.3.0 leave none. */
+  /** Whether a roster was found. Kafka and releases up to 0.3.0 do not write one. */
   public boolean hasRoster() {
     return !roster.isEmpty();
   }
 
-  /** The directories that are in none of the folders, and where each was. */
+  /** The roster's directories that were not found, each with its last known path. */
   public Map<Uuid, String> missing() {
     Map<Uuid, String> missing = new LinkedHashMap<>(roster.paths());
     logDirs.forEach(path -> folder(path).id().ifPresent(missing::remove));
     return missing;
   }
 
-  /** Takes over what an earlier survey has recorded, which a full disk may have refused. */
+  /** Merges an earlier survey's roster, which a full disk may have kept from being written. */
   public void remember(DirectorySurvey earlier) {
     roster.addAll(earlier.roster);
   }
@@ -347,7 +351,7 @@ public final class DirectorySurvey {
     return missing().containsValue(nameOf(path));
   }
 
-  /** The missing directories whose path has left {@code log.dirs}, or holds another one. */
+  /** The missing directories whose path has left {@code log.dirs} or holds another directory. */
   public Set<Uuid> displaced() {
     Map<Uuid, String> missing = missing();
     missing
@@ -403,7 +407,7 @@ public final class DirectorySurvey {
         .toList();
   }
 
-  /** A path as the roster has it. */
+  /** The form in which the roster stores a path. */
   public static String nameOf(Path path) {
     return path.toAbsolutePath().normalize().toString();
   }
@@ -440,7 +444,7 @@ public final class DirectorySurvey {
   /**
    * Adds directories to the roster and removes others, in all folders that are in use. Blocking.
    *
-   * @throws IOException if none of them has taken it
+   * @throws IOException if the roster could not be written to any folder
    */
   public void record(Volume volume, Map<Uuid, String> added, Collection<Uuid> removed)
       throws IOException {
@@ -470,7 +474,7 @@ public final class DirectorySurvey {
     }
   }
 
-  /** Notes in a folder's roster that these directories need their journals no more. Blocking. */
+  /** Records in the roster that these directories no longer need their journals. Blocking. */
   public static void recordClosed(Volume volume, Path folder, List<Uuid> ids) throws IOException {
     DirectoryRoster stored = DirectoryRoster.read(volume, folder);
     if (!stored.isEmpty()) {
@@ -479,7 +483,7 @@ public final class DirectorySurvey {
     }
   }
 
-  /** Stops waiting for the directory that was at a path; false if none is missing. Blocking. */
+  /** Gives up the missing directory at a path. Returns false if there is none. Blocking. */
   public boolean giveUp(Volume volume, Path path) throws IOException {
     Map<Uuid, String> lost = missing();
     lost.values().retainAll(List.of(nameOf(path), path.toString()));

@@ -13,10 +13,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Decides what an earlier copy has left in a log directory, as a second rsync without {@code
- * --delete} does. Of each name the directory has the last pass's file, if that pass had one.
- * Without evidence of an earlier pass nothing is stale, so an operator may put files back.
- * Blocking.
+ * Finds stale files in a log directory that was copied over an earlier copy, as by a second rsync
+ * pass without {@code --delete}. Where several passes had a file of the same name, the last pass's
+ * file is assumed to have won. Without evidence of an earlier pass no file counts as stale, so an
+ * operator can put files back. Blocking.
  */
 @Internal
 public final class EarlierCopy {
@@ -35,13 +35,16 @@ public final class EarlierCopy {
     mark = found.isPresent() && isOfLastPass(found.get()) ? found : Optional.empty();
   }
 
-  /** Whether a directory's next start has to clear an earlier copy. Changes nothing. */
+  /** Whether the directory has files of an earlier copy for the next start to clear. Read-only. */
   public static boolean isIn(Volume volume, Path directory) throws IOException {
     EarlierCopy copy = new EarlierCopy(volume, directory, volume.list(directory));
     return copy.generations.areMixed() || copy.inventory().isPresent();
   }
 
-  /** Each start writes the journal's checkpoint, but so does a broker that ran on the copy. */
+  /**
+   * Whether the mark came with the last copy pass. A newer journal checkpoint normally shows a
+   * later start of the source broker, but a broker that ran on the copy also writes one.
+   */
   private boolean isOfLastPass(CleanShutdownMark found) throws IOException {
     boolean isNewest = !found.isOlderThan(volume, StaleJournal.checkpointIn(directory));
     return (generations.areMixed() && found.hasGeneration())
@@ -49,7 +52,7 @@ public final class EarlierCopy {
         : isNewest;
   }
 
-  /** Empty if the last pass did not follow a clean shutdown. */
+  /** The clean shutdown mark, or empty if the last copy pass did not follow a clean shutdown. */
   Optional<CleanShutdownMark> mark() {
     return mark;
   }
@@ -58,7 +61,10 @@ public final class EarlierCopy {
     return generations;
   }
 
-  /** The last pass's inventory, if there was an earlier pass. A clean shutdown has no journal. */
+  /**
+   * The last pass's inventory, if there was an earlier pass. A journal beside the mark proves an
+   * earlier pass, because a clean shutdown deletes the journal.
+   */
   private Optional<ByteBuffer> inventory() throws IOException {
     return mark.isPresent()
             && (generations.areMixed() || volume.exists(StaleJournal.checkpointIn(directory)))
@@ -68,9 +74,10 @@ public final class EarlierCopy {
   }
 
   /**
-   * Sets the stale files aside, and the evidence last. Returns whether an inventory has told them.
+   * Moves the stale files aside, and only then removes the evidence of the earlier copy. Returns
+   * whether an inventory identified the files.
    *
-   * @throws LogException.StorageFailure if stale files could pass for current ones
+   * @throws LogException.StorageFailure if stale files cannot be distinguished from current ones
    */
   boolean clear() throws IOException {
     Optional<ByteBuffer> inventory = inventory();

@@ -2,7 +2,7 @@ package io.barnabas.log.directory;
 
 import java.util.Arrays;
 
-/** Tells a corrupt id from another one: two random ids differ nearly everywhere. */
+/** Distinguishes a corrupt id from a different id: two random ids differ in most characters. */
 final class Garbling {
   private static final int MAX_CHARS = 2;
 

@@ -15,9 +15,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes a copy over an earlier copy visible. A log directory has one empty marker file, which each
- * start renames, so such a copy has several. {@link #FILE_NAME} lists the marker's names since a
- * log was last deleted or truncated. Only copies depend on either, so neither is synced. Blocking.
+ * Detects that a log directory was copied over an earlier copy. A directory has one empty marker
+ * file, which each start renames, so such a copy has several markers. {@link #FILE_NAME} lists the
+ * marker's names since a log was last deleted or truncated. Neither file is synced, because they
+ * matter only in copies. Blocking.
  */
 final class Generations {
   private static final Logger LOG = LoggerFactory.getLogger(Generations.class);
@@ -60,12 +61,12 @@ final class Generations {
     return markers.size() > 1;
   }
 
-  /** Whether a log was deleted or truncated after an earlier pass, or a broker ran on the copy. */
+  /** Whether a log was deleted or truncated between copy passes, or a broker ran on the copy. */
   boolean haveDiverged() {
     return areMixed() && !names.isEmpty() && !names.containsAll(markers);
   }
 
-  /** Durably leaves one marker. */
+  /** Durably deletes all markers but one. */
   void unmix(Volume volume) throws IOException {
     if (areMixed()) {
       for (String marker : markers.subList(1, markers.size())) {
@@ -82,7 +83,10 @@ final class Generations {
     advance(volume, Math.min(names.size(), MAX_NAMES - 1));
   }
 
-  /** Begins a generation in which the files of earlier ones could pass for current records. */
+  /**
+   * Starts a generation and forgets the earlier ones, whose files could now be mistaken for current
+   * records.
+   */
   void diverge(Volume volume) {
     if (runId != null) {
       advance(volume, 0);
@@ -105,7 +109,7 @@ final class Generations {
     }
 
     if (markers.isEmpty()) {
-      markers = List.of(name); // even if this fails: there must never be two
+      markers = List.of(name); // set first, so that a failure cannot lead to two markers
       volume.open(directory.resolve(name), OpenMode.WRITE).close();
     } else {
       volume.move(directory.resolve(markers.getFirst()), directory.resolve(name));

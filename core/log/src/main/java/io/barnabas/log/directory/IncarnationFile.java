@@ -12,8 +12,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Proves which run of its broker a log directory is from. A backup or a reverted snapshot is whole
- * in itself, so nothing else in it shows that it is old. Blocking.
+ * Records which broker run last used a log directory. A restored backup or reverted snapshot is
+ * self-consistent, so nothing else in the directory shows that it is stale. Blocking.
  */
 @Internal
 public record IncarnationFile(Path directory) {
@@ -24,15 +24,16 @@ public record IncarnationFile(Path directory) {
   }
 
   /**
-   * To be called before a run registers, so that no registration is newer than the file.
+   * Call before the broker registers, so that no registration is newer than the file.
    *
-   * @param previousEpoch of the registration that {@link #check} was given, -1 without one
+   * @param previousEpoch the broker epoch that was passed to {@link #check}, or -1 if there was no
+   *     registration
    */
   public void write(Volume volume, long previousEpoch, Uuid incarnation) throws IOException {
     volume.replace(file(), UTF_8.encode(previousEpoch + " " + incarnation + "\n"));
   }
 
-  /** Whether the directory has missed the broker's last registered run. */
+  /** Reports a loss if the directory is older than the broker's last registered run. */
   public DataLoss check(Volume volume, long brokerEpoch, Uuid incarnation) throws IOException {
     Matcher content =
         CONTENT.matcher(volume.exists(file()) ? UTF_8.decode(volume.readFully(file())) : "");

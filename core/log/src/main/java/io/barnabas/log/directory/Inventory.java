@@ -26,12 +26,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Lists the files of a log directory at a clean shutdown. In a copy, the others are stale.
+ * Lists the files of a log directory at a clean shutdown. In a copy of the directory, unlisted
+ * files are stale.
  *
  * <p>Each line is a folder's name and its items, separated by slashes. An item is a file's name, or
  * one of these: {@code 120=4711} for the segment at offset 120 with 4,711 bytes, its indexes and
  * its snapshot; {@code 120=4711t} if it has a transaction index too; {@code 135} for a snapshot;
- * {@code r} for the remote log's checkpoint. The first line is of the directory itself.
+ * {@code r} for the remote log's checkpoint. The first line describes the log directory itself.
  */
 @Internal
 public final class Inventory {
@@ -46,10 +47,10 @@ public final class Inventory {
   /**
    * One partition's folder.
    *
-   * @param items null if only a listing can tell
+   * @param items the encoded items, or null if the folder must be listed to find them
    */
   public record Folder(Path path, @Nullable String items) {
-    /** Describes an intact log that was closed in order, without touching the disk. */
+    /** Describes an intact, cleanly closed log without touching the disk. */
     public static Folder of(PartitionLog log, boolean mayHaveRemoteCheckpoint) {
       StringBuilder items = new StringBuilder();
       for (Segment segment : log.segments().all()) {
@@ -62,7 +63,7 @@ public final class Inventory {
     }
   }
 
-  /** Adds the metadata log's folder, if it is here. Blocking. */
+  /** Encodes the folders, plus the metadata log's folder if it is in this directory. Blocking. */
   static ByteBuffer encode(Volume volume, Path directory, List<Folder> folders) throws IOException {
     StringBuilder text = new StringBuilder(".");
     for (Path file : optionalFiles(directory)) {
@@ -80,7 +81,7 @@ public final class Inventory {
     return ByteBuffer.wrap(text.append('\n').toString().getBytes(UTF_8));
   }
 
-  /** The directory's own files that not every run has. */
+  /** The top-level files that a log directory may or may not have. */
   private static List<Path> optionalFiles(Path directory) {
     List<Path> files = new ArrayList<>(List.of(new DataLossMarker(directory).file()));
     for (CheckpointFile kind : CheckpointFile.values()) {
@@ -103,8 +104,8 @@ public final class Inventory {
   }
 
   /**
-   * Sets aside the files that an inventory does not name. Folders that it does not name stay: the
-   * operator may have moved them here. May be repeated after a crash. Blocking.
+   * Moves aside the files that the inventory does not list. Unlisted folders stay, because the
+   * operator may have moved them here. Safe to repeat after a crash. Blocking.
    */
   static void setAsideOthers(Volume volume, Path directory, ByteBuffer inventory)
       throws IOException {

@@ -14,8 +14,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A copy of {@code meta.properties} with a checksum. Without that file a node can't join its
- * cluster, and so can't repair itself. Blocking.
+ * A checksummed copy of {@code meta.properties}. A node that has lost the original could not
+ * otherwise join its cluster to repair itself. Blocking.
  */
 public record MetaPropertiesBackup(Volume volume, Path directory) {
   private static final Logger LOG = LoggerFactory.getLogger(MetaPropertiesBackup.class);
@@ -28,12 +28,12 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
     return directory.resolve(MetaProperties.FILE_NAME + ".backup");
   }
 
-  /** Only the nodes of a cluster keep one. */
+  /** Whether the backup exists. Only the nodes of a cluster keep one. */
   public boolean exists() throws IOException {
     return volume.exists(file());
   }
 
-  /** From what the start has checked: the file may have been corrupted since. */
+  /** Writes the properties validated at startup, as the original may have become corrupt since. */
   public void write(MetaProperties owner) throws IOException {
     if (!Optional.of(owner).equals(read())) {
       volume.replace(file(), encode(owner));
@@ -61,16 +61,16 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
   }
 
   /**
-   * Puts the copy back, if it is the expected one and the original is corrupt. One that an operator
-   * has changed stays.
+   * Restores the original if it is corrupt and the backup matches {@code isExpected}. An original
+   * that an operator has edited is kept.
    */
   public void restoreIf(Predicate<MetaProperties> isExpected, Path metadataDir) throws IOException {
-    // People delete the file to join another cluster; with a metadata log left they can't mean
-    // that.
+    // A missing file is restored only if a metadata log remains. Otherwise the operator may have
+    // deleted it to join another cluster.
     restore(isExpected, volume.exists(metadataDir.resolve(DirectorySurvey.METADATA_FOLDER)));
   }
 
-  /** The same while the owner runs. */
+  /** Like {@link #restoreIf}, for a running node. */
   void restoreFor(MetaProperties owner) throws IOException {
     restore(owner::equals, true);
   }

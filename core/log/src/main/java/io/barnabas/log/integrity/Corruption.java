@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public sealed interface Corruption {
   String text();
 
-  /** Batches or indexes of one segment are corrupt, or offsets in or behind it are missing. */
+  /** A segment has corrupt batches or indexes, or offsets in or after it are missing. */
   record InSegment(long baseOffset, String text) implements Corruption {}
 
   /** The first segments are gone; the log began at this offset. The rest is intact. */
@@ -21,7 +21,7 @@ public sealed interface Corruption {
   /** A batch of a segment and the leader epoch checkpoint disagree; either may be wrong. */
   record EpochMismatch(long baseOffset, String text) implements Corruption {}
 
-  /** The log as a whole can't be believed. */
+  /** The log as a whole cannot be trusted. */
   record WholeLog(String text) implements Corruption {}
 
   /** An exception that is thrown for corrupt files. */
@@ -29,7 +29,7 @@ public sealed interface Corruption {
     Corruption corruption();
   }
 
-  /** Of the segment that a file belongs to; of the whole log for any other file. */
+  /** Attributes corruption to the file's segment, or to the whole log if it is no segment file. */
   static Corruption of(Path file, String text) {
     String name = String.valueOf(file.getFileName());
     OptionalLong base =
@@ -37,7 +37,7 @@ public sealed interface Corruption {
     return base.isPresent() ? new InSegment(base.getAsLong(), text) : new WholeLog(text);
   }
 
-  /** What makes a failure one that trying again does not cure, if anything does. */
+  /** Finds corruption among a failure's causes. Retrying cannot fix such a failure. */
   static Optional<Corruption> in(@Nullable Throwable failure) {
     return switch (failure) {
       case null -> Optional.empty();

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Holds a log's leader epoch checkpoint, which has no checksum, against its batches. Blocking. */
+/** Checks a log's leader epoch checkpoint, which has no checksum, against its batches. Blocking. */
 public record EpochCheckpoint(Volume volume, Path folder) {
   private static final Logger LOG = LoggerFactory.getLogger(EpochCheckpoint.class);
 
@@ -33,7 +33,7 @@ public record EpochCheckpoint(Volume volume, Path folder) {
     return folder.resolve(LeaderEpochs.FILE_NAME);
   }
 
-  /** What the file says; nothing where it is missing or can't be parsed. */
+  /** Reads the leader epochs. The result is empty if the file is missing or cannot be parsed. */
   public LeaderEpochs read() throws IOException {
     try {
       ByteBuffer content = volume.readFully(file());
@@ -52,8 +52,9 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * Before segments are deleted, which would count as missing while the file names their offsets.
-   * On a full disk it goes instead: the batches tell the epochs too.
+   * Call before deleting segments, which would count as missing while the checkpoint lists their
+   * offsets. On a full disk the checkpoint is deleted instead, since it can be rebuilt from the
+   * batches.
    */
   @Internal
   public void writeOrDelete(LeaderEpochs epochs) throws IOException {
@@ -66,7 +67,7 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * @deprecated the product uses {@link #complete}
+   * @deprecated use {@link #complete}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
@@ -75,8 +76,8 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * Puts the epochs of earlier batches before the known ones. The file is trimmed before segments
-   * are deleted, so a crash can leave records that it does not cover.
+   * Prepends the epochs of earlier batches to the known epochs. The checkpoint is trimmed before
+   * segments are deleted, so a crash can leave records that it does not cover.
    */
   @Internal
   public LeaderEpochs complete(
@@ -101,7 +102,7 @@ public record EpochCheckpoint(Volume volume, Path folder) {
       throws IOException {
     try (VolumeFile log = volume.open(segment.paths().log(), OpenMode.READ)) {
       BatchScanner scanner = new BatchScanner(log, 0, segment.sizeBytes());
-      // Old formats have no epochs, and would be read through at every start.
+      // Stop at legacy batches: they have no epochs, and would be rescanned at every start.
       for (RecordBatch batch = scanner.next();
           batch != null && !batch.isLegacy() && batch.baseOffset() < limit.startOffset();
           batch = scanner.next()) {
@@ -111,7 +112,7 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * @deprecated the product uses {@link #mismatch}
+   * @deprecated use {@link #mismatch}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
@@ -121,8 +122,8 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * Compares the bounds of the latest epoch, by which replicas truncate. The scrub compares the
-   * rest.
+   * Checks the boundaries of the latest epoch against the batches, because replicas truncate by
+   * them. The scrub checks the other epochs.
    */
   @Internal
   public Optional<Corruption> mismatch(
@@ -157,8 +158,9 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * The log start offset that a deletion has left in this file, if the first segment has records
-   * below it; else 0. Without a checksum, the file must not cost a whole segment.
+   * Recovers the log start offset from the first epoch entry, if it lies inside the first segment;
+   * otherwise returns 0. The checkpoint has no checksum, so it is not trusted to delete whole
+   * segments.
    */
   @Internal
   public long startInFirstSegment() throws IOException {
@@ -172,7 +174,7 @@ public record EpochCheckpoint(Volume volume, Path folder) {
         volume.open(new SegmentPaths(folder, segment.getKey()).log(), OpenMode.READ)) {
       BatchScanner scanner = new BatchScanner(log, 0, log.size());
       RecordBatch batch = scanner.next();
-      // The epochs also begin late after batches without one, and after a gap of compaction.
+      // Batches without an epoch, or a compaction gap, also make the first epoch start late.
       if (batch == null
           || batch.isLegacy()
           || batch.partitionLeaderEpoch() < 0
@@ -187,8 +189,9 @@ public record EpochCheckpoint(Volume volume, Path folder) {
   }
 
   /**
-   * A start whose log start offset this file confirms. Records are deleted by that number, and no
-   * checksum covers it; a deletion is acknowledged only when it is in this file.
+   * Lowers the log start offset to the start of the first epoch, if that is earlier. The log start
+   * offset has no checksum, yet causes records to be deleted. Every acknowledged deletion is also
+   * in the epoch checkpoint.
    */
   public StartPoint confirm(StartPoint start) throws IOException {
     List<LeaderEpochs.Entry> entries = read().entries();

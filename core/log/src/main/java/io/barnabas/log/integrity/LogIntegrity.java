@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Takes reports of corruption from the parts of an open log. To be used on the log's shard. */
+/** Receives corruption reports from the parts of an open log. Confined to the log's shard. */
 public interface LogIntegrity {
-  /** Tells the log's owner that its files are corrupt or can't be read. */
+  /** Reports to the log's owner that the log's files are corrupt or unreadable. */
   void report(Throwable failure);
 
   /** Rebuilds the indexes of a sealed segment in the background. Never fails. */
@@ -21,22 +21,24 @@ public interface LogIntegrity {
     return Stages.done();
   }
 
-  /** False once the log was truncated, closed or deleted: then its files may rightly be gone. */
+  /** False once the log is truncated, closed or deleted, after which missing files are expected. */
   boolean isCurrent();
 
   /**
-   * Whether another replica can serve in place of this one. If so, what is merely suspect is not
-   * served.
+   * Whether another replica can take over. If so, this replica refuses to serve even data that is
+   * only suspect.
    */
   boolean isReplaceable();
 
-  /** Whether another replica may yet supply what is corrupt here, so that readers should retry. */
+  /**
+   * Whether another replica may still repair the corruption, in which case readers should retry.
+   */
   @Internal
   default boolean awaitsRepair() {
     return isReplaceable();
   }
 
-  /** What makes a failure one that trying again does not cure, if anything does. */
+  /** Finds corruption among a failure's causes. Retrying cannot fix such a failure. */
   static Optional<Throwable> corruptionIn(@Nullable Throwable failure) {
     return switch (failure) {
       case null -> Optional.empty();
@@ -45,9 +47,7 @@ public interface LogIntegrity {
     };
   }
 
-  /**
-   * What a reader is told. Consumers give up at CORRUPT_MESSAGE, so it is for the last copy only.
-   */
+  /** The error for a reader. CORRUPT_MESSAGE stops consumers, so only the last copy returns it. */
   static LogException refusal(@Nullable Throwable failure, boolean isRetriable) {
     return corruptionIn(failure)
         .filter(_ -> !isRetriable)

@@ -20,7 +20,8 @@ import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One pass over the files of a log, up to where it ended at the beginning. To be used on its shard.
+ * One verification pass over a log, up to its written offset at the start of the pass. Confined to
+ * the log's shard.
  */
 public final class LogScrub {
   private final LogState state;
@@ -56,10 +57,9 @@ public final class LogScrub {
     return isDone;
   }
 
-  /** Verifies about so many bytes; completes with how many were read. Never fails. */
+  /** Verifies about {@code maxBytes}, and completes with the number of bytes read. Never fails. */
   CompletionStage<Long> step(Lane lane, int maxBytes) {
-    // A batch whose rest is in memory looks like one with a corrupt length, until all is in the
-    // file.
+    // Finish pending writes first: a partly written batch looks like one with a corrupt length.
     return isCutOff && queue != null && state.integrity().isCurrent()
         ? Stages.settled(queue.settle()).thenCompose(_ -> verifyNext(lane, maxBytes))
         : verifyNext(lane, maxBytes);
@@ -97,7 +97,10 @@ public final class LogScrub {
                         : Math.max(onVerified(check, step.result()), step.coldBytes())));
   }
 
-  /** Writes in turn with compaction and retention, which may take the segment away. Never fails. */
+  /**
+   * Repairs a sealed segment's indexes. The write is serialized with compaction and retention,
+   * which may remove the segment. Never fails.
+   */
   @Internal
   public CompletionStage<Void> mendIndexes(Lane lane, Segment sealed, boolean isKnownCorrupt) {
     IndexCheck check =
@@ -116,11 +119,14 @@ public final class LogScrub {
   }
 
   /**
-   * @param coldBytes read past the page cache; they may end within a batch, and are then read again
+   * The outcome of one verification step.
+   *
+   * @param coldBytes the bytes read with direct I/O, including any partial last batch that the next
+   *     step reads again
    */
   record Step(SegmentCheck.Result result, long coldBytes) {}
 
-  /** By its name: a file that is open would not show that it was deleted or replaced. */
+  /** Opens the segment by path, because an open descriptor would hide a deletion or replacement. */
   static Step verify(Volume volume, SegmentCheck check, long start, long end, long firstOffset)
       throws IOException {
     if (check.fileBytes() == 0) {
@@ -138,7 +144,9 @@ public final class LogScrub {
     }
   }
 
-  /** The page cache would lose what consumers need, and its read-ahead would delay commits. */
+  /**
+   * Bypasses the page cache, to avoid evicting consumers' data or delaying commits by read-ahead.
+   */
   private static @Nullable MemoryFile readCold(VolumeFile log, long start, long end) {
     return start < end ? log.readCold(start, (int) (end - start), end).orElse(null) : null;
   }
@@ -162,10 +170,10 @@ public final class LogScrub {
     return bytes;
   }
 
-  /** Retention and compaction may have taken the file away meanwhile. */
+  /** Reports a failure, unless retention or compaction has removed the segment meanwhile. */
   private long onFailed(Throwable failure) {
     if (state.segments().holds(segment) && state.segments().replacement() == null) {
-      // Damage that no peer can repair must not hide the damage behind it.
+      // Continue with the next segment, so that unrepairable corruption hides no later corruption.
       Segment next = Corruption.in(failure).isPresent() ? state.segments().after(segment) : null;
       isDone = next == null;
       if (next != null) {

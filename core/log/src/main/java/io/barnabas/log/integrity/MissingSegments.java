@@ -21,16 +21,16 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Notices segments whose log file was removed. Loading clears their traces away, so the finding is
- * kept in the partition's folder until that is replaced or salvaged. Blocking.
+ * Detects segments whose log file was removed. Loading the log erases the evidence, so the finding
+ * is stored in the partition's folder until the folder is replaced or salvaged. Blocking.
  */
 public final class MissingSegments {
-  /** The name of the file with the finding. */
+  /** The file that records a missing segment. */
   public static final String FILE_NAME = "missing-segments";
 
   private static final String FINDING_END = " is missing";
 
-  /** The file's format: the folder, then this, an offset, and {@link #FINDING_END}. */
+  /** The file holds the folder's path, this text, an offset, and {@link #FINDING_END}. */
   private static final String FINDING_START = ": the segment with offset ";
 
   private static final Pattern STORED =
@@ -39,7 +39,7 @@ public final class MissingSegments {
   private MissingSegments() {}
 
   /**
-   * @deprecated the product uses {@link #locate}
+   * @deprecated use {@link #locate}
    */
   @Deprecated
   public static Optional<String> find(
@@ -79,9 +79,10 @@ public final class MissingSegments {
   }
 
   /**
-   * Looks at the entries of a folder before it is loaded.
+   * Looks for missing segments in a folder's listing, before the log is loaded.
    *
-   * @param epochs as in their file. It is trimmed before retention removes a segment
+   * @param epochs the content of the leader epoch checkpoint, which is trimmed before retention
+   *     deletes a segment
    */
   @Internal
   public static Optional<Corruption> locate(
@@ -103,27 +104,30 @@ public final class MissingSegments {
             : new Corruption.InSegment(offset, finding.get()));
   }
 
-  /** Whether the file names a segment at an offset or later. */
+  /** Whether the marker file records a missing segment at or after the offset. */
   static boolean isNotedFrom(Volume volume, Path folder, long offset) throws IOException {
     Path marker = folder.resolve(FILE_NAME);
     return volume.exists(marker)
         && offsetIn(StandardCharsets.UTF_8.decode(volume.readFully(marker))) >= offset;
   }
 
-  /** -1 if the file's content names none. */
+  /** Parses the offset from the marker file's content; -1 if there is none. */
   private static long offsetIn(CharSequence content) {
     Matcher stored = STORED.matcher(content);
     return stored.matches() ? Long.parseLong(stored.group(1)) : -1;
   }
 
-  /** Durably: the segments are back, or given up. */
+  /** Durably deletes the marker file, once the segments are restored or given up. */
   @Internal
   public static void forget(Volume volume, Path folder) throws IOException {
     volume.delete(folder.resolve(FILE_NAME));
     volume.syncDirectory(folder);
   }
 
-  /** The log's first, or one whose index is left. The last is missed by the recovery point. */
+  /**
+   * Finds a missing first segment, or a segment of which only the index remains. A missing last
+   * segment is detected by the recovery point instead.
+   */
   private static Optional<Long> firstMissing(List<String> names, long startOffset) {
     NavigableSet<Long> logs = bases(names, SegmentPaths.LOG);
     if (logs.isEmpty() || logs.last() <= startOffset) {
@@ -131,7 +135,7 @@ public final class MissingSegments {
     }
     NavigableSet<Long> deleted = bases(names, SegmentPaths.LOG + SwapFiles.DELETED);
     NavigableSet<Long> indexes = bases(names, SegmentPaths.OFFSET_INDEX);
-    // Compaction leaves a deleted file too, but beside the index of the segment that replaces it.
+    // Compaction also leaves a .deleted file, but then the replacement segment's index exists.
     boolean isStartDeleted =
         deleted.floor(startOffset) != null && indexes.floor(startOffset) == null;
     if (logs.first() > startOffset && !isStartDeleted) {
@@ -143,14 +147,14 @@ public final class MissingSegments {
   }
 
   /**
-   * @deprecated a {@link Corruption} has a type
+   * @deprecated check the type of the {@link Corruption} instead
    */
   @Deprecated
   public static boolean isFinding(String finding) {
     return finding.endsWith(FINDING_END);
   }
 
-  /** The base offsets of the files that have a suffix. */
+  /** The base offsets of the files with the given suffix. */
   public static NavigableSet<Long> bases(List<String> names, String suffix) {
     NavigableSet<Long> bases = new TreeSet<>();
     names.forEach(name -> SegmentPaths.baseOffsetOf(name, suffix).ifPresent(bases::add));
@@ -158,8 +162,8 @@ public final class MissingSegments {
   }
 
   /**
-   * A file that is gone from a log directory that is there is corruption, and no failure of the
-   * disk.
+   * Converts a missing file into corruption if its log directory still exists, since the disk has
+   * then not failed.
    */
   public static IOException explain(Volume volume, SegmentPaths paths, NoSuchFileException missing)
       throws IOException {

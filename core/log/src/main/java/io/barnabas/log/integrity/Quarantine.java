@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the folder of a log that is fetched again. Its name ends as a stray log's, so neither this
- * broker nor Kafka takes it for the partition's. Blocking.
+ * Preserves the folder of a log that is being fetched again. The new folder name ends in {@code
+ * -stray}, so neither this broker nor Kafka loads it as the partition. Blocking.
  */
 public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements FileChange {
   private static final Logger LOG = LoggerFactory.getLogger(Quarantine.class);
@@ -30,9 +30,9 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
 
   /** Why a log is replaced. */
   public enum Reason {
-    /** Other replicas have its records. */
+    /** The log is corrupt, and other replicas have its records. */
     CORRUPT,
-    /** It has committed records that the leader lacks. Only the operator deletes it. */
+    /** The log has committed records that the leader lacks. Only the operator deletes it. */
     DIVERGED
   }
 
@@ -41,8 +41,8 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
   }
 
   /**
-   * Durably moves the files that an earlier copy has left out of a log's folder. Producer snapshots
-   * alone are deleted, as they are made from the segments.
+   * Durably moves an earlier copy's stale files out of a log's folder. If they are all producer
+   * snapshots, they are deleted instead, since snapshots can be rebuilt from the segments.
    */
   @Internal
   public static void setAsideStale(Volume volume, Path folder, List<String> names)
@@ -92,10 +92,10 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
   }
 
   /**
-   * Leaves room to fetch the log again: where that is short, the segments that the leader has are
-   * not kept.
+   * If there is too little space to fetch the log again, deletes the quarantined segments that the
+   * leader also has.
    *
-   * @param ownFromOffset from here on the leader lacks the records
+   * @param ownFromOffset the first offset whose record the leader lacks
    */
   @Internal
   public void shrink(Volume volume, long ownFromOffset, long roomBytes) throws IOException {
@@ -112,7 +112,7 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
     }
   }
 
-  /** What is set aside takes no more than half of the room that is left. */
+  /** Quarantined data may use at most half of the remaining space. */
   private static boolean fits(long bytes, long roomBytes) {
     return bytes <= roomBytes / 2;
   }
@@ -132,11 +132,11 @@ public record Quarantine(LogIdentity log, Reason reason, long timeMs) implements
         volume.syncDirectory(folder());
       }
     } catch (NoSuchFileException e) {
-      // The file is what is missing.
+      // The segment file is missing, so there is nothing to copy.
     }
   }
 
-  /** Deletes the partition's earlier corrupt folders; for a replica that is complete again. */
+  /** Deletes the partition's earlier corrupt folders. Call once the replica is complete again. */
   public void deleteEarlier(Volume volume) throws IOException {
     Pattern same = Pattern.compile(Pattern.quote(prefix()) + "\\d+-stray");
     for (Volume.Entry entry : volume.list(log.directory())) {

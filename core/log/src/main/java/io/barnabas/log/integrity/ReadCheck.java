@@ -17,11 +17,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Verifies a range of a segment's file before it is sent. Made on the log's shard, used on any. */
+/** Verifies a segment range before it is sent. Created on the log's shard; usable on any shard. */
 public final class ReadCheck {
   /**
-   * The device reads one step while another is verified. Left to itself the system may read 8 MB at
-   * once, and a commit would wait behind that.
+   * Uncached data is read in steps of this size, each while the previous step is verified. Kernel
+   * read-ahead could load 8 MB at once and delay a commit.
    */
   private static final int COLD_STEP_BYTES = 512 << 10;
 
@@ -41,7 +41,7 @@ public final class ReadCheck {
             state, segment, isReplaceable ? state.epochs().forChecks() : new LeaderEpochs());
   }
 
-  /** Has a task run on the log's shard when a slice has passed. */
+  /** Sets a task to run on the log's shard after a slice passes verification. */
   @Internal
   public ReadCheck then(Runnable task) {
     onIntact = task;
@@ -49,8 +49,8 @@ public final class ReadCheck {
   }
 
   /**
-   * Completes with the slice, or with its part before the first corrupt batch. Where there is none,
-   * it closes the file and fails with {@link LogException}.
+   * Completes with the slice, or with its part before the first corrupt batch. If no part is
+   * intact, closes the file and fails with {@link LogException}.
    */
   public CompletionStage<FileSlice> verify(Lane lane, FileSlice slice) {
     return lane.submit(volume -> run(volume, slice))
@@ -64,8 +64,8 @@ public final class ReadCheck {
   }
 
   /**
-   * Verifies a slice, and has the file remember how far it is intact. That takes the whole of the
-   * last batch, even if the slice has only a part. Blocking.
+   * Verifies a slice, and records the intact range in the file's {@link FileCache}. A batch is
+   * always verified whole, even if the slice has only part of it. Blocking.
    */
   @Internal
   public SegmentCheck.Result run(Volume volume, FileSlice slice) throws IOException {

@@ -20,18 +20,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies logs in the background, one after the other, pass after pass. It rests between passes
- * many times as long as one takes, so little data is verified often. One scrubber serves all
- * shards, so that their number changes neither its rate nor its cost.
+ * Verifies all logs in the background, one at a time, in repeated passes. The pause between passes
+ * is a multiple of a pass's duration, so a broker with little data verifies it more often. One
+ * scrubber serves all shards, so its rate and cost do not depend on the shard count.
  */
 public final class Scrubber {
   private static final int STEP_BYTES = 1 << 20;
 
-  /** What opening a file counts for, so that many small logs are throttled too. */
+  /** The minimum charged for a step, so that opening many small logs is throttled too. */
   private static final int MIN_STEP_BYTES = 32 << 10;
 
   /**
-   * A step costs CPU however little it reads, so with many logs each counts for up to a full one.
+   * Raises the minimum charge per step with the number of logs, up to a full step, because a step
+   * costs CPU however little it reads.
    */
   private static final long STEP_BYTES_PER_LOG = 64;
 
@@ -39,7 +40,7 @@ public final class Scrubber {
   private static final long MIN_REST_MS = 15_000;
   private static final int REST_FACTOR = 20;
 
-  /** The log is verified or closed, or its disk is stalled. */
+  /** The result of a step when the log is fully verified or closed, or its disk is stalled. */
   private static final long ENDED = -1;
 
   private final Shard home;
@@ -66,9 +67,9 @@ public final class Scrubber {
   }
 
   /**
-   * To be used on the home shard.
+   * Creates a scrubber that is confined to the home shard.
    *
-   * @param bytesPerSecond above 0
+   * @param bytesPerSecond must be positive
    */
   @Internal
   public Scrubber(
@@ -100,7 +101,7 @@ public final class Scrubber {
             .toList());
   }
 
-  /** At any of the logs: a broker that restarts often would never get to the last. */
+  /** Starts at a random log, or a broker that restarts often would never reach the last logs. */
   private long beginPass(List<List<Job>> byShard) {
     List<Job> all = new ArrayList<>();
     byShard.forEach(all::addAll);
@@ -125,7 +126,7 @@ public final class Scrubber {
     return waiting.isEmpty() ? Math.min(maxRestMs, Math.max(MIN_REST_MS, REST_FACTOR * passMs)) : 0;
   }
 
-  /** One log's part in a pass. */
+  /** The scrub of one log within a pass. */
   private static final class Job {
     private final Shard shard;
     private final PartitionLog log;
@@ -136,7 +137,7 @@ public final class Scrubber {
       this.log = log;
     }
 
-    /** On the log's shard. Completes with the bytes read, or with {@link #ENDED}. */
+    /** Runs on the log's shard. Completes with the number of bytes read, or with {@link #ENDED}. */
     CompletionStage<Long> step() {
       LogScrub begun = scrub == null ? log.scrub() : scrub;
       scrub = begun;

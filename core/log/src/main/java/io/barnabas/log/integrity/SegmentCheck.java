@@ -16,18 +16,19 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Verifies batches in a segment's file. The checksum of a batch covers neither its offset nor its
- * leader epoch, so those are held against its neighbours and the epoch checkpoint. Blocking.
+ * Verifies the batches in a segment file. A batch's checksum covers neither its offset nor its
+ * leader epoch, so these are checked against adjacent batches and the epoch checkpoint. Blocking.
  *
- * @param fileBytes how much of the file counts
- * @param isAllInFile false where the file may end within a batch, whose rest is in memory
- * @param endOffset all offsets of the segment are below it
- * @param epochs not changed any more; empty to leave epochs unchecked
+ * @param fileBytes the number of bytes of the file to consider
+ * @param isAllInFile false if the file may end within a batch whose remainder is still in memory
+ * @param endOffset the exclusive upper bound of the segment's offsets
+ * @param epochs must not change afterwards; empty to skip the epoch check
  */
 public record SegmentCheck(
     SegmentPaths paths, long fileBytes, boolean isAllInFile, long endOffset, LeaderEpochs epochs) {
   /**
-   * Of a segment as it is now; on the log's shard. A write splits a batch only at a block's end.
+   * Creates a check for the segment's current state. Call on the log's shard. The file can end
+   * within a batch only at a block boundary.
    */
   public static SegmentCheck of(LogState state, Segment segment, LeaderEpochs epochs) {
     Segment next = state.segments().after(segment);
@@ -42,29 +43,32 @@ public record SegmentCheck(
   /**
    * How far the batches are intact.
    *
-   * @param nextOffset after the last of them
-   * @param corruption what is wrong at the position, null if nothing is
+   * @param nextOffset the offset after the last intact batch
+   * @param corruption the corruption at {@code position}, or null if there is none
    */
   public record Result(long position, long nextOffset, @Nullable IOException corruption) {}
 
   /**
-   * Verifies the batches that end by a position, and the first one in any case.
+   * Verifies the batches that end at or before {@code end}, and always the first batch.
    *
-   * @param firstOffset where the first one begins, unless compaction has left a gap
+   * @param firstOffset the expected base offset of the first batch, unless compaction has left a
+   *     gap
    */
   public Result run(VolumeFile log, long start, long end, long firstOffset) throws IOException {
     return run(log, null, start, end, firstOffset);
   }
 
   /**
-   * @param held what memory has of the range, or null
+   * Verifies a range that may be partly in memory.
+   *
+   * @param held the part of the range that is in memory, or null
    */
   Result run(VolumeFile log, @Nullable MemoryFile held, long start, long end, long firstOffset)
       throws IOException {
     BatchScanner scanner =
         BatchScanner.verifying(log, held, start, Math.min(fileBytes, log.size()));
     Result intact = new Result(start, firstOffset, null);
-    Result confirmed = intact; // an offset behind a gap is confirmed by the batch that follows
+    Result confirmed = intact; // an offset after a gap is only confirmed by the next batch
     for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
       if (batch.baseOffset() < intact.nextOffset()) {
         return corruptAt(confirmed);
@@ -114,11 +118,11 @@ public record SegmentCheck(
   }
 
   /**
-   * Checks that a sealed segment reaches the next one. Only Kafka's compaction leaves offsets out
-   * there, and then the indexes do not name them.
+   * Checks that no offsets are missing between a sealed segment and the next. Only Kafka's
+   * compaction leaves such a gap, and then the indexes have no entry in the gap.
    *
-   * @param nextOffset after the segment's last batch
-   * @param cleanedOffset up to where compaction may have been
+   * @param nextOffset the offset after the segment's last batch
+   * @param cleanedOffset the offset up to which the log may have been compacted
    */
   public void requireNoGap(Volume volume, long nextOffset, long cleanedOffset) throws IOException {
     if (nextOffset < endOffset
@@ -130,7 +134,10 @@ public record SegmentCheck(
     }
   }
 
-  /** A follower copies a compacted log without the cleaner's checkpoint; then the batches tell. */
+  /**
+   * Also looks for gaps between batches, because a follower replicates a compacted log without the
+   * cleaner's checkpoint.
+   */
   private boolean wasCompacted(Volume volume, long cleanedOffset) throws IOException {
     return endOffset <= cleanedOffset
         || (cleanedOffset <= paths.baseOffset()

@@ -19,9 +19,9 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * One pass over another replica's batches for a damaged range of a log. Batches with the same
- * offsets and leader epochs are the same bytes, so they are written over the segment in place. That
- * needs no room for a second copy, and a pass that breaks off leaves the file no worse. Blocking.
+ * Repairs a corrupt range of a log in one pass over another replica's batches. Batches with equal
+ * offsets and leader epochs have identical bytes, so they overwrite the segment in place. This
+ * needs no space for a second copy, and an interrupted pass does no further harm. Blocking.
  */
 @Internal
 public final class SegmentPatch {
@@ -32,18 +32,18 @@ public final class SegmentPatch {
   private final long segmentBytes;
   private final boolean writes;
 
-  /** The files so far, with their sizes. */
+  /** The sizes of the segment files patched so far, by base offset. */
   private final NavigableMap<Long, Long> files = new TreeMap<>();
 
   private long nextOffset;
 
-  /** Up to here the batches are this log's own. It stays once it is below {@link #nextOffset}. */
+  /** The offset up to which the fetched batches match this log. Stops at the first mismatch. */
   private long exactOffset;
 
   /**
-   * Offsets from the start of a segment up to the next one that is there.
+   * The offsets from the start of a segment to the next existing segment.
    *
-   * @param fileBytes what is left of the segment's file
+   * @param fileBytes the current size of the segment's file
    */
   public record Range(long start, long end, long fileBytes, Place place) {
     public Range from(long offset) {
@@ -55,7 +55,7 @@ public final class SegmentPatch {
     }
   }
 
-  /** Where in its log a range is. */
+  /** The position of a range within its log. */
   public enum Place {
     BEFORE_START,
     SEALED,
@@ -63,8 +63,10 @@ public final class SegmentPatch {
   }
 
   /**
-   * @param epochs the log's own; not changed any more
-   * @param writes false to find out what the pass would do; true only while the log is closed
+   * Prepares a pass.
+   *
+   * @param epochs this log's leader epochs, which must not change afterwards
+   * @param writes false for a dry run; may be true only while the log is closed
    */
   public SegmentPatch(
       Path folder, Range range, LeaderEpochs epochs, long segmentBytes, boolean writes) {
@@ -77,7 +79,7 @@ public final class SegmentPatch {
     this.exactOffset = range.start();
   }
 
-  /** What is to be fetched again; empty where that is the whole log. */
+  /** The range to fetch again, or empty if the whole log must be fetched. */
   public static Optional<Range> rangeOf(
       Volume volume, Path folder, Corruption corruption, long logEndOffset) throws IOException {
     long start =
@@ -115,17 +117,17 @@ public final class SegmentPatch {
     return nextOffset;
   }
 
-  /** Up to where the batches were the ones that this log had. */
+  /** The offset up to which the fetched batches match this log. */
   public long exactOffset() {
     return exactOffset;
   }
 
-  /** How much room the pass takes on the disk. */
+  /** The additional disk space that the pass needs. */
   public long addedBytes() {
     return Math.max(0, files.values().stream().mapToLong(it -> it).sum() - range.fileBytes());
   }
 
-  /** Takes a fetch's batches; returns whether more are to be fetched. */
+  /** Processes the batches of one fetch. Returns whether to fetch more. */
   public boolean take(Volume volume, ByteBuffer fetched) throws IOException {
     long before = nextOffset;
     for (RecordBatch batch : RecordBatches.withPartialTail(fetched)) {
@@ -143,7 +145,10 @@ public final class SegmentPatch {
     return nextOffset > before && nextOffset < range.end();
   }
 
-  /** A log may start in the middle of a batch, and has forgotten the epochs before its start. */
+  /**
+   * Whether a fetched batch matches this log. The check is looser before the log's start, because a
+   * log may start mid-batch and keeps no epochs from before its start.
+   */
   private boolean isOwn(RecordBatch batch) {
     boolean isBeforeStart = range.place() == Place.BEFORE_START;
     return !batch.isLegacy()
@@ -172,7 +177,7 @@ public final class SegmentPatch {
   private static void write(Volume volume, SegmentPaths paths, long position, ByteBuffer bytes)
       throws IOException {
     if (position == 0 && !volume.exists(paths.log())) {
-      // It matches no index, so the next opening finds the segment's aborted transactions again.
+      // Write an invalid checksum, so that the next open rebuilds the transaction index.
       volume.replace(paths.transactionChecksum(), ByteBuffer.allocate(2 * Integer.BYTES));
     }
     try (VolumeFile file = volume.open(paths.log(), OpenMode.WRITE)) {
@@ -180,7 +185,9 @@ public final class SegmentPatch {
     }
   }
 
-  /** Makes a complete pass durable, and has the next opening rebuild what follows from it. */
+  /**
+   * Makes a complete pass durable, and deletes derived files so that the next open rebuilds them.
+   */
   public void finish(Volume volume) throws IOException {
     if (exactOffset < range.end()) {
       throw new IOException("The replica no longer has offset " + exactOffset);
@@ -207,7 +214,7 @@ public final class SegmentPatch {
     volume.syncDirectory(folder);
   }
 
-  /** Their producer states may have been read from the damaged batches. */
+  /** Deletes later producer snapshots, which may have been built from the corrupt batches. */
   private void deleteLaterSnapshots(Volume volume) throws IOException {
     List<String> names = volume.list(folder).stream().map(Volume.Entry::name).toList();
     for (long offset :

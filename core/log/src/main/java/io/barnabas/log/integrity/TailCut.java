@@ -18,27 +18,28 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Moves the end of a flushed and closed log into a {@link Quarantine}. An empty file in the log's
- * folder names the cut until it is finished; each step may be repeated after a crash. Blocking.
+ * Truncates a flushed and closed log, and moves the removed records into a {@link Quarantine}. The
+ * name of an empty marker file records the truncation until it is finished, and each step is safe
+ * to repeat after a crash. Blocking.
  */
 @Internal
 public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
   private static final Pattern MARKER =
       Pattern.compile("pending-cut-(\\d{1,18})-(\\d{1,18})-(PREFIX|EMPTY|LOST)");
 
-  /** What is left of the log. */
+  /** What remains of the log after the truncation. */
   public enum Rest {
     PREFIX,
-    /** It begins anew at the offset. */
+    /** The log restarts empty at the truncation offset. */
     EMPTY,
-    /** It begins anew at 0, and lacks committed records. */
+    /** The log restarts empty at offset 0, and lacks committed records. */
     LOST
   }
 
   /**
-   * What the checkpoints may claim afterwards.
+   * The offsets to checkpoint after the truncation.
    *
-   * @param endOffset a log that opens shorter has lost records
+   * @param endOffset the expected log end offset; a log that opens shorter has lost records
    * @param hasTail whether {@link #folder} holds records
    */
   public record Result(StartPoint start, long endOffset, boolean hasTail) {}
@@ -47,7 +48,7 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
     if (!volume.exists(log.folder())) {
       return Optional.empty();
     }
-    // A marker whose deletion is not durable would come back, and cut later records.
+    // Sync first: a deleted marker could otherwise reappear and truncate newer records.
     volume.syncDirectory(log.folder());
     return volume.list(log.folder()).stream()
         .map(it -> MARKER.matcher(it.name()))
@@ -62,7 +63,7 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
                     Rest.valueOf(it.group(3))));
   }
 
-  /** Where the records go. */
+  /** The quarantine folder for the removed records. */
   public Path folder() {
     return new Quarantine(log, Quarantine.Reason.DIVERGED, timeMs).folder();
   }
@@ -71,12 +72,12 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
     return log.folder().resolve("pending-cut-" + timeMs + "-" + offset + "-" + rest);
   }
 
-  /** Durable once {@link #pending} has found it. */
+  /** Creates the marker file, which is durable once {@link #pending} has found it. */
   public void begin(Volume volume) throws IOException {
     volume.open(marker(), Volume.OpenMode.WRITE).close();
   }
 
-  /** Whole segments are renamed, so it needs room for a part of one at most. */
+  /** Truncates the log. Whole segments are renamed, so only a split segment needs extra space. */
   public Result run(Volume volume, StartPoint before) throws IOException {
     LogFolder files = LogFolder.inspect(volume, log.folder());
     for (var segment : files.segmentBytes().tailMap(rest == Rest.PREFIX ? offset : 0).entrySet()) {
@@ -115,7 +116,10 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
     return new Result(new StartPoint(start, offset, false), offset, volume.exists(folder()));
   }
 
-  /** The next opening recovers the last segment, and with it indexes, epochs and producers. */
+  /**
+   * Keeps the records below the offset. The next open recovers the last segment, which rebuilds its
+   * indexes, the leader epochs and the producer state.
+   */
   private Result keepPrefix(Volume volume, StartPoint before) throws IOException {
     LogFolder files = LogFolder.inspect(volume, log.folder());
     SegmentPaths last =
@@ -137,7 +141,10 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
         volume.exists(folder()));
   }
 
-  /** Returns where the segment should end: below the offset, if a batch spans that. */
+  /**
+   * Splits the segment and returns its new end offset, which is lower than the truncation offset if
+   * a batch spans that offset.
+   */
   private long split(Volume volume, SegmentPaths segment) throws IOException {
     try (VolumeFile file = volume.open(segment.log(), Volume.OpenMode.WRITE)) {
       BatchScanner scanner = new BatchScanner(file, 0, file.size());
@@ -148,7 +155,7 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
         end = batch.nextOffset();
         position = scanner.end();
       }
-      // One byte is what a failed cut leaves.
+      // A failed truncation leaves one extra byte, which is not corruption.
       boolean isCorrupt = batch == null ? position + 1 < file.size() : batch.baseOffset() != end;
       if (position < file.size()) {
         copy(volume, file, position, target(volume, end));
@@ -158,7 +165,7 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
     }
   }
 
-  /** It may borrow half of the disk's reserve, as the truncation gives the room back. */
+  /** Copies a segment's end. May use half of the disk reserve, as the truncation frees it again. */
   private void copy(Volume volume, VolumeFile from, long position, Path target) throws IOException {
     Path partial = folder().resolve("partial.tmp");
     volume.delete(partial);
@@ -178,7 +185,7 @@ public record TailCut(LogIdentity log, long timeMs, long offset, Rest rest) {
     volume.syncDirectory(folder());
   }
 
-  /** When the checkpoints have the result, and before the log opens. */
+  /** Deletes the marker. Call after the result is checkpointed, and before the log opens. */
   public void finish(Volume volume) throws IOException {
     volume.delete(marker());
     volume.syncDirectory(log.folder());

@@ -1,4 +1,4 @@
-/** Finds corruption in logs: in what is read, in the background, and when a log is opened. */
+/** Detects log corruption during reads, in the background, and when a log is opened. */
 @NullMarked
 package io.barnabas.log.integrity;
 

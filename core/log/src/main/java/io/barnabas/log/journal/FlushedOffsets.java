@@ -17,8 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers how far the logs reach that have no entry in the journal any more. The recovery point
- * checkpoint may be a minute behind, and a damaged end would pass for a torn one. Blocking.
+ * Stores the durable end offsets of logs that no longer have journal entries. The recovery point
+ * checkpoint may be a minute behind, so without this file a corrupt log end could be mistaken for a
+ * torn write. Blocking.
  *
  * <p>The file is a CRC-32C, then for each log its topic id, partition, offset and topic name.
  */
@@ -35,7 +36,7 @@ final class FlushedOffsets {
     this.path = folder.resolve(FILE_NAME);
   }
 
-  /** A corrupt file tells nothing; with one bad file on a node, the logs are intact then. */
+  /** Ignores a corrupt file: assuming at most one bad file per node, the logs are then intact. */
   static FlushedOffsets read(Volume volume, Path folder) throws IOException {
     FlushedOffsets found = new FlushedOffsets(folder);
     if (volume.exists(found.path)) {
@@ -64,7 +65,7 @@ final class FlushedOffsets {
     return Collections.unmodifiableMap(offsets);
   }
 
-  /** All of a log below an offset is durable in its segments; 0 where it is gone. */
+  /** Records that a log is durable in its segments below the offset. Pass 0 for a deleted log. */
   void note(JournalKey key, long offset) {
     Long before = offset > 0 ? offsets.put(key, offset) : offsets.remove(key);
     if (offset != (before == null ? 0 : before)) {
@@ -73,9 +74,10 @@ final class FlushedOffsets {
   }
 
   /**
-   * To be called before a journal file is given up. Busy logs cost no write.
+   * Call before a journal file is released. Skips the write if all changed logs still have journal
+   * entries.
    *
-   * @param hasEntries whether a log has entries in the files that stay
+   * @param hasEntries whether a log has entries in the remaining journal files
    */
   void save(Volume volume, Predicate<JournalKey> hasEntries) throws IOException {
     if (!unsaved.stream().allMatch(hasEntries)) {

@@ -13,8 +13,8 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the journal's extent in a file of its own, because a journal that is deleted or shortened
- * can't tell that itself. Blocking.
+ * Stores the journal's extent in a separate file, so that a deleted or truncated journal can be
+ * detected. Blocking.
  *
  * <p>The file has two slots. The first is synced whenever the set of needed files changes. The
  * second is written after every commit and not synced: it is exact after the process was killed,
@@ -39,7 +39,7 @@ final class JournalCheckpoint {
     return volume.exists(path());
   }
 
-  /** What is missing of the journal that the last run left. */
+  /** Checks whether any part of the previous run's journal is missing. */
   DataLoss check(Volume volume, List<JournalScan.FoundFile> found) throws IOException {
     return read(volume)
         .map(extent -> extent.missingFrom(found))

@@ -6,12 +6,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What a journal must at least consist of.
+ * The minimum that a complete journal must contain.
  *
- * @param firstSequence of the oldest file that is needed
- * @param lastSequence of the newest
- * @param fileCount how many are needed: a file that could not be begun leaves its number out
- * @param lastEnd up to where the newest is committed
+ * @param firstSequence the sequence number of the oldest needed file
+ * @param lastSequence the sequence number of the newest file
+ * @param fileCount the number of needed files; a file that could not be started leaves a gap in the
+ *     sequence
+ * @param lastEnd the committed position in the newest file
  */
 record JournalExtent(long firstSequence, long lastSequence, int fileCount, long lastEnd) {
   static final JournalExtent EMPTY = new JournalExtent(0, 0, 0, 0);
@@ -24,7 +25,7 @@ record JournalExtent(long firstSequence, long lastSequence, int fileCount, long 
     return bytes.putInt(JournalFormat.crc(bytes, 0, CRC_AT)).flip();
   }
 
-  /** Empty where it is torn or corrupt. */
+  /** Returns empty if the slot is torn or corrupt. */
   static Optional<JournalExtent> decode(ByteBuffer file, int at) {
     if (file.limit() < at + BYTES
         || file.getInt(at + CRC_AT) != JournalFormat.crc(file, at, at + CRC_AT)) {
@@ -35,7 +36,7 @@ record JournalExtent(long firstSequence, long lastSequence, int fileCount, long 
         new JournalExtent(bytes.getLong(), bytes.getLong(), bytes.getInt(), bytes.getLong()));
   }
 
-  /** Compares it with what a start has found. */
+  /** Compares this extent with the files found at startup. */
   DataLoss missingFrom(List<JournalScan.FoundFile> found) {
     List<JournalScan.FoundFile> needed =
         found.stream()

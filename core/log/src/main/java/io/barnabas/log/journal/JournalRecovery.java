@@ -14,15 +14,16 @@ import java.util.TreeSet;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What a start finds of a journal, and whether that is all that was committed. Blocking. */
+/** The journal as found at startup, and whether committed entries are missing. Blocking. */
 record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss loss) {
   private static final Logger LOG = LoggerFactory.getLogger(JournalRecovery.class);
 
   /**
-   * Compares the files with their checkpoint, and keeps one from now on.
+   * Compares the journal files with their checkpoint, and writes a new checkpoint.
    *
    * @param isNeeded whether logs may depend on the journal
-   * @param isStale after a clean shutdown, which leaves no files: an earlier copy has left these
+   * @param isStale true after a clean shutdown, which deletes the journal, so that any files are
+   *     from an earlier copy
    */
   static JournalRecovery run(
       Volume volume, Path folder, JournalTerms terms, boolean isNeeded, boolean isStale)
@@ -71,9 +72,9 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
   }
 
   /**
-   * The last run may have ended before its sync, or the sync may have failed, after which Linux
-   * takes the pages for clean. The checkpoint is about to count them, and a power cut would then
-   * look like a loss.
+   * Rewrites and syncs the last commit. The previous run may have stopped before the sync, or the
+   * sync may have failed, after which Linux treats the pages as clean. The new checkpoint will
+   * include that commit, so losing it in a power cut would look like data loss.
    */
   private static void syncLastWrite(Volume volume, Path folder, JournalScan.FoundFile last)
       throws IOException {
@@ -85,7 +86,7 @@ record JournalRecovery(JournalFiles files, RecoveredEntries entries, DataLoss lo
     volume.syncDirectory(folder);
   }
 
-  /** Journal files are overwritten in their turn. One copy of each is kept. */
+  /** Keeps one copy of each suspect journal file, because the originals will be reused. */
   private static void keepAside(Volume volume, JournalScan scan, JournalScan.Found found) {
     Set<Path> suspects = new TreeSet<>(scan.corruptFiles());
     suspects.addAll(found.unused());

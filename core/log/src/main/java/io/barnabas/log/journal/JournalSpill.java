@@ -11,9 +11,9 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * The journal's appends of a log that does not open, in a file of the log's own folder. In the
- * journal they would keep all later files from being used again. Each is its span, its size and its
- * batches. Blocking.
+ * Stores the journaled appends of a log that fails to open, in a file in the log's folder. Left in
+ * the journal, they would prevent the reuse of all later journal files. Each append is stored as
+ * its span, its size and its batches. Blocking.
  */
 public record JournalSpill(Volume volume, Path folder) {
   private static final int HEADER_BYTES = 5 * Long.BYTES + Integer.BYTES;
@@ -22,7 +22,9 @@ public record JournalSpill(Volume volume, Path folder) {
     return folder.resolve("journal-entries");
   }
 
-  /** Durably. A file that is there stays: the journal may have lost a part since. */
+  /**
+   * Writes the file durably. An existing file is kept, as the journal may have lost entries since.
+   */
   public void write(RecoveredLog log) throws IOException {
     if (!volume.exists(file())) {
       Path temporary = folder.resolve(file().getFileName() + ".tmp");
@@ -49,8 +51,8 @@ public record JournalSpill(Volume volume, Path folder) {
   }
 
   /**
-   * Empty where there is no such file. The log counts as cut, which has its opening sync all
-   * segments.
+   * Returns empty if the file does not exist. The log is marked as truncated, so that opening it
+   * syncs all segments.
    */
   public Optional<RecoveredLog> read() throws IOException {
     if (!volume.exists(file())) {
@@ -87,7 +89,7 @@ public record JournalSpill(Volume volume, Path folder) {
     return new RecoveredAppend(file(), at + HEADER_BYTES, sizeBytes, span);
   }
 
-  /** Durably, once the appends are synced in segments. */
+  /** Deletes the file durably. Call once the appends are synced in segments. */
   public void delete() throws IOException {
     volume.delete(file());
     volume.syncDirectory(folder);

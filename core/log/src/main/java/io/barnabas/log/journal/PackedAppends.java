@@ -12,8 +12,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The appends of one log that a journal holds, in about 12 bytes each: a journal may have millions.
- * They are kept as differences, in blocks that are unpacked one at a time.
+ * A log's journaled appends, packed into about 12 bytes each because a journal may hold millions.
+ * They are delta-encoded in blocks, which are unpacked one at a time.
  */
 final class PackedAppends extends AbstractList<RecoveredAppend> {
   private static final int BLOCK_APPENDS = 128;
@@ -61,7 +61,7 @@ final class PackedAppends extends AbstractList<RecoveredAppend> {
     return true;
   }
 
-  /** Takes out what lies at an offset or beyond. */
+  /** Removes everything at or after the offset. */
   void truncateTo(long offset) {
     while (size > 0 && getLast().span().nextOffset() > offset) {
       List<RecoveredAppend> block = unpack(blocks.removeLast());

@@ -27,13 +27,15 @@ public final class StaleJournal {
     return new JournalCheckpoint(directory).path();
   }
 
-  /** Leaves no journal, as a clean shutdown does. */
+  /** Moves the whole journal aside, which matches the state after a clean shutdown. */
   public static void setAsideAll(Volume volume, Path directory) throws IOException {
     keepOnly(volume, directory, JournalExtent.EMPTY);
     new JournalCheckpoint(directory).delete(volume);
   }
 
-  /** Keeps the files that the checkpoint counts, or all if it can't be read. */
+  /**
+   * Keeps only the files within the checkpoint's extent, or all if the checkpoint is unreadable.
+   */
   public static void setAsideOtherRuns(Volume volume, Path directory) throws IOException {
     Optional<JournalExtent> needed = new JournalCheckpoint(directory).read(volume);
     if (needed.isPresent()) {
@@ -41,7 +43,10 @@ public final class StaleJournal {
     }
   }
 
-  /** Sequence numbers begin anew after a clean shutdown, so of two equal ones the newer counts. */
+  /**
+   * Sequence numbers restart after a clean shutdown, so of two files with the same number the newer
+   * is kept.
+   */
   private static void keepOnly(Volume volume, Path directory, JournalExtent needed)
       throws IOException {
     List<Dated> files = new ArrayList<>();

@@ -11,9 +11,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The producers of a log ordered by id, packed into about 20 bytes each. A page is a run of
- * entries, each led by its size and its producer id. Pages are never changed, so a copy for another
- * thread costs a reference for each.
+ * The producer states of a log, sorted by id and packed into about 20 bytes each. A page is a
+ * sequence of entries, each starting with its size and producer id. Pages are immutable, so copying
+ * the table for another thread costs one reference per page.
  */
 public final class ProducerTable implements Iterable<ProducerState> {
   private static final int MAX_PAGE_BYTES = 512;

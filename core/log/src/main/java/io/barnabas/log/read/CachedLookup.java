@@ -10,17 +10,17 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers a look-up from verified pages of the page cache. That needs no device, so a shard may do
- * it, and the batches need no check. Whatever is unusual is left to {@link SegmentLookup}.
+ * Serves an offset lookup from verified pages in the page cache. This needs no disk I/O and no
+ * further verification, so it can run on a shard. Unusual cases fall back to {@link SegmentLookup}.
  */
 record CachedLookup(SegmentLookup question, VolumeFile log) {
-  /** For the batches between an index entry and the one that is wanted. */
+  /** An allowance for the batches between an index entry and the requested batch. */
   private static final int LEAD_BYTES = 64 << 10;
 
   /**
-   * Null where the page cache can't tell. It never waits for a descriptor.
+   * Returns null if the page cache cannot serve the lookup. Never waits for a descriptor.
    *
-   * @param index the offset index's file, null unless it is open
+   * @param index the offset index file, or null if it is not open
    */
   @Nullable SegmentSpan find(@Nullable VolumeFile index) {
     try {

@@ -13,11 +13,12 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and verifies a reader's next fetch while this one is sent, one range of a log at a time. It
- * reports nothing: what is wrong there shows when it is fetched. To be used on the log's shard.
+ * Reads and verifies the range of a reader's next fetch while the current response is sent. Handles
+ * one range per log at a time. Corruption is reported only when the range is actually fetched.
+ * Confined to the log's shard.
  */
 final class ReadAheadCheck {
-  /** Who reads less is not catching up. */
+  /** A reader with smaller fetches is not catching up, and gets no read-ahead. */
   private static final int MIN_BYTES = 128 << 10;
 
   private static final int MAX_BYTES = 8 << 20;
@@ -30,12 +31,12 @@ final class ReadAheadCheck {
     this.state = state;
   }
 
-  /** What is under way in a segment; it never fails. */
+  /** The read-ahead in progress in the segment, or null. The stage never fails. */
   @Nullable CompletionStage<?> of(Segment read) {
     return read == segment ? running : null;
   }
 
-  /** A verified range is being sent. */
+  /** Called when a verified range is being sent, to read ahead of it. */
   void follow(Segment read, long position, int sizeBytes) {
     VolumeFile file = read.file();
     if (running != null || file == null || sizeBytes < MIN_BYTES) {

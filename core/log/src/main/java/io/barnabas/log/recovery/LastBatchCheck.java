@@ -14,13 +14,13 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Holds the offset of a log's last batch against the journal and the log's last known end. No
- * checksum covers it. One that is too high would have the replay skip acknowledged appends, and
- * followers copy the batch a second time. Blocking.
+ * Checks the offset of a log's last batch, which no checksum covers, against the journal and the
+ * last known log end. An offset that is too high would make the replay skip acknowledged appends,
+ * and followers replicate the batch twice. Blocking.
  *
- * @param paths of the last segment
- * @param knownEnd the recovery point or a later snapshot's offset: where the log has ended, or
- *     after a flush its last offset
+ * @param paths the files of the last segment
+ * @param knownEnd the recovery point or a later snapshot's offset. This is a former log end offset
+ *     or, after a flush, the offset of the last record
  */
 public record LastBatchCheck(
     Volume volume, SegmentPaths paths, List<RecoveredAppend> appends, long knownEnd) {
@@ -32,11 +32,11 @@ public record LastBatchCheck(
   /**
    * A batch whose offset is too high.
    *
-   * @param offset where the one before it ends
+   * @param offset the end offset of the preceding batch
    */
   public record Misplaced(long position, long offset) {}
 
-  /** Looks at the batch that ends at a position. */
+  /** Checks the batch that ends at {@code validBytes}. */
   public Optional<Misplaced> find(long validBytes, boolean isCompacted) throws IOException {
     if (validBytes == 0) {
       return Optional.empty();
@@ -58,7 +58,7 @@ public record LastBatchCheck(
     }
   }
 
-  /** Before the last batch, which may have an index entry itself. */
+  /** A scan position before the last batch, even if that batch has its own index entry. */
   private long start(VolumeFile log, long validBytes) throws IOException {
     long offset = knownEnd > paths.baseOffset() ? knownEnd - 2 : Long.MAX_VALUE;
     if (!appends.isEmpty()) {
@@ -71,8 +71,9 @@ public record LastBatchCheck(
   }
 
   /**
-   * A log never ends within a gap, but a compacted one may have ended where the gap begins, or with
-   * the batch as it is. An old format's batch tells only its last offset.
+   * Whether the known end shows that the last batch belongs at the start of the gap before it. A
+   * log never ends within a gap, but a compacted log may have ended at the gap's start, or at the
+   * batch's stored offset. Legacy batches are skipped, because they store only their last offset.
    */
   private boolean hasEndedWith(RecordBatch last, long gapOffset, boolean isCompacted) {
     long lastOffset = gapOffset + last.lastOffsetDelta();
@@ -82,7 +83,10 @@ public record LastBatchCheck(
         && (knownEnd == lastOffset || knownEnd == lastOffset + 1);
   }
 
-  /** Whether the journal has this batch within the gap before it; any, if nothing compacts. */
+  /**
+   * Whether the journal has this batch at an offset in the gap before it. If the log is not
+   * compacted, any journaled batch in the gap counts.
+   */
   private boolean isContradicted(RecordBatch last, long gapOffset, boolean isCompacted)
       throws IOException {
     for (RecoveredAppend append : appends) {

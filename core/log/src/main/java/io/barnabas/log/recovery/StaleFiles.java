@@ -24,9 +24,9 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells by their content which files of a log an earlier copy has left, where no {@link
- * io.barnabas.log.directory.Inventory} has: after a crash, or a shutdown of Kafka or of an earlier
- * release. Blocking.
+ * Identifies, by their content, the stale files that an earlier copy has left in a log. Used when
+ * there is no {@link io.barnabas.log.directory.Inventory}: after a crash, or after a shutdown of
+ * Kafka or an earlier release. Blocking.
  */
 final class StaleFiles {
   private final Volume volume;
@@ -44,10 +44,10 @@ final class StaleFiles {
     this.epochs = epochs;
   }
 
-  /** A segment's last batch, and the offset where the one before it ends. */
+  /** A segment's last batch, and the end offset of the preceding batch. */
   private record End(RecordBatch batch, long before) {}
 
-  /** Returns the folder's entries afterwards. */
+  /** Removes the stale files, and returns the folder's remaining entries. */
   List<Volume.Entry> clear(List<Volume.Entry> listed) throws IOException {
     if (hasOneSegment(listed)) {
       return listed;
@@ -64,7 +64,8 @@ final class StaleFiles {
         break;
       }
       long staleEnd = mayPrecedeStale(base, next) ? staleEnd(base, next) : next;
-      // Compaction deletes the index. A stale one would hide the producer's committed records.
+      // Force a rebuild of the transaction index: compaction deletes it, and a stale copy would
+      // hide the producer's committed records.
       if (aborted.contains(base)
           && (staleEnd > next || (next <= start.cleanedOffset() && lacksMarker(paths(base))))) {
         new TransactionIndexChecksum(0, 0).write(volume, paths(base));
@@ -76,7 +77,7 @@ final class StaleFiles {
     return entries;
   }
 
-  /** Only a swap or a later segment can be stale. */
+  /** Whether the folder has at most one segment and no swap file, so that nothing can be stale. */
   private static boolean hasOneSegment(List<Volume.Entry> listed) {
     String first = null;
     for (Volume.Entry entry : listed) {
@@ -93,7 +94,10 @@ final class StaleFiles {
     return true;
   }
 
-  /** Spares a start reading every segment: one that has replaced the next was written after it. */
+  /**
+   * A cheap filter that avoids reading every segment at startup. A segment that replaced its
+   * successor must have been written after that successor.
+   */
   private boolean mayPrecedeStale(long base, long next) throws IOException {
     return base < start.cleanedOffset()
         || next >= start.recoveryPoint()
@@ -101,7 +105,10 @@ final class StaleFiles {
         || volume.lastModifiedMs(paths(base).log()) >= volume.lastModifiedMs(paths(next).log());
   }
 
-  /** Whether the transaction index names a marker that is gone. Kafka's compaction keeps both. */
+  /**
+   * Whether the transaction index refers to an abort marker that is no longer in the segment.
+   * Kafka's compaction keeps the entry and the marker together.
+   */
   private boolean lacksMarker(SegmentPaths paths) throws IOException {
     if (!volume.exists(paths.offsetIndex())) {
       return true;
@@ -121,7 +128,8 @@ final class StaleFiles {
   }
 
   /**
-   * A clean shutdown leaves no swap undone. This one would replace a later compaction's segment.
+   * Resolves swap files. A swap file found after a clean shutdown is stale, and completing it would
+   * overwrite the result of a later compaction.
    */
   private void settleSwaps() throws IOException {
     Set<Long> swaps = bases(SegmentPaths.LOG + SwapFiles.SWAP);
@@ -137,7 +145,7 @@ final class StaleFiles {
     }
   }
 
-  /** The segments behind one are stale if they begin below the offset that this returns. */
+  /** Returns an offset such that later segments are stale if they start below it. */
   private long staleEnd(long base, long next) throws IOException {
     End end = endOf(base, Long.MAX_VALUE);
     long offset = end == null ? base : end.batch().nextOffset();
@@ -145,7 +153,7 @@ final class StaleFiles {
     if (offset > next && !covers(base, next, offset)) {
       return next;
     }
-    // Kafka's compaction leaves gaps too.
+    // Below the cleaned offset, a gap may come from Kafka's compaction.
     boolean mayBeLast = mayHaveClosedAt(offset) && offset >= start.cleanedOffset();
     return mayBeLast && (firstOf(base) == null || !goesOnAt(offset)) ? Long.MAX_VALUE : offset;
   }
@@ -164,7 +172,10 @@ final class StaleFiles {
         || (end != null && mayHaveClosedAt(end.batch().nextOffset()));
   }
 
-  /** One that a truncation has deleted is of an earlier leader epoch. */
+  /**
+   * Whether a segment starts at the offset and is not left over from before a truncation. A
+   * leftover has an earlier leader epoch.
+   */
   private boolean hasCurrentSegmentAt(long offset) throws IOException {
     if (!logs.contains(offset)) {
       return false;
@@ -185,8 +196,8 @@ final class StaleFiles {
   }
 
   /**
-   * Whether a segment that reaches into the next has replaced it, by compaction or after a
-   * truncation. No checksum covers its last offset, so that alone proves nothing.
+   * Whether a segment that overlaps the next has replaced it, by compaction or after a truncation.
+   * The overlap alone is no proof, because no checksum covers the last offset.
    */
   private boolean covers(long base, long next, long offset) throws IOException {
     boolean isCompacted = offset <= start.cleanedOffset();
@@ -205,7 +216,10 @@ final class StaleFiles {
         || (logs.contains(offset) && !endsWithOther(next, end.batch()));
   }
 
-  /** Whether the segments from one on lead without a gap to another batch in the place of this. */
+  /**
+   * Whether the contiguous segments from {@code base} end in a different batch with the same end
+   * offset as {@code batch}.
+   */
   private boolean endsWithOther(long base, RecordBatch batch) throws IOException {
     End end = logs.contains(base) ? endOf(base, Long.MAX_VALUE) : null;
     while (end != null && end.batch().nextOffset() < batch.nextOffset()) {
@@ -224,7 +238,7 @@ final class StaleFiles {
     return !isRewritten || end.batch().maxTimestamp() != batch.maxTimestamp();
   }
 
-  /** Scans from an offset on; null without an intact last batch. */
+  /** Scans a segment from an offset to its last batch. Returns null if that batch is not intact. */
   private @Nullable End endOf(long base, long fromOffset) throws IOException {
     SegmentPaths paths = paths(base);
     try (VolumeFile file = volume.open(paths.log(), OpenMode.READ)) {
@@ -247,7 +261,9 @@ final class StaleFiles {
     }
   }
 
-  /** Snapshots in that range may be of a diverged history too. */
+  /**
+   * Moves stale segments aside, and deletes the range's producer snapshots, which may be stale too.
+   */
   private void setAside(long base, long endOffset, Set<Long> stale) throws IOException {
     for (long offset : bases(SegmentPaths.PRODUCER_SNAPSHOT).subSet(base + 1, endOffset)) {
       volume.delete(paths(offset).producerSnapshot());

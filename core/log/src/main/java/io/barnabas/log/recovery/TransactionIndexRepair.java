@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes one segment's transaction index hold exactly the transactions that it is given, a block at
- * a time. Writes only where the file differs. Blocking.
+ * Rewrites a segment's transaction index, block by block, to hold exactly the given transactions.
+ * Writes only where the file differs. Blocking.
  */
 final class TransactionIndexRepair {
   private static final Logger LOG = LoggerFactory.getLogger(TransactionIndexRepair.class);
@@ -35,7 +35,7 @@ final class TransactionIndexRepair {
   private final TransactionIndex index = new TransactionIndex();
   private boolean changed;
 
-  /** Takes aborted transactions in the order of their markers. */
+  /** Receives aborted transactions in the order of their markers. */
   interface Sink {
     void accept(AbortedTransaction transaction) throws IOException;
   }
@@ -56,7 +56,7 @@ final class TransactionIndexRepair {
     }
   }
 
-  /** Whether the file is not lost, is well-formed and agrees with its checksum, if it has one. */
+  /** False if the index file is lost or malformed, or contradicts its checksum file. */
   boolean isIntact() throws IOException {
     if (isListed && fileBytes == 0 && !volume.exists(paths.transactionIndex())) {
       return false;
@@ -116,7 +116,7 @@ final class TransactionIndexRepair {
     index.spill(paths).run();
   }
 
-  /** A checksum that matches nothing, so that a repair which a crash ends is done again. */
+  /** Writes an invalid checksum first, so that a repair interrupted by a crash is repeated. */
   private void beginChange() throws IOException {
     if (!changed) {
       changed = true;
@@ -130,7 +130,7 @@ final class TransactionIndexRepair {
     volume.syncDirectory(paths.folder());
   }
 
-  /** The index, all of it in its file. */
+  /** Writes the remaining entries to the file, and returns the index. */
   TransactionIndex finish() throws IOException {
     store();
     long sizeBytes = (long) index.size() * TransactionIndex.ENTRY_BYTES;
@@ -150,7 +150,10 @@ final class TransactionIndexRepair {
     return index;
   }
 
-  /** Kafka and earlier releases leave no mark. The log opens without one too. */
+  /**
+   * Creates the abort mark, which Kafka and earlier releases do not write. A failure only logs a
+   * warning, because the log opens without the mark.
+   */
   private void mark() {
     try {
       volume.open(paths.abortMark(), OpenMode.WRITE).close();

@@ -38,7 +38,7 @@ final class UnreadableEnds {
     NavigableSet<Long> bases = MissingSegments.bases(names, SegmentPaths.LOG);
     Long first = bases.floor(recoveryPoint);
     for (String name : names) {
-      // Nothing could replace the snapshot of the log's first segment, which is synced.
+      // Keep the first segment's producer snapshot: it is synced, and cannot be rebuilt.
       boolean isKept =
           name.endsWith(SegmentPaths.PRODUCER_SNAPSHOT) && bases.lower(baseOf(name)) == null;
       if (baseOf(name) >= (first == null ? 0 : first) && !isKept) {
@@ -71,9 +71,9 @@ final class UnreadableEnds {
   }
 
   /**
-   * Gives up what recovery can make again; returns whether there was any.
+   * Truncates the unreadable ends that recovery can rebuild. Returns whether any file changed.
    *
-   * @param journaledOffset from here on the journal has the records
+   * @param journaledOffset the offset from which the journal has the records
    */
   boolean truncate(long journaledOffset) throws IOException {
     boolean isChanged = false;

@@ -12,12 +12,12 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /**
- * Stands in memory for a run of entries in a transaction index file.
+ * An in-memory summary of consecutive entries in a transaction index file.
  *
- * @param firstEntry its place in the file, in entries
- * @param firstOffset the lowest first offset of its transactions
- * @param last its last entry
- * @param crc CRC-32C of its bytes; Kafka's format has no checksum
+ * @param firstEntry the index of the block's first entry in the file
+ * @param firstOffset the lowest first offset of the block's transactions
+ * @param last the block's last entry
+ * @param crc the CRC-32C of the block's bytes; Kafka's format has no checksum
  */
 public record AbortedBlock(
     SegmentPaths paths,

@@ -11,7 +11,7 @@ public final class FileCopy {
 
   private FileCopy() {}
 
-  /** Copies the bytes from a start up to an end to a position of the target. */
+  /** Copies the source bytes from {@code start} to {@code end} into the target at a position. */
   public static void copy(VolumeFile source, long start, long end, VolumeFile target, long position)
       throws IOException {
     ByteBuffer piece = ByteBuffer.allocate((int) Math.min(end - start, PIECE_BYTES));

@@ -15,23 +15,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the offset and time index of a sealed segment against its batches. Blocking.
+ * Checks a sealed segment's offset and time indexes against its batches. Blocking.
  *
- * @param sample chooses the entries of a large index whose batches are read
+ * @param sample selects which entries of a large index are checked
  */
 @Internal
 public record IndexCheck(SegmentPaths paths, int intervalBytes, long sample) {
   private static final Logger LOG = LoggerFactory.getLogger(IndexCheck.class);
   private static final int PROBES = 32;
 
-  /** The write that mends them; empty if they are sound, or the segment is not. */
+  /**
+   * Returns a write that repairs the indexes; empty if they are valid or the segment is corrupt.
+   */
   public Optional<FileChange> repair(Volume volume) throws IOException {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       return isSound(volume, log) ? Optional.empty() : rebuild(volume);
     }
   }
 
-  /** The write that replaces them; empty if the segment is corrupt. */
+  /** Returns a write that replaces the indexes; empty if the segment is corrupt. */
   public Optional<FileChange> rebuild(Volume volume) throws IOException {
     try (VolumeFile log = volume.open(paths.log(), OpenMode.READ)) {
       SegmentContent content =
@@ -44,7 +46,7 @@ public record IndexCheck(SegmentPaths paths, int intervalBytes, long sample) {
     }
   }
 
-  /** In place and unsynced: readers verify what they find, and so does the next scrub. */
+  /** Writes in place without a sync, because readers and the next scrub verify the entries. */
   private void write(Volume volume, IndexTail entries) {
     try {
       entries.write(volume, paths);
@@ -99,7 +101,7 @@ public record IndexCheck(SegmentPaths paths, int intervalBytes, long sample) {
     return batch != null && batch.lastOffset() == offset;
   }
 
-  /** Whether no entry is due behind the last one. */
+  /** Whether the offset index has no entries missing at its end. */
   private boolean reachesEnd(VolumeFile log, long lastIndexed) throws IOException {
     BatchScanner scanner = new BatchScanner(log, Math.max(0, lastIndexed), log.size());
     while (scanner.next() != null) {

@@ -6,9 +6,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Goes through a file by {@link VolumeFile#peek}, and through what memory holds of it. Blocking.
- */
+/** Reads a file through {@link VolumeFile#peek}, preferring any part held in memory. Blocking. */
 final class PeekedBytes {
   private static final int PEEK_BYTES = 64 << 10;
 
@@ -25,7 +23,9 @@ final class PeekedBytes {
     this.limit = limit;
   }
 
-  /** Some bytes from a position before the limit; none where the file has ended. */
+  /**
+   * Returns up to {@code maxBytes} from a position below the limit; empty at the end of the file.
+   */
   ByteBuffer at(long position, int maxBytes) throws IOException {
     if (position < viewStart || position >= viewStart + view.limit()) {
       view = peek(position).slice();

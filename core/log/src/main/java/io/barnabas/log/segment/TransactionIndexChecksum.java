@@ -8,13 +8,14 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * The {@code .txncrc} file: how many entries a transaction index has at least, and their CRC-32C.
- * Without it a lost or shortened index would show aborted records as committed. Blocking.
+ * The {@code .txncrc} file, which stores a transaction index's minimum entry count and the CRC-32C
+ * of those entries. Without this file, a lost or truncated index would expose aborted records as
+ * committed. Blocking.
  */
 public record TransactionIndexChecksum(int entries, int crc) {
   private static final int BYTES = 2 * Integer.BYTES;
 
-  /** Empty where there is none, as in Kafka's folders. A malformed one matches no index. */
+  /** Returns empty if the file is absent, as in Kafka's logs. A malformed file matches no index. */
   public static Optional<TransactionIndexChecksum> read(Volume volume, SegmentPaths paths)
       throws IOException {
     if (!volume.exists(paths.transactionChecksum())) {
@@ -27,7 +28,7 @@ public record TransactionIndexChecksum(int entries, int crc) {
     return Optional.of(new TransactionIndexChecksum(bytes.getInt(0), bytes.getInt(Integer.BYTES)));
   }
 
-  /** In place and unsynced: what a crash tears only has the index rebuilt. */
+  /** Writes in place without a sync, because a torn write only causes an index rebuild. */
   public void write(Volume volume, SegmentPaths paths) throws IOException {
     try (VolumeFile file = volume.open(paths.transactionChecksum(), OpenMode.WRITE)) {
       file.write(0, ByteBuffer.allocate(BYTES).putInt(entries).putInt(crc).flip());

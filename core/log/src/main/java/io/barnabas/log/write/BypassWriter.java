@@ -16,20 +16,23 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes large groups once: into their segment, which is synced. The journal gets only a sync mark,
- * by which recovery tells corruption below it from a torn tail. A group counts as written when both
- * are durable.
+ * Writes large groups of batches directly to their segment and syncs it, so that they are written
+ * only once. The journal gets just a sync mark, which lets recovery distinguish corruption below
+ * the mark from a torn tail. A group counts as written when both segment and mark are durable.
  *
- * <p>A mark speaks for the whole log. So older segments and the names of files are synced before a
- * segment's first bypassed group. Until then groups go through the journal, so light traffic does
- * not wait. A flood does: it would be written twice, and delay those syncs.
+ * <p>A mark covers the whole log, so older segments and the folder must be synced before a
+ * segment's first bypassed group. Meanwhile, light traffic goes through the journal without
+ * waiting. Heavy traffic waits, because writing it twice would delay those syncs.
  */
 public final class BypassWriter implements LogWriter {
   private static final int SMALLEST_PART = 16;
   private static final long MAX_CREDIT_BYTES = 2 << 20;
   private static final long MAX_DETOUR_BYTES = 1 << 20;
 
-  /** After such a pause the disk has kept up, and one sync is quicker than two. */
+  /**
+   * Credit expires after this idle time: the disk is keeping up, so the journal's single sync is
+   * faster than the two of a bypass.
+   */
   private static final long CREDIT_LIFETIME_NS = 250_000_000;
 
   private final TailWriter tails;
@@ -43,15 +46,17 @@ public final class BypassWriter implements LogWriter {
   private long markedOffset;
 
   /**
-   * By how much recent groups have exceeded the bypass size. A busy log's groups vary, and the
-   * smaller ones draw on this. So it stays out of the journal while its syncs cover that size on
-   * average.
+   * The bytes by which recent groups exceeded the bypass threshold. Smaller groups spend this
+   * credit, so a busy log keeps bypassing the journal while its average group reaches the
+   * threshold.
    */
   private long creditBytes;
 
   private long busyAtNs;
 
-  /** Of the large groups that have taken the journal during the flush that they began. */
+  /**
+   * The bytes of large groups that used the journal while the flush before a bypass was running.
+   */
   private long detourBytes;
 
   public BypassWriter(TailWriter tails, JournaledLog journaled, Flusher flusher) {
@@ -66,7 +71,10 @@ public final class BypassWriter implements LogWriter {
     return isLarge(group) && (isFlood || flusher.isDurableBefore(group.segment()));
   }
 
-  /** Begins the syncs that a large group finds missing. A flush syncs no name of an empty file. */
+  /**
+   * Starts the flush that lets later large groups bypass the journal. It runs after this group's
+   * write, because a flush does not sync the directory entry of an empty file.
+   */
   void prepareFor(WriteStep.Group group, CompletionStage<Void> written) {
     if (!isLarge(group)) {
       return;
@@ -74,7 +82,7 @@ public final class BypassWriter implements LogWriter {
     boolean isPreparing = detourBytes > 0;
     detourBytes += group.sizeBytes();
     if (!isPreparing) {
-      // The queue notes the written offset in a later callback.
+      // Defer the flush, because the queue updates the written offset in a later callback.
       CompletableFuture<Void> noted = new CompletableFuture<>();
       Stages.whenDone(
           written, (_, _) -> flusher.shard().execute(() -> Stages.forward(written, noted)));
@@ -109,7 +117,7 @@ public final class BypassWriter implements LogWriter {
         .thenRun(() -> onMarked(group));
   }
 
-  /** A flush that is under way may be all that it takes. */
+  /** Makes earlier segments durable. Waits for any running flush first, which may be enough. */
   private CompletionStage<Void> prepare(Segment segment) {
     return flusher.isDurableBefore(segment)
         ? tails.settle()
@@ -124,11 +132,13 @@ public final class BypassWriter implements LogWriter {
     return reserved;
   }
 
-  /** The copy in memory is for readers at the end, who need not wait for the file then. */
+  /**
+   * Also copies the group into the in-memory tail, so that tailing readers need not wait for I/O.
+   */
   private CompletionStage<Void> writeAndSync(WriteStep.Group group) {
     isWaiting = false;
     tails.tailAt(group.segment(), group.position()).append(group.batches());
-    // On two lanes, the next group is on its way to the device while this one is synced.
+    // Writes and syncs use separate lanes, so the next group is written while this one syncs.
     return tails
         .lane()
         .submit(writeOf(group))
@@ -141,7 +151,7 @@ public final class BypassWriter implements LogWriter {
     return new SegmentWrite(group.segment().paths(), group.position(), bytes);
   }
 
-  /** A failed write fails in the turn of its sync, after the groups before it. */
+  /** Defers a write failure to the sync step, so that earlier groups complete first. */
   private static FileChange syncOf(
       WriteStep.Group group, VolumeFile written, @Nullable Throwable error) {
     SegmentWrite again = writeOf(group);
@@ -152,14 +162,16 @@ public final class BypassWriter implements LogWriter {
       try (written) {
         written.sync();
         if (!written.hasStayedOpen()) {
-          // The error of a write-back may have gone with the descriptor.
+          // A write-back error may have been lost when the descriptor was closed.
           again.makeDurably(volume);
         }
       }
     };
   }
 
-  /** After a failure the group may lie behind a hole. */
+  /**
+   * Writes the sync mark, unless the log is closed: a failed write may have left a gap before it.
+   */
   private CompletionStage<Long> mark(WriteStep.Group group) {
     if (isClosed) {
       return closed();
@@ -180,8 +192,8 @@ public final class BypassWriter implements LogWriter {
   }
 
   /**
-   * The lane and the journal keep the order; waiting for memory, or for a sync, would not. A
-   * smaller group grows meanwhile.
+   * Whether a group may start while others are in flight. The lane and the journal preserve order,
+   * but waiting for memory or a sync does not. A small group is held back, so that it can grow.
    */
   @Override
   public boolean mayFollow(WriteStep.Group group) {

@@ -5,13 +5,13 @@ import java.util.LinkedHashMap;
 import java.util.Objects;
 
 /**
- * Bounds what recovery has to check of writes that bypassed the journal. They fill no journal file,
- * so nothing else would move their logs' recovery points. One shard.
+ * Limits the bypassed bytes that recovery has to verify. Writes that bypass the journal fill no
+ * journal file, so nothing else would advance their logs' recovery points. Confined to one shard.
  */
 final class BypassedBytes {
   private final long maxBytes;
 
-  /** Since each log's last flush, longest so first. */
+  /** The bypassed bytes since each log's last flush, with the longest-waiting log first. */
   private final LinkedHashMap<JournaledLog, Long> unflushed = new LinkedHashMap<>();
 
   private long totalBytes;
@@ -20,7 +20,7 @@ final class BypassedBytes {
     this.maxBytes = maxBytes;
   }
 
-  /** Flushes the logs that wait longest while all together have too much. */
+  /** Counts the bytes, and flushes the longest-waiting logs while the total exceeds the limit. */
   void add(JournaledLog log, long bytes) {
     unflushed.merge(log, bytes, Long::sum);
     totalBytes += bytes;

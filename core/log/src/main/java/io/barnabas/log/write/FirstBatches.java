@@ -7,12 +7,13 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Finds the batch with which a producer begins in an empty log. One with a sequence above 0 may
- * have overtaken a batch that came too early, and would shut it out (KAFKA-15591). Or its topic was
- * created again. A retry tells which, since a producer repeats its oldest batch first.
+ * Decides whether an empty log accepts a producer's first batch. A batch with a sequence above 0
+ * may have overtaken a rejected earlier batch, which could then never be appended (KAFKA-15591).
+ * But it is valid if the topic was recreated. Forcing a retry distinguishes the cases, because a
+ * producer resends its oldest batch first.
  */
 final class FirstBatches {
-  /** Further producers begin anywhere, as they do in a log with records. */
+  /** Producers beyond this number may start at any sequence, as in a non-empty log. */
   private static final int MAX_PRODUCERS = 64;
 
   private final Map<Long, Integer> firstRefused = new HashMap<>();
@@ -30,7 +31,9 @@ final class FirstBatches {
     return true;
   }
 
-  /** Kafka's fix answers OUT_OF_ORDER_SEQUENCE_NUMBER, which librdkafka takes as fatal. */
+  /**
+   * Kafka's fix returns OUT_OF_ORDER_SEQUENCE_NUMBER, but librdkafka treats that error as fatal.
+   */
   static RefusedException refusal(RecordBatch batch) {
     return new RefusedException(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,

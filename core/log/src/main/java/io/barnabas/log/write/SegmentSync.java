@@ -14,7 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** One segment's part in a flush. Made on the log's shard; its steps block. */
+/** The flush of one segment. Created on the log's shard; its methods do blocking I/O. */
 final class SegmentSync {
   private final SegmentPaths paths;
   private final @Nullable VolumeFile file;
@@ -45,7 +45,7 @@ final class SegmentSync {
     return endOffset;
   }
 
-  /** The files beside the log file. */
+  /** The segment's files other than the log file. */
   List<Path> otherFiles(boolean withSnapshot) {
     List<Path> files = new ArrayList<>(List.of(paths.offsetIndex(), paths.timeIndex()));
     if (hasAborted) {
@@ -57,7 +57,10 @@ final class SegmentSync {
     return files;
   }
 
-  /** Returns false if the file was closed in between, so that an error may have gone unreported. */
+  /**
+   * Syncs the log file. Returns false if its descriptor was closed since the write, in which case a
+   * write-back error may have gone unreported.
+   */
   boolean syncLog(Volume volume) throws IOException {
     volume.yieldToCommits();
     if (file == null) {
@@ -68,7 +71,10 @@ final class SegmentSync {
     return file.hasStayedOpen();
   }
 
-  /** Linux forgets an error only with the file's cached pages, so reading shows what was lost. */
+  /**
+   * Reads the batches back to detect a lost write. Linux drops a write-back error only together
+   * with the file's cached pages, so the read then sees what is on disk.
+   */
   void readBack(Volume volume, long fromOffset, long toOffset) throws IOException {
     try {
       SegmentContent found =
@@ -78,7 +84,7 @@ final class SegmentSync {
         throw new IOException(paths.log() + " has lost a write at position " + found.validBytes());
       }
     } catch (NoSuchFileException e) {
-      // It is empty, or retention has deleted it.
+      // The segment is empty, or retention has deleted it.
     }
   }
 

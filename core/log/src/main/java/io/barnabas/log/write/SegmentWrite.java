@@ -25,7 +25,7 @@ record SegmentWrite(SegmentPaths paths, long position, List<ByteBuffer> bytes)
     try (VolumeFile file = volume.open(paths.log(), OpenMode.WRITE)) {
       file.writeVerified(position, bytes.toArray(ByteBuffer[]::new));
       if (sizeBytes >= MIN_WRITE_BACK_BYTES) {
-        // Dirty pages that piled up until the next sync would then hold up the journal's commits.
+        // Otherwise dirty pages would pile up until the next sync, and delay journal commits.
         file.cache().startWriteBack(position, sizeBytes);
       }
       return file.retain();

@@ -28,7 +28,7 @@ class CleanerPoolTest {
     return new CleanerLimits(1 << 20, 0.9, 1000, bytesPerSecond, 100);
   }
 
-  /** Cleaning it reads ten batches of a kilobyte twice, and writes one. */
+  /** Compacting this log reads ten 1 KB batches twice, and writes one batch. */
   private CleanerPool start(double bytesPerSecond, int threads) {
     for (int i = 0; i < 11; i++) {
       fixture.append(

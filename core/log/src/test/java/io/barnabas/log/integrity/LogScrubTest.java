@@ -28,7 +28,7 @@ class LogScrubTest {
 
   @TempDir Path folder;
 
-  /** Returns the bytes that the steps have read past the page cache. */
+  /** Returns the number of bytes that the scrub read with direct I/O. */
   private static long scrub(SegmentCheck check) throws IOException {
     Volume volume = new NioVolume(100, 4 << 20);
     SegmentCheck.Result at = new SegmentCheck.Result(0, 0, null);
@@ -61,7 +61,7 @@ class LogScrubTest {
     assertThatThrownBy(() -> scrub(check)).isInstanceOf(DamagedSegmentException.class);
   }
 
-  /** The larger batches leave a file that ends within one. */
+  /** With the larger value size, the file ends in the middle of a batch. */
   @ParameterizedTest
   @ValueSource(ints = {100, 100_000})
   void aCorruptLengthIsFoundWhileTheEndIsInMemory(int valueBytes) throws IOException {

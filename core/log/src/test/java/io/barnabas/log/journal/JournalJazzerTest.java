@@ -19,7 +19,7 @@ public class JournalJazzerTest {
   private static final JournalKey KEY = new JournalKey(new Uuid(1, 2), "topic", 0);
   private static final int BLOCK = JournalFormat.BLOCK_BYTES;
 
-  /** The size and number of a commit's entries, then those. */
+  /** A seed is the total size and the count of a commit's entries, followed by the entries. */
   public static List<ByteBuffer> seeds() {
     ByteBuffer seed = ByteBuffer.allocate(BLOCK).putInt(0).putInt(2);
     ByteBuffer batch = UTF_8.encode("batch");
@@ -44,7 +44,7 @@ public class JournalJazzerTest {
     return !new JournalInspection(volume).appendsOf(DATA, KEY).isEmpty();
   }
 
-  /** Renews the checksums of the entries' headers. */
+  /** Recomputes the checksums of the entry headers. */
   private static ByteBuffer sealed(ByteBuffer entries) {
     int at = 0;
     while (at + JournalFormat.ENTRY_HEADER_BYTES <= entries.limit()) {

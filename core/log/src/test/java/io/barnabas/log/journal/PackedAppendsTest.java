@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Compares with a plain list. An append has ten offsets, so a block has 1,280. */
+/** Compares {@link PackedAppends} with a plain list. An append spans 10 offsets, a block 1,280. */
 class PackedAppendsTest {
   private final PackedAppends packed = new PackedAppends();
   private final List<RecoveredAppend> expected = new ArrayList<>();

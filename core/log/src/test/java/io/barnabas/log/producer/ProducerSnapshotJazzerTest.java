@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 
 /**
- * A target of {@code proof/fuzz/run}: a snapshot is called malformed, or survives being written
- * again.
+ * A target of {@code proof/fuzz/run}: a snapshot is either rejected as malformed or survives a
+ * round trip.
  */
 public class ProducerSnapshotJazzerTest {
 

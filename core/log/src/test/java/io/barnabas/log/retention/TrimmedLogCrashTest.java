@@ -13,7 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 
-/** What a log knows after a crash that follows a deletion. Each segment has another producer. */
+/** Tests recovery from a crash after records were deleted. Each segment has its own producer. */
 class TrimmedLogCrashTest {
   private static final Path SNAPSHOT =
       new SegmentPaths(LogFixture.IDENTITY.folder(), 2).producerSnapshot();

@@ -16,7 +16,7 @@ import org.apache.kafka.common.utils.internals.PrimitiveRef;
 import org.apache.kafka.storage.internals.log.AppendOrigin;
 import org.apache.kafka.storage.internals.log.LogValidator;
 
-/** What Apache Kafka's broker stores of a produced batch, and what its consumer reads of that. */
+/** Runs a produced batch through Apache Kafka's own broker validation and consumer decoding. */
 final class KafkaValidation {
   /** Fixed, so that generated batches compress to the same bytes in every run. */
   static final long NOW_MS = 1_790_000_000_000L;
@@ -38,7 +38,7 @@ final class KafkaValidation {
 
   private KafkaValidation() {}
 
-  /** Throws what the broker would. */
+  /** Returns the batch as Kafka's broker would store it, or throws the broker's exception. */
   static ByteBuffer store(ByteBuffer sent, LogConfig config) {
     return storeInPlace(ByteBuffer.allocate(sent.remaining()).put(sent.duplicate()).flip(), config);
   }
@@ -69,7 +69,7 @@ final class KafkaValidation {
         .buffer();
   }
 
-  /** The header's codec and maximum timestamp, then each record but for its offset. */
+  /** Returns the header's codec and maximum timestamp, then each record without its offset. */
   static List<Object> consume(ByteBuffer stored) {
     var batch = MemoryRecords.readableRecords(stored.duplicate()).firstBatch();
     batch.ensureValid();

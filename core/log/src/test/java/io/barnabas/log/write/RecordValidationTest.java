@@ -32,7 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.xerial.snappy.SnappyError;
 
-/** Compares what a log takes with Kafka's own validator and consumer. */
+/** Compares the log's batch validation with Kafka's own validator and consumer. */
 class RecordValidationTest {
   private static final int ROUNDS = Integer.getInteger("validation.rounds", 500);
   private static final long NOW_MS = KafkaValidation.NOW_MS;
@@ -67,7 +67,7 @@ class RecordValidationTest {
             InvalidBatchException.class, e -> assertThat(e.reason()).isEqualTo(reason));
   }
 
-  /** Returns whether the batch is taken. */
+  /** Returns whether the batch is accepted. */
   private static boolean assertAsKafka(ByteBuffer sent, LogConfig config) {
     List<Object> expected;
     try {
@@ -79,7 +79,7 @@ class RecordValidationTest {
       return false;
     } catch (RuntimeException | SnappyError kafka) {
       if (String.valueOf(kafka.getMessage()).startsWith("Invalid negative timestamp")) {
-        return false; // Kafka takes these, but fails where it has to rewrite the batch
+        return false; // Kafka accepts negative timestamps, unless it must rewrite the batch
       }
       assertThatThrownBy(() -> store(sent, config), "Kafka: %s", kafka)
           .isInstanceOf(InvalidBatchException.class);
@@ -93,8 +93,8 @@ class RecordValidationTest {
   }
 
   /**
-   * No record is blamed in a batch that is malformed too, which Kafka may leave to its consumer;
-   * nor can a response to the legacy formats blame any.
+   * Compares the per-record errors. Skips legacy formats, whose responses have none, and batches
+   * that we reject as malformed, which Kafka may not detect before its consumer does.
    */
   private static void assertSameBlame(
       ByteBuffer sent, InvalidBatchException ours, RecordValidationException kafka) {
@@ -182,7 +182,10 @@ class RecordValidationTest {
     assertThat(taken).isGreaterThan(ROUNDS / 25);
   }
 
-  /** Stricter than Kafka, which drops the rest of a wrapper after a message with a wrong size. */
+  /**
+   * Our validation is stricter than Kafka's, which drops the rest of a wrapper after a message with
+   * a wrong size.
+   */
   private static void assertFlipIsHarmless(ByteBuffer wrapper, LogConfig config, Random random) {
     if (!RecordBatch.at(wrapper, 0).isCompressed()) {
       return;

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Prints the CPU time that checking one produced batch takes, beside Kafka's. */
+/** Prints the CPU time to validate one produced batch, for Barnabas and for Kafka. */
 @Tag("long")
 class ValidationCostTest {
   private static final int BATCHES = 2000;
