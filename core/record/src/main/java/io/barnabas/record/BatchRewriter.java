@@ -7,7 +7,7 @@ import java.nio.ByteBuffer;
 
 /** Streams scanned records into a new v2 batch. Use it once. */
 public final class BatchRewriter implements AutoCloseable {
-  /** Size, attributes, both deltas and the key's length at their widest. */
+  /** The maximum encoded size of a record's length, attributes, two deltas and key length. */
   private static final int MAX_PREFIX_BYTES = 5 + 1 + 10 + 5 + 5;
 
   private final RecordBatch header;
@@ -20,8 +20,11 @@ public final class BatchRewriter implements AutoCloseable {
   private int count;
 
   /**
-   * @param header a v2 batch that gives offsets, producer, flags, append time and delete horizon
-   * @param target empty; its bound is that of the new batch
+   * Starts a batch.
+   *
+   * @param header a v2 batch that supplies the offsets, producer, flags, append time and delete
+   *     horizon
+   * @param target an empty buffer, whose size limit applies to the new batch
    */
   public BatchRewriter(
       RecordBatch header, CompressionType compression, int level, GrowingBuffer target) {

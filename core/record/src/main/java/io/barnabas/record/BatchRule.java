@@ -14,23 +14,24 @@ public interface BatchRule {
   /** Starts an attempt to append. A batch that had to wait is checked again. */
   void begin();
 
-  /** Notes what is wrong with a record, for {@link #decide}. */
+  /** Checks a record, and remembers any violation for {@link #decide}. */
   void check(int index, RecordScanner record);
 
   /**
-   * Called just before the append, and so never for the retry of a batch that is stored already.
+   * Accepts or rejects the batch just before the append. Not called for a duplicate of a stored
+   * batch.
    *
-   * @throws RefusedException to refuse the batch, or {@link Undecided}
+   * @throws RefusedException to reject the batch, or {@link Undecided} to defer the decision
    */
   void decide();
 
-  /** The rule has to look something up first. */
+  /** Thrown when the rule needs an asynchronous lookup before it can decide. */
   final class Undecided extends RefusedException {
     private static final long serialVersionUID = 1L;
     private final transient CompletionStage<?> ready;
 
     /**
-     * @param ready completes on any thread; its failure refuses the batch
+     * @param ready may complete on any thread; if it fails, the batch is rejected
      */
     public Undecided(CompletionStage<?> ready) {
       super(ErrorCode.REQUEST_TIMED_OUT, "the batch is still being checked");

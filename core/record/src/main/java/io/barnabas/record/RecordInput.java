@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
  * Uncompressed records are read in place. Malformed input throws {@link InvalidBatchException}.
  */
 public final class RecordInput implements AutoCloseable {
-  /** As Kafka's for zstd, whose stream checks a frame's content size only if that fits. */
+  /**
+   * Matches Kafka's buffer size, because zstd checks a frame's content size only if the content
+   * fits in the buffer.
+   */
   private static final int FIRST_WINDOW_BYTES = 16 << 10;
 
   private static final int MAX_WINDOW_BYTES = 256 << 10;
@@ -27,14 +30,14 @@ public final class RecordInput implements AutoCloseable {
   private final long maxBytes;
   private final @Nullable InputStream stream;
 
-  /** Readers of the same bytes, for copying what has left the window. */
+  /** Additional readers of the same stream, used to copy bytes that have left the window. */
   private final List<RecordInput> followers = new ArrayList<>(0);
 
   private ByteBuffer window;
   private @Nullable ByteBuffer view;
   private @Nullable ByteBuffer pooled;
 
-  /** How much of the window is in use. Beyond the limit lie the bytes of earlier batches. */
+  /** The usable size of the window. Bytes beyond {@code limit} are left from earlier batches. */
   private int windowBytes = FIRST_WINDOW_BYTES;
 
   private long windowStart;
@@ -43,7 +46,7 @@ public final class RecordInput implements AutoCloseable {
   private long mark = -1;
 
   /**
-   * @param maxBytes what the stream may decompress to
+   * @param maxBytes the maximum decompressed size
    */
   public RecordInput(CompressionType compression, ByteBuffer packed, long maxBytes) {
     this.compression = compression;
@@ -64,7 +67,7 @@ public final class RecordInput implements AutoCloseable {
     return windowStart + index;
   }
 
-  /** Keeps what follows in the window for as long as it fits, so that {@link #copy} is cheap. */
+  /** Keeps the following bytes in the window while they fit, so that {@link #copy} is cheap. */
   public void mark() {
     mark = position();
   }
@@ -78,7 +81,7 @@ public final class RecordInput implements AutoCloseable {
     return window.get(index++);
   }
 
-  /** A big-endian integer of so many bytes. */
+  /** Reads a big-endian integer of the given width. */
   public long readFixed(int bytes) {
     long value = readByte();
     for (int i = 1; i < bytes; i++) {
@@ -97,7 +100,7 @@ public final class RecordInput implements AutoCloseable {
     return raw < 0 ? readZigzag(Long.SIZE) : (raw >>> 1) ^ -(raw & 1);
   }
 
-  /** Nearly all take one or two bytes; -1, with nothing consumed, for the others. */
+  /** The fast path for varints of one or two bytes. Otherwise returns -1 and consumes nothing. */
   private int readShortVarint() {
     int both = limit - index < Short.BYTES ? -1 : window.getShort(index);
     if (both >= 0) {
@@ -141,8 +144,8 @@ public final class RecordInput implements AutoCloseable {
   }
 
   /**
-   * Hands over bytes that were consumed already, in pieces that are valid during the call. What has
-   * left the window is decompressed again, so callers go through the records in order.
+   * Passes already consumed bytes to the sink, in pieces that are valid only during the call. Bytes
+   * that have left the window are decompressed again, so callers should copy in stream order.
    */
   public void copy(long from, int bytes, Consumer<ByteBuffer> sink) {
     if (bytes <= 0) {
@@ -155,7 +158,7 @@ public final class RecordInput implements AutoCloseable {
     }
   }
 
-  /** The first eight of so many consumed bytes, big-endian and padded with zeros. */
+  /** The first eight bytes of a consumed range, big-endian and padded with zeros. */
   long head(long from, int bytes) {
     if (bytes >= Long.BYTES && from >= windowStart) {
       return window.getLong((int) (from - windowStart));
@@ -207,7 +210,9 @@ public final class RecordInput implements AutoCloseable {
     sink.accept(view.limit(start + bytes).position(start));
   }
 
-  /** For checks of each record: the JIT inlines no method of an exception class. */
+  /**
+   * Defined here for per-record checks, because the JIT inlines no method of an exception class.
+   */
   static void require(boolean condition, String complaint) {
     if (!condition) {
       throw new InvalidBatchException(Reason.INVALID_RECORD, complaint);
@@ -254,7 +259,10 @@ public final class RecordInput implements AutoCloseable {
     limit = kept;
   }
 
-  /** Not CORRUPT_MESSAGE, which producers retry: the checksum shows that this is what they sent. */
+  /**
+   * Uses INVALID_RECORD because producers retry CORRUPT_MESSAGE. The valid checksum shows that the
+   * producer sent these very bytes.
+   */
   private static InvalidBatchException malformed(CompressionType compression, IOException cause) {
     return new InvalidBatchException(
         Reason.INVALID_RECORD,

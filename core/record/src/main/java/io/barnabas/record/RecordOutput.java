@@ -22,7 +22,7 @@ public final class RecordOutput implements Consumer<ByteBuffer>, AutoCloseable {
     }
   }
 
-  /** The buffer to put a few fields into, with room for so many bytes. */
+  /** Returns the staging buffer, with at least this many bytes free for a few fields. */
   public ByteBuffer room(int bytes) {
     if (closed) {
       throw new IllegalStateException("the output is closed");
@@ -33,7 +33,7 @@ public final class RecordOutput implements Consumer<ByteBuffer>, AutoCloseable {
     return staged;
   }
 
-  /** Writes what is between the position and the limit, and moves neither. */
+  /** Writes the buffer's remaining bytes, without changing its position or limit. */
   @Override
   public void accept(ByteBuffer bytes) {
     int from = bytes.position();

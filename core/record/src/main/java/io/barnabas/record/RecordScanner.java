@@ -12,8 +12,8 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Walks the records of a batch in bounded memory, however large they are, and without an object for
- * each. Keys and values are handed over in pieces that are valid during the call.
+ * Iterates over a batch's records in bounded memory, whatever their size, without allocating per
+ * record. Keys and values are passed to callbacks in pieces that are valid only during the call.
  */
 public abstract class RecordScanner implements AutoCloseable {
   protected final RecordInput in;
@@ -27,9 +27,9 @@ public abstract class RecordScanner implements AutoCloseable {
   }
 
   /**
-   * Goes on to the next record and checks its structure; false when there is none.
+   * Advances to the next record and checks its structure. Returns false at the end of the batch.
    *
-   * @throws InvalidBatchException if what follows is neither a record nor the batch's end
+   * @throws InvalidBatchException if the next bytes are neither a record nor the batch's end
    */
   public abstract boolean next();
 
@@ -109,7 +109,7 @@ public abstract class RecordScanner implements AutoCloseable {
     return bytes.flip();
   }
 
-  /** Copies of the headers; empty if they are more or larger than this. */
+  /** Copies the headers. Returns empty if they exceed either limit. */
   public final Optional<List<RecordHeader>> headers(int maxCount, int maxBytes) {
     if (headersBytes() > maxBytes) {
       return Optional.empty();

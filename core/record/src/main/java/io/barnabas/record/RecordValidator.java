@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Validates every record of a produced batch, as Kafka's {@code LogValidator} does. */
 public final class RecordValidator {
-  /** A response names at most so many of a batch's invalid records. */
+  /** The maximum number of a batch's invalid records that a response lists. */
   private static final int MAX_RECORD_ERRORS = 1000;
 
   private final RecordBatch batch;
@@ -30,15 +30,15 @@ public final class RecordValidator {
   }
 
   /**
-   * Walks the records of a v2 batch whose header is checked already.
+   * Validates the records of a v2 batch whose header was already checked.
    *
-   * @throws InvalidBatchException if one is malformed or beyond the limits
+   * @throws InvalidBatchException if a record is malformed or exceeds the limits
    */
   public static RecordValidator validate(RecordBatch batch, RecordLimits limits) {
     return validate(batch, limits, null);
   }
 
-  /** The same, and shows each record to a rule. */
+  /** Validates the records, and also passes each record to the rule. */
   @Internal
   public static RecordValidator validate(
       RecordBatch batch, RecordLimits limits, @Nullable BatchRule rule) {
@@ -89,11 +89,11 @@ public final class RecordValidator {
   }
 
   /**
-   * The batch as a log is to store it: in the given codec, with consecutive offsets and its true
-   * maximum timestamp. Corrected in place where that will do.
+   * Returns the batch as the log should store it: in the given codec, with consecutive offsets and
+   * the true maximum timestamp. The batch is corrected in place if possible.
    *
-   * @throws InvalidBatchException if it grows beyond {@code maxBatchBytes}; and, as in Kafka, for
-   *     wrong offsets in a batch that is compressed with that codec already
+   * @throws InvalidBatchException if the batch grows beyond {@code maxBatchBytes} or, as in Kafka,
+   *     if it has wrong offsets and is already compressed with the given codec
    */
   public ByteBuffer corrected(CompressionType codec, int level, int maxBatchBytes) {
     if (codec != batch.compression() || (!consecutive && !batch.isCompressed())) {

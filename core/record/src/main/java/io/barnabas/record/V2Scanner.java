@@ -23,7 +23,7 @@ final class V2Scanner extends RecordScanner {
   private long headersStart;
 
   /**
-   * @param maxRecordBytes of one record without its size field
+   * @param maxRecordBytes the maximum size of a record, excluding its length field
    */
   V2Scanner(RecordBatch batch, long maxExpandedBytes, int maxRecordBytes) {
     super(new RecordInput(batch.compression(), batch.packedRecords(), maxExpandedBytes));

@@ -56,7 +56,7 @@ public class BatchJazzerTest {
     return true;
   }
 
-  /** Renews the checksums, which no fuzzer would get past. */
+  /** Recomputes the checksums, which would otherwise reject nearly all fuzzed input. */
   private static ByteBuffer sealedV2(ByteBuffer input) {
     boolean isLegacy = false;
     for (RecordBatch batch : RecordBatches.whole(input)) {

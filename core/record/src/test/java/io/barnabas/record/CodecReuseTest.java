@@ -57,7 +57,7 @@ class CodecReuseTest {
     return RecordBatch.at(MemoryRecords.withRecords(Peer.compression(type), records).buffer(), 0);
   }
 
-  /** Null if refused. */
+  /** Decompresses with our codec. Returns null if the data is rejected. */
   private static ByteBuffer ours(CompressionType type, ByteBuffer packed) {
     try {
       return type.decompress(packed, BOUND);
@@ -114,8 +114,7 @@ class CodecReuseTest {
     CompressionType type = draw.oneOf(CompressionType.ZSTD, CompressionType.GZIP);
     ByteBuffer packed = mutated(draw, type);
     ByteBuffer plain;
-    // Kafka's buffer size: zstd's stream misses a wrong content size that exceeds the reader's
-    // buffer.
+    // Use Kafka's buffer size: zstd does not detect a wrong content size larger than the buffer.
     try (InputStream in = new BufferedInputStream(type.codec().decompressing(packed), 16 << 10)) {
       plain = ByteBuffer.wrap(in.readAllBytes());
     } catch (IOException e) {
@@ -254,7 +253,7 @@ class CodecReuseTest {
     }
   }
 
-  @SuppressWarnings("ThreadPriorityCheck") // lets other virtual threads borrow meanwhile
+  @SuppressWarnings("ThreadPriorityCheck") // lets other virtual threads use the pool meanwhile
   private static void scanNested(int seed) {
     byte[] value = text(seed, 200, 16);
     RecordScanner scanner = kafkasBatch(CompressionType.ofId(1 + seed % 4), value).scan(BOUND);

@@ -19,7 +19,7 @@ import org.xerial.snappy.Snappy;
 class LargeRecordsTest {
   private static final int BOUND = 64 << 20;
 
-  /** Random bytes among repetitions, near and far. */
+  /** Generates random bytes with repeated runs at short and long distances. */
   private static ByteBuffer text(int size) {
     Random random = new Random(size);
     byte[] bytes = new byte[size];

@@ -8,13 +8,13 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Idle buffers or contexts, which cost more to create than a small batch does to decompress. A pool
- * belongs to the process, so its bound holds however many threads and brokers come and go. No
- * result depends on what it holds. Any thread; never waits.
+ * Pools buffers or codec contexts, because creating one costs more than decompressing a small
+ * batch. Pools are process-wide, so their limits hold for any number of threads and brokers. Reuse
+ * never affects results. Thread-safe and non-blocking.
  */
 @Internal
 public final class CodecPool<T> {
-  /** The largest block of zstd. */
+  /** The maximum zstd block size. */
   static final int BUFFER_BYTES = 128 << 10;
 
   static final int MAX_CONTEXTS = 16;
@@ -23,7 +23,7 @@ public final class CodecPool<T> {
   public static final CodecPool<ByteBuffer> BUFFERS =
       new CodecPool<>(64, () -> ByteBuffer.allocate(BUFFER_BYTES), buffer -> {});
 
-  /** Replaces a buffer that was released, so that a late call cannot reach another's batch. */
+  /** A placeholder for a released buffer, so that a late call cannot read another user's batch. */
   public static final ByteBuffer NO_BUFFER = ByteBuffer.allocate(0);
 
   private final AtomicReferenceArray<@Nullable T> idle;
@@ -36,7 +36,7 @@ public final class CodecPool<T> {
     this.free = free;
   }
 
-  /** An idle one, or else a new one. */
+  /** Returns an idle item, or creates a new one. */
   public T acquire() {
     for (int slot = 0; slot < idle.length(); slot++) {
       T item = idle.get(slot);
@@ -47,7 +47,7 @@ public final class CodecPool<T> {
     return create.get();
   }
 
-  /** Keeps it, or frees it if the pool is full. To be called once. */
+  /** Returns the item to the pool, or frees it if the pool is full. Call only once per acquire. */
   public void release(T item) {
     for (int slot = 0; slot < idle.length(); slot++) {
       if (idle.get(slot) == null && idle.compareAndSet(slot, null, item)) {

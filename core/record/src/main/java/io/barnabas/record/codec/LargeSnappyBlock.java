@@ -4,13 +4,14 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 
 /**
- * Decompresses one snappy block piece by piece, which snappy-java cannot: librdkafka makes a whole
- * batch one block. Copies may reach back 4 MiB; the reference compressor stays within 64 KiB.
+ * Decompresses one snappy block incrementally, which snappy-java cannot do. This is needed because
+ * librdkafka compresses a whole batch as one block. Back-references may reach 4 MiB; the reference
+ * compressor stays within 64 KiB.
  */
 final class LargeSnappyBlock {
   static final int HISTORY_BYTES = 4 << 20;
 
-  /** From here on, a literal's tag tells how many bytes its length has. */
+  /** From this value up, a literal's tag gives the width of a separate length field. */
   private static final int LONG_LITERAL = 60;
 
   private final ByteBuffer elements;
@@ -31,7 +32,7 @@ final class LargeSnappyBlock {
     return written < plainBytes;
   }
 
-  /** One turn of the ring, valid until the next. */
+  /** Decompresses up to one full ring buffer. The result is valid until the next call. */
   ByteBuffer nextPiece() throws IOException {
     int size = Math.min(ring.length, plainBytes - written);
     int at = 0;
@@ -82,7 +83,7 @@ final class LargeSnappyBlock {
     distance = (int) back;
   }
 
-  /** Unsigned, little endian. */
+  /** Reads an unsigned little-endian integer. */
   private long read(int bytes) throws IOException {
     require(bytes <= elements.remaining(), "is truncated");
     long value = 0;

@@ -19,10 +19,10 @@ import org.jspecify.annotations.Nullable;
 @Internal
 @SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 public final class OffHeapZstdCodec implements Codec {
-  /** Whether this JVM has that bug. */
+  /** Whether this JVM has the G1 pinning bug. */
   public static final boolean IS_NEEDED = hasPinningBug(Runtime.version()) && mayUseG1();
 
-  /** The collector frees those that the pool does not keep. */
+  /** Direct buffers. The garbage collector frees any that the pool does not keep. */
   private static final CodecPool<ByteBuffer> DIRECT =
       new CodecPool<>(
           2 * CodecPool.MAX_CONTEXTS,
@@ -112,7 +112,7 @@ public final class OffHeapZstdCodec implements Codec {
   }
 
   private static final class Decompressing extends BlockInputStream {
-    /** Kafka's. It decides which wrong content sizes zstd notices. */
+    /** Matches Kafka's read size, which determines the wrong content sizes that zstd detects. */
     private static final int READ_BYTES = 16 << 10;
 
     private final ByteBuffer rest;

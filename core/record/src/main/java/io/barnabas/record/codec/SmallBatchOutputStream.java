@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /** Compresses a small batch in one call. Only a larger one pays for the library's stream. */
 @SuppressWarnings("ByteBufferBackingArray") // pooled buffers begin where their arrays do
 abstract class SmallBatchOutputStream extends OutputStream {
-  /** One block of LZ4. It fits a pooled buffer however badly it compresses. */
+  /** The size of one LZ4 block. Even incompressible input of this size fits a pooled buffer. */
   private static final int MAX_BYTES = 64 << 10;
 
   private final OutputStream out;

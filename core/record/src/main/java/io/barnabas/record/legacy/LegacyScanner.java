@@ -102,7 +102,7 @@ final class LegacyScanner extends RecordScanner {
     return (int) in.readFixed(Integer.BYTES);
   }
 
-  /** Inside a v1 wrapper offsets are relative, and the wrapper has the offset of the last. */
+  /** Offsets inside a v1 wrapper are relative; the wrapper has the last message's offset. */
   @Override
   public long offset() {
     if (outer.magic() == LegacyLayout.MAGIC_V0 || !outer.isCompressed()) {
