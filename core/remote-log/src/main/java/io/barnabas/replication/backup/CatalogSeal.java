@@ -19,33 +19,36 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Makes a partition in the bucket ready to be restored. It writes one catalog, as a leader of its
- * own epoch would, with the saved tail and the markers of open transactions. That fences earlier
- * leaders, and all replicas download the same complete log. One shard.
+ * Prepares (seals) a partition in the bucket for a restore. Acting as a leader with a new epoch, it
+ * writes one catalog that includes the saved tail and markers for open transactions. This fences
+ * earlier leaders, and all replicas download the same complete log. Confined to one shard.
  *
  * @param idGaps see {@link #idGapsOf}
  */
 @Internal
 public record CatalogSeal(RemotePartition objects, long generation, Ending ending, int idGaps) {
-  /** More elections than the bucket is taken to have missed. */
+  /**
+   * Added to the leader epoch. Assumed to exceed the number of elections that the bucket missed.
+   */
   public static final int EPOCH_GAP = 1_000;
 
-  /** The upper half of a seal's attempt id. */
+  /** The upper 32 bits of an attempt id that mark a catalog as sealed. */
   private static final long MARK = 0x5ea1ed00L;
 
   private static final int MAX_ID_GAPS = 100;
 
-  /** What follows the saved records. */
+  /** How the sealed log ends after the saved records. */
   public enum Ending {
-    /** For a mirror, which gets the markers from its source. */
+    /** Appends nothing. Used for a mirror, which gets the transaction markers from its source. */
     NOTHING,
     /**
-     * For a tiered mirror. A remote segment has no undecided transaction, and a marker would take
-     * an offset of the source. So the log ends earlier, and the rest is copied again.
+     * Ends the log where no transaction is open; the rest is mirrored again. Used for a tiered
+     * mirror, because a remote segment must not hold an undecided transaction, and an added marker
+     * would take one of the source's offsets.
      */
     DECIDED,
     MARKERS,
-    /** For a log that may hold producers of a mirror's source, and takes writes. */
+    /** Also resets the producer state, for a writable log that may hold mirrored producer ids. */
     MARKERS_AND_RESET;
 
     public static Ending ofMirror(boolean isTiered) {
@@ -53,9 +56,9 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
     }
   }
 
-  /** Sees what is sealed, and may add to it. */
+  /** Observes the batches of the sealed log, and may append more. */
   public interface Observer {
-    /** Whether it needs the batches too that stay in their objects. */
+    /** Whether the observer also needs the batches that the seal does not copy. */
     default boolean readsAll() {
       return false;
     }
@@ -64,23 +67,24 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
 
     default void onGap(long fromOffset, long toOffset) {}
 
-    /** A producer's records in a range are aborted, as their transaction may reach into a gap. */
+    /** Called when a transaction is aborted because some of its records may be lost in a gap. */
     default void onTorn(long producerId, long fromOffset, long toOffset) {}
 
-    /** See {@link Ending#DECIDED}. */
+    /** Called with the offsets that {@link Ending#DECIDED} drops. */
     default void onLeftOut(long fromOffset, long toOffset) {}
 
-    /** What to append at the end. */
+    /** The batches to append at the end of the log. */
     default List<ByteBuffer> amendments() {
       return List.of();
     }
   }
 
   /**
-   * How often the schema registry is to skip ahead, since records elsewhere may use the ids of lost
-   * schemas. Each earlier restore from the same point has given ids behind a gap of its own.
+   * The number of gaps that the schema registry must leave in its ids, since records elsewhere may
+   * use the ids of lost schemas. Each earlier restore from the same point has assigned ids after
+   * its own gap, so each restore needs one more.
    *
-   * @param restores of the whole cluster since the point, with this one
+   * @param restores the number of cluster restores since the restore point, including this one
    */
   public static int idGapsOf(String topic, long restores) {
     return topic.equals("_schemas") ? Math.clamp(restores, 1, MAX_ID_GAPS) : 0;
@@ -90,7 +94,7 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
     return catalog.author().attempt().id() >>> 32 == MARK;
   }
 
-  /** The end of what the old leaders wrote. */
+  /** The end offset of the original records, excluding batches that a seal appended. */
   public static long recordsEnd(Catalog catalog) {
     return catalog.epochs().stream()
         .filter(it -> isSealed(catalog) && it.epoch() == catalog.author().leaderEpoch())
@@ -100,9 +104,10 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
   }
 
   /**
-   * Completes with the sealed catalog. It may be repeated, and run twice at once.
+   * Completes with the sealed catalog. Safe to repeat, and to run twice concurrently.
    *
-   * @param leastEpoch a catalog of this generation and epoch is sealed already
+   * @param leastEpoch a catalog of this generation with at least this epoch counts as already
+   *     sealed
    */
   public CompletionStage<Catalog> run(
       SavedBatches source, int leastEpoch, Supplier<Observer> observer) {
@@ -141,7 +146,7 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
             });
   }
 
-  /** Leaves an empty catalog that any leader of the generation may follow. It may be repeated. */
+  /** Commits an empty catalog that any leader of the generation may extend. Safe to repeat. */
   public static CompletionStage<Void> abandon(
       Shard shard, RemotePartition objects, long generation) {
     return objects
@@ -164,7 +169,10 @@ public record CatalogSeal(RemotePartition objects, long generation, Ending endin
         ErrorCode.FENCED_LEADER_EPOCH, "another restore has taken over " + objects.prefix());
   }
 
-  /** Writes all but the catalog. Another topic's records, and salvaged ones, are copied. */
+  /**
+   * Uploads the next catalog's objects, and returns that catalog without committing it. Records
+   * that are salvaged or come from another topic are copied.
+   */
   public CompletionStage<Catalog> successor(
       Catalog old, SavedBatches source, int leaderEpoch, Observer observer) {
     return (ending == Ending.DECIDED ? source.decided() : completedStage(source))

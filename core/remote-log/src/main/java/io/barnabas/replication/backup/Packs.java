@@ -5,18 +5,24 @@ import io.barnabas.replication.remote.Attempt;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 
-/** Gathers the small tails of a broker's partitions into shared objects. Any shard may ask. */
+/**
+ * Combines the small log tails of a broker's partitions into shared objects (packs). May be called
+ * from any shard.
+ */
 public interface Packs {
   String FOLDER = "backup/packs/";
 
-  /** The number is that of the restore point for which the pack was written. */
+  /** The key of a pack. Its attempt number is that of the restore point it was written for. */
   static String keyOf(Attempt pack) {
     return FOLDER + pack.prefix() + "pack";
   }
 
-  /** Completes on the asking shard when there is room for more. The pack may yet fail. */
+  /**
+   * Adds batches to a pack. Completes on the calling shard once there is room for more batches; the
+   * pack's upload may still fail.
+   */
   CompletionStage<SavedLog.Piece> add(Shard asker, ByteBuffer batches, long endOffset);
 
-  /** False once its upload has failed, or the bucket has lost it. */
+  /** False once the pack's upload has failed, or the bucket has lost the pack. */
   boolean isIntact(Attempt pack);
 }

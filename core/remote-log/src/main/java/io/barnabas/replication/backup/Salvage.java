@@ -22,8 +22,9 @@ import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
- * Reads what is left of a damaged catalog's records, by their objects' names. No checksum is left
- * for a batch's offset and leader epoch, so neither is believed by itself. To be used once.
+ * Reads the surviving records of a corrupt catalog, finding their objects by name. No checksum
+ * remains for a batch's offset and leader epoch, so neither is trusted on its own. Use an instance
+ * only once.
  */
 final class Salvage {
   private static final Pattern NAME =
@@ -34,13 +35,18 @@ final class Salvage {
   private final SavedLog.Merged merged;
   private final SavedBatches.Sink sink;
 
-  /** By offset. Each object begins where the one before ends, also in a compacted log. */
+  /** The data objects by base offset. Their ranges are contiguous, even in a compacted log. */
   private final NavigableMap<Long, Stored> objects = new TreeMap<>();
 
-  /** An object of records. An unclean election may have cut off those from an offset on. */
+  /**
+   * A data object. An unclean election may have truncated its records from {@code endOffset} on.
+   */
   private record Stored(String key, long endOffset) {}
 
-  /** Where the catalog ends an attempt's segment; -1 if it has none. Without it, any counts. */
+  /**
+   * Maps an attempt to its segment's end offset in the catalog, or to -1 if it is not listed.
+   * Without a catalog, every attempt is accepted.
+   */
   private ToLongFunction<String> endOfAttempt = _ -> Long.MAX_VALUE;
 
   private LeaderEpochs epochs = new LeaderEpochs();
@@ -77,7 +83,7 @@ final class Salvage {
         .thenAccept(ends -> endOfAttempt = it -> ends.getOrDefault(it, -1L));
   }
 
-  /** A later attempt that begins at an earlier offset has replaced what followed there. */
+  /** Records a listed object. A later attempt replaces all objects from its base offset on. */
   private boolean note(String key) {
     Matcher name = NAME.matcher(key.substring(source.objects().dataPrefix().length()));
     if (name.matches()
@@ -133,7 +139,10 @@ final class Salvage {
         });
   }
 
-  /** Compaction leaves holes between batches, and a log may start inside its first one. */
+  /**
+   * Whether a batch's offset is plausible between its neighbours. Compaction leaves gaps between
+   * batches, and a log may start inside its first batch.
+   */
   private static boolean fits(RecordBatch batch, long expected, long following, boolean isFirst) {
     return batch.baseOffset() == expected
         || (batch.nextOffset() > batch.baseOffset()
@@ -146,7 +155,7 @@ final class Salvage {
     if (isValid && batch.nextOffset() > nextOffset) {
       nextOffset = batch.nextOffset();
       if (!batch.isLegacy()) {
-        // A lower epoch misleads no consumer: it ends no earlier.
+        // Falling back to epoch 0 is safe: it cannot make a consumer's epoch seem to end earlier.
         batch.assignPartitionLeaderEpoch(epochs.epochAt(batch.lastOffset()).orElse(0));
       }
       return sink.add(List.of(batch));

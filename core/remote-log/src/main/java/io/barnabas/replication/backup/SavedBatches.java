@@ -31,26 +31,27 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /**
- * Reads a partition as a restore point has it. One shard.
+ * Reads a partition's batches as of a restore point. Confined to one shard.
  *
- * @param catalog empty if it has no records of the point, or can't be read whole
+ * @param catalog empty if the catalog has none of the restore point's records, or is not fully
+ *     readable
  */
 public record SavedBatches(
     Shard shard, RemotePartition objects, Catalog catalog, SavedLog saved, Damage damage) {
 
-  /** What may be missing or corrupt. */
+  /** Which objects may be missing or corrupt. */
   public enum Damage {
     NONE,
     PACKS,
-    /** Then the records are found without the catalog. */
+    /** Any object may be lost, so the records are found by listing the bucket. */
     ANY
   }
 
-  /** Takes batches in order. */
+  /** Receives batches in offset order. */
   public interface Sink {
     CompletionStage<?> add(List<RecordBatch> batches);
 
-    /** Records are lost before the next batch. */
+    /** Called when records are missing before the next batch. */
     default void gap() {}
   }
 
@@ -65,10 +66,12 @@ public record SavedBatches(
   }
 
   /**
-   * Takes the latest catalog where no point has the partition, as with tiering alone and in the
-   * buckets of 0.3.0, or where it has grown beyond the point's end.
+   * Reads from the restore point or the latest catalog. The catalog is used if it extends beyond
+   * the restore point, or if no restore point has the partition (with tiering only, or in a bucket
+   * of 0.3.0).
    *
-   * @param toleranceMs a point that is no older than the catalog by this is preferred
+   * @param toleranceMs the restore point is still preferred if the catalog is at most this much
+   *     newer
    */
   public static CompletionStage<SavedBatches> newest(
       Shard shard, RemotePartition objects, Optional<SavedLog> saved, long toleranceMs) {
@@ -86,7 +89,8 @@ public record SavedBatches(
   }
 
   /**
-   * A transaction that begins below a catalog's end is decided. Manifests name the aborted ones.
+   * Reads a whole catalog. Every transaction that starts below the catalog's end is decided, so it
+   * counts as committed unless a manifest lists it as aborted.
    */
   public static CompletionStage<SavedBatches> of(
       Shard shard, RemotePartition objects, Catalog catalog) {
@@ -120,7 +124,10 @@ public record SavedBatches(
         List.copyOf(committed));
   }
 
-  /** What is left of a damaged partition. Without a point and a catalog, all its objects count. */
+  /**
+   * Reads what remains of a corrupt partition. With neither a restore point nor a catalog, all of
+   * the partition's objects are used.
+   */
   public static CompletionStage<SavedBatches> salvaged(
       Shard shard,
       RemotePartition objects,
@@ -141,7 +148,10 @@ public record SavedBatches(
     return new SavedBatches(shard, objects, catalog, saved, Damage.PACKS);
   }
 
-  /** Up to the last offset at which no transaction is open. Manifests decide those below a tail. */
+  /**
+   * Shortens the log to the last offset at which no transaction is open. Transactions below the
+   * tail are already decided by the manifests.
+   */
   CompletionStage<SavedBatches> decided() {
     boolean hasManifests = damage != Damage.ANY;
     long start = Math.max(saved.startOffset(), hasManifests ? saved.merged().endOffset() : 0);
@@ -173,14 +183,14 @@ public record SavedBatches(
       return Stages.done();
     }
 
-    /** The seal aborts what is open at a gap. */
+    /** The seal aborts all transactions that are open at a gap. */
     @Override
     public void gap() {
       producers = new ProducerStates();
     }
   }
 
-  /** As of the catalog's end. */
+  /** The producer state at the catalog's end offset. */
   public CompletionStage<ProducerStates> producers() {
     return producers(objects, catalog);
   }
@@ -205,7 +215,7 @@ public record SavedBatches(
     return damage == Damage.ANY ? new Salvage(this, sink).run() : scan().batches(sink::add);
   }
 
-  /** Reads the records behind the catalog's end. */
+  /** Reads the records after the catalog's end offset. */
   public CompletionStage<Void> tail(Sink sink) {
     long from = Math.max(saved.startOffset(), saved.merged().endOffset());
     return scan()

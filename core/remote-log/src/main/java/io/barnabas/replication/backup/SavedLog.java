@@ -15,11 +15,12 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A partition in a restore point: one of its catalogs, and the batches behind that one's end.
+ * A partition's entry in a restore point: a catalog, plus the batches after the catalog's end.
  *
- * @param timeMs of its cut; older than the point's if the partition could not be saved since
- * @param endOffset the high watermark at the cut
- * @param tail ascending. The first piece may overlap the catalog
+ * @param timeMs when the end offset was captured; older than the restore point if the partition
+ *     could not be saved since
+ * @param endOffset the high watermark at that time
+ * @param tail the pieces in offset order; the first may overlap the catalog
  * @param committed the producers whose open transaction was decided as committed
  */
 public record SavedLog(
@@ -30,7 +31,7 @@ public record SavedLog(
     List<Piece> tail,
     List<Long> committed) {
 
-  /** Names a partition. */
+  /** Identifies a partition. */
   public record Key(String topic, Uuid topicId, int partition) {
     public static Key of(LogIdentity log) {
       return new Key(log.topicPartition().topic(), log.topicId(), log.topicPartition().partition());
@@ -58,9 +59,9 @@ public record SavedLog(
   }
 
   /**
-   * Names a catalog.
+   * A reference to a catalog.
    *
-   * @param endOffset 0 if it has no segments
+   * @param endOffset 0 if the catalog has no segments
    */
   public record Merged(Attempt catalog, long endOffset, long expiredNumber) {
     public static Merged of(Catalog catalog) {
@@ -69,7 +70,7 @@ public record SavedLog(
     }
   }
 
-  /** Whole batches in a pack, which many partitions share. */
+  /** A run of whole batches within a pack, an object that many partitions share. */
   public record Piece(Attempt pack, int position, int sizeBytes, int crc, long endOffset) {
     CompletionStage<ByteBuffer> load(ObjectStore store) {
       String key = Packs.keyOf(pack);
@@ -97,7 +98,7 @@ public record SavedLog(
     }
   }
 
-  /** With what only the whole cut knows. */
+  /** Adds the time and the committed producers, known only once all brokers have reported. */
   public SavedLog at(long cutMs, List<Long> producers) {
     return new SavedLog(cutMs, startOffset, endOffset, merged, tail, producers);
   }

@@ -46,7 +46,7 @@ final class SegmentWriter implements SavedBatches.Sink {
   private long gapOffset = NO_GAP;
 
   /**
-   * @param producers as of the catalog's end
+   * @param producers the producer state at the catalog's end offset
    */
   SegmentWriter(
       RemotePartition objects,
@@ -84,7 +84,7 @@ final class SegmentWriter implements SavedBatches.Sink {
     return placed(abort, control.baseOffset(), control.partitionLeaderEpoch());
   }
 
-  /** False if the producer has no open transaction. */
+  /** Reports the producer's open transaction as aborted. Returns false if there is none. */
   private boolean reportAbort(long producerId) {
     long firstOffset =
         producers
@@ -97,7 +97,10 @@ final class SegmentWriter implements SavedBatches.Sink {
     return firstOffset >= 0;
   }
 
-  /** A lost abort marker would let the producer's next commit expose aborted records. */
+  /**
+   * Aborts all open transactions. If the gap held an abort marker, the producer's next commit would
+   * otherwise expose aborted records.
+   */
   @Override
   public void gap() {
     if (gapOffset == NO_GAP) {
@@ -108,7 +111,7 @@ final class SegmentWriter implements SavedBatches.Sink {
     }
   }
 
-  /** Empty batches stand for lost offsets: a log that is not compacted has no holes. */
+  /** Fills the lost offsets with empty batches, because an uncompacted log must have no gaps. */
   private void endGap(long offset) {
     if (gapOffset == NO_GAP) {
       return;
@@ -123,13 +126,16 @@ final class SegmentWriter implements SavedBatches.Sink {
     gapOffset = NO_GAP;
   }
 
-  /** The saved records end here. */
+  /** Called with the end offset of the saved records. */
   void endAt(long offset) {
     endGap(offset);
     nextOffset = Math.max(nextOffset, offset);
   }
 
-  /** The markers that end all open transactions. They take their records' time, for retention. */
+  /**
+   * Builds markers that end all open transactions. Each marker has its producer's last timestamp,
+   * so that retention is not extended.
+   */
   List<ByteBuffer> markers(List<Long> committed) {
     return producers.activeProducers().stream()
         .filter(it -> it.currentTransactionStartOffset() >= 0)
@@ -146,7 +152,7 @@ final class SegmentWriter implements SavedBatches.Sink {
     return torn.contains(producerId) && reportAbort(producerId);
   }
 
-  /** The marker that makes a log forget its producers, if it has any. */
+  /** Builds the marker that resets the log's producer state, if the log has any producers. */
   List<ByteBuffer> reset() {
     return producers.activeProducers().stream().mapToLong(it -> it.lastTimestampMs()).max().stream()
         .mapToObj(
@@ -156,7 +162,7 @@ final class SegmentWriter implements SavedBatches.Sink {
         .toList();
   }
 
-  /** The markers that tell readers of missing records. They make a log forget its producers too. */
+  /** Builds failover markers, which signal missing records to readers and reset producer state. */
   List<ByteBuffer> failovers(int count) {
     return Stream.generate(
             () ->
@@ -166,7 +172,7 @@ final class SegmentWriter implements SavedBatches.Sink {
         .toList();
   }
 
-  /** Appends batches of the restore's own, in its leader epoch. */
+  /** Appends batches that the restore generated, in the restore's leader epoch. */
   void amend(List<ByteBuffer> batches) {
     batches.forEach(it -> append(it, catalog.author().leaderEpoch()));
   }
@@ -186,7 +192,7 @@ final class SegmentWriter implements SavedBatches.Sink {
     if (unwrittenBytes + batch.sizeBytes() > OBJECT_BYTES) {
       putObject();
     }
-    // A manifest names each aborted transaction that has records in its segment.
+    // Roll only between transactions: a manifest must list every aborted one in its segment.
     if (blocks.size() >= SEGMENT_OBJECTS && producers.openTransactionCount() == 0) {
       putManifest();
     }
@@ -241,7 +247,7 @@ final class SegmentWriter implements SavedBatches.Sink {
     return puts.size() <= left ? Stages.done() : puts.remove().thenCompose(_ -> awaitPuts(left));
   }
 
-  /** Completes when the bucket has all that the catalog names. */
+  /** Completes when all objects that the catalog refers to are uploaded. */
   CompletionStage<Catalog> finish() {
     if (nextOffset > catalog.endOffset()) {
       putManifest();

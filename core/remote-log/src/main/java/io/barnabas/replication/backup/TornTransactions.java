@@ -5,7 +5,7 @@ import io.barnabas.record.RecordBatch;
 import java.util.HashSet;
 import java.util.Set;
 
-/** Finds the transactions behind a gap that may have begun before its end. */
+/** Finds torn transactions: those that continue after a gap, and may have lost records in it. */
 final class TornTransactions {
   private final ProducerStates producers;
   private final Set<Long> torn = new HashSet<>();
@@ -28,7 +28,7 @@ final class TornTransactions {
         .forEach(it -> torn.add(it.producerId()));
   }
 
-  /** Takes a batch before the producer states do. True if it is the marker of a torn one. */
+  /** Whether the batch is a torn transaction's marker. Call before updating the producer state. */
   boolean isEndedBy(RecordBatch batch) {
     if (!hasGap || !batch.isTransactional()) {
       return false;
@@ -39,7 +39,7 @@ final class TornTransactions {
       return torn.remove(producerId);
     }
     if (isFirst && batch.baseSequence() <= 0) {
-      torn.remove(producerId); // no record of this epoch comes before it
+      torn.remove(producerId); // the producer epoch starts with this batch
     } else if (isFirst && !followsLast(batch)) {
       torn.add(producerId);
     }

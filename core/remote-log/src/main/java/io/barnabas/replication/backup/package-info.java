@@ -1,4 +1,4 @@
-/** Restore points, and the logs that a restore makes of them. */
+/** Restore points, and the logs that are restored from them. */
 @Internal
 @NullMarked
 package io.barnabas.replication.backup;

@@ -7,14 +7,14 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * One try at writing a catalog or a restore point. Objects are named by it, so no key is written
- * twice, and an object that the catalog of its number does not name is never needed.
+ * One attempt to write a catalog or a restore point. Object keys include the attempt, so no key is
+ * written twice. An object is garbage unless the catalog with its number refers to it.
  *
- * @param number of the catalog; 0 before the first
- * @param id random
+ * @param number the catalog's number; 0 before the first catalog
+ * @param id a random value
  */
 public record Attempt(long number, long id) {
-  /** Begins the names of its objects, which so sort by number. */
+  /** The name prefix of this attempt's objects, which makes them sort by number. */
   public String prefix() {
     return digits(number) + "-" + HexFormat.of().toHexDigits(id) + "-";
   }

@@ -6,14 +6,14 @@ import java.util.List;
 
 /** Adjacent blocks of one object, which are read with one request and cached as one. */
 record BlockRange(List<Manifest.Block> blocks) {
-  /** With its header, the array fills whole regions of G1, which then does not move it. */
+  /** An array of this size plus its header fills whole G1 regions, so G1 does not move it. */
   static final int MAX_BYTES = (4 << 20) - 64;
 
   BlockRange(Manifest.Block block) {
     this(List.of(block));
   }
 
-  /** The first ranges that end above an offset. Their bounds are the same for every reader. */
+  /** The first ranges that end above the offset. Range boundaries are the same for every reader. */
   static List<BlockRange> from(Manifest manifest, long offset, long maxBytes, long maxBlocks) {
     List<Manifest.Block> all = manifest.blocks();
     List<BlockRange> ranges = new ArrayList<>();
@@ -39,7 +39,7 @@ record BlockRange(List<Manifest.Block> blocks) {
     return span(blocks.getFirst(), blocks.getLast());
   }
 
-  /** Whether these are its bytes. */
+  /** Whether the bytes match this range's size and checksums. */
   boolean matches(ByteBuffer bytes) {
     return bytes.remaining() == sizeBytes()
         && blocks.stream()

@@ -10,9 +10,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/**
- * Loads a log's blocks into the cache: singly for a reader that waits, and in ranges ahead of it.
- */
+/** Loads a log's blocks into the cache: single blocks on demand, and ranges for read-ahead. */
 record BlockReader(TieredLog log) {
   static final int FIRST_BLOCKS_AHEAD = 4;
 
@@ -23,7 +21,10 @@ record BlockReader(TieredLog log) {
     return BlockRange.from(manifest, offset, cache().maxRangeBytes(), blocks);
   }
 
-  /** Takes a block from its range if that was read ahead. A corrupt neighbour does not fail it. */
+  /**
+   * Loads a block, from its range if that was read ahead. If the range is corrupt, loads the block
+   * alone.
+   */
   CompletionStage<Loaded> load(Extent segment, BlockRange range, long offset) {
     Manifest.Block block =
         range.blocks().stream().filter(it -> it.endOffset() > offset).findFirst().orElseThrow();
@@ -47,7 +48,10 @@ record BlockReader(TieredLog log) {
             bytes -> new Loaded(item.key(), bytes, range.positionOf(block), reusesBuffer(range)));
   }
 
-  /** Distances are in blocks from the reader. Returns the one behind these ranges. */
+  /**
+   * Reads ranges ahead, and returns the distance of their end from the reader. All distances are in
+   * blocks.
+   */
   long readAhead(Extent segment, List<BlockRange> ranges, long offset, long start, int ahead) {
     long distance = start;
     for (BlockRange range : ranges) {
@@ -62,7 +66,7 @@ record BlockReader(TieredLog log) {
           isWhole ? List.of(range) : range.blocks().stream().map(BlockRange::new).toList()) {
         int unread = part.blocksAbove(offset);
         if (!isCached && unread > 0 && distance >= 0) {
-          // The further ahead a reader is, the more room it leaves, so readers get equal parts.
+          // Require more free cache for deeper read-ahead, so that readers get equal shares.
           long spareBytes = distance * (part.sizeBytes() / unread) / 4;
           if (distance + unread > ahead || !cache().mayReadAhead(part.sizeBytes() + spareBytes)) {
             return ahead;

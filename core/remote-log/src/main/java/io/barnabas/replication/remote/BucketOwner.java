@@ -15,22 +15,22 @@ import java.util.stream.LongStream;
 
 /**
  * The cluster that may write to a bucket. Each owner is an immutable object {@code
- * owner/GENERATION}, and the highest counts. It is a line of text, so that an operator can put it
- * back.
+ * owner/GENERATION}, and the highest generation is current. The object is one line of text, so that
+ * an operator can recreate it.
  *
- * @param id random, and kept in the cluster's metadata: a cluster that was formatted anew may have
- *     the old cluster id
+ * @param id a random id kept in the cluster's metadata, needed because a reformatted cluster may
+ *     reuse its cluster id
  */
 @Internal
 public record BucketOwner(long generation, String id, String clusterId) {
-  /** A broker relies on a check for so long, from the time it asked. */
+  /** How long a broker trusts an ownership check, measured from when it sent the request. */
   public static final long TRUSTED_MS = 5_000;
 
   private static final String FOLDER = "owner/";
   private static final String PROBE = FOLDER + "probe";
   private static final int MAX_BYTES = 1024;
 
-  /** Empty if nobody has claimed the bucket. */
+  /** The current owner, or empty if no cluster has claimed the bucket. */
   public static CompletionStage<Optional<BucketOwner>> latest(ObjectStore store) {
     return highest(store, "", 0)
         .thenCompose(
@@ -86,7 +86,7 @@ public record BucketOwner(long generation, String id, String clusterId) {
     return new BucketOwner(generation, words[0], words[1]);
   }
 
-  /** Fails if the store ignores conditions. */
+  /** Fails if the store ignores conditional writes. */
   public static CompletionStage<Void> probe(ObjectStore store) {
     return store
         .putIfAbsent(PROBE, ByteBuffer.allocate(1))
@@ -122,8 +122,8 @@ public record BucketOwner(long generation, String id, String clusterId) {
   }
 
   /**
-   * Takes this generation unless another has. Completes with whether this is the owner now; can be
-   * repeated.
+   * Claims this generation unless another cluster already has. Completes with whether this is now
+   * the current owner. Safe to repeat.
    */
   public CompletionStage<Boolean> claim(ObjectStore store) {
     return probe(store)

@@ -7,11 +7,12 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * What the bucket holds of a partition. Catalogs are numbered and immutable; the highest counts.
+ * The index of a partition's data in the bucket. Catalogs are numbered and immutable, and the
+ * highest number is current.
  *
- * @param endOffset exclusive; all below it is committed and in no open transaction
- * @param expiredNumber no object of this number or a lower one is needed any more
- * @param extents ascending. The first may begin below the start offset
+ * @param endOffset exclusive; all records below it are committed and in no open transaction
+ * @param expiredNumber objects with this number or a lower one are no longer needed
+ * @param extents in offset order; the first may begin below the start offset
  */
 public record Catalog(
     Author author,
@@ -24,7 +25,7 @@ public record Catalog(
   public static final Catalog EMPTY =
       new Catalog(new Author(new Attempt(0, 0), 0, -1, 0), 0, 0, 0, List.of(), List.of());
 
-  /** Who wrote it, and when. A writer stops at a higher generation or leader epoch. */
+  /** Who wrote a catalog, and when. A higher generation or leader epoch fences earlier writers. */
   public record Author(Attempt attempt, long generation, int leaderEpoch, long timeMs) {
     public boolean isAfter(long otherGeneration, int otherEpoch) {
       return generation > otherGeneration
@@ -32,7 +33,7 @@ public record Catalog(
     }
   }
 
-  /** When the first segment was read from a compacted log, and how far that was cleaned then. */
+  /** When the upload of a compacted log began, and the log's cleaned offset at that time. */
   public record Copy(long beganMs, long cleanedOffset) {
     static final Copy UNKNOWN = new Copy(0, 0);
   }
@@ -48,9 +49,9 @@ public record Catalog(
   }
 
   /**
-   * What stays on the heap, whatever the number of segments.
+   * The part of a catalog that stays on the heap. Its size does not depend on the segment count.
    *
-   * @param head the catalog with its first extent only
+   * @param head the catalog with only its first extent
    */
   public record Summary(Catalog head, long sizeBytes, long segments, long maxTimestampMs) {}
 
@@ -94,13 +95,13 @@ public record Catalog(
         copy);
   }
 
-  /** Drops what lies wholly below a new start offset. */
+  /** Drops the extents that lie entirely below a new start offset. */
   public Catalog startingAt(long offset) {
     List<Extent> kept = extents.stream().filter(it -> it.endOffset() > offset).toList();
     if (kept.isEmpty()) {
       return emptyAt(offset, extents.isEmpty() ? expiredNumber : number());
     }
-    // A page is younger than its segments, so its number says nothing of theirs.
+    // A page is written after its segments, so its number cannot be used to expire objects.
     boolean expires = kept.size() < extents.size() && !kept.getFirst().isPage();
     LeaderEpochs left = epochsBelow(endOffset, new LeaderEpochs());
     left.truncateFromStart(offset);
@@ -118,7 +119,7 @@ public record Catalog(
     return new Catalog(author, offset, offset, expired, List.of(), List.of());
   }
 
-  /** No page may reach across the offset. */
+  /** Truncates the catalog. The offset must not lie inside a page. */
   Catalog truncatedTo(long offset) {
     return new Catalog(
         author,
@@ -133,7 +134,7 @@ public record Catalog(
         copy);
   }
 
-  /** Its leader epochs that begin below an offset, continued by later ones. */
+  /** This catalog's leader epochs that start below the offset, followed by {@code later}. */
   public LeaderEpochs epochsBelow(long offset, LeaderEpochs later) {
     LeaderEpochs all = new LeaderEpochs();
     Stream.concat(epochs.stream().filter(it -> it.startOffset() < offset), later.entries().stream())
@@ -141,7 +142,7 @@ public record Catalog(
     return all;
   }
 
-  /** Up to where it has the same records as a log, judged by leader epochs (KIP-101). */
+  /** The offset up to which this catalog matches a log, judged by leader epochs (KIP-101). */
   long commonEnd(LeaderEpochs ofLog, long logEndOffset) {
     LeaderEpochs own = epochsBelow(endOffset, new LeaderEpochs());
     long end = Math.min(endOffset, logEndOffset);
@@ -159,7 +160,7 @@ public record Catalog(
     return end;
   }
 
-  /** Where the latest leader epoch ends that both have; 0 if there is none. */
+  /** The end offset of the latest leader epoch in both the catalog and the log; 0 if none. */
   long endOfSharedEpoch(LeaderEpochs ofLog, long logEndOffset) {
     long end = Math.min(endOffset, logEndOffset);
     for (LeaderEpochs.Entry own : epochs.reversed()) {
@@ -181,12 +182,13 @@ public record Catalog(
           Frame.putList(out, epochs, it -> out.putInt(it.epoch()).putLong(it.startOffset()));
           Extent.write(out, extents);
           if (!copy.equals(Copy.UNKNOWN)) {
-            out.putLong(copy.beganMs()).putLong(copy.cleanedOffset()); // 0.3.0 passes over it
+            // release 0.3.0 ignores these
+            out.putLong(copy.beganMs()).putLong(copy.cleanedOffset());
           }
         });
   }
 
-  /** Reads one frame, and leaves what follows it. */
+  /** Decodes one frame, and leaves any following bytes in the buffer. */
   public static Catalog decode(String name, ByteBuffer bytes) {
     ByteBuffer in = Frame.read(name, bytes);
     return new Catalog(

@@ -28,9 +28,9 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Reads all batches of a catalog in order, a few requests ahead. One shard. */
+/** Reads all batches of a catalog in order, prefetching a few blocks. Confined to one shard. */
 public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog) {
-  /** Ends the key of a catalog from before its end was cut off. */
+  /** The key suffix of a catalog copy that was saved before the catalog was truncated. */
   static final String DIVERGED = ".diverged";
 
   private static final int AHEAD = 8;
@@ -39,7 +39,7 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
 
   private record Piece(Extent segment, Manifest.Block block) {}
 
-  /** Hands over the batches of one block at a time, when the one before is dealt with. */
+  /** Passes the batches to the sink one block at a time, waiting for each call to complete. */
   public CompletionStage<Void> batches(Function<List<RecordBatch>, CompletionStage<?>> sink) {
     List<Piece> pieces = new ArrayList<>();
     Supplier<CompletionStage<Void>> drain =
@@ -71,7 +71,7 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
     return batches;
   }
 
-  /** Visits the segments that reach beyond an offset. */
+  /** Visits the manifests of the segments that end above the offset. */
   public CompletionStage<Void> manifests(
       long offset, BiFunction<Extent, Manifest, CompletionStage<?>> visit) {
     List<Extent> segments = new ArrayList<>();
@@ -95,7 +95,7 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
     return new ShardStore(objects.store(), shard);
   }
 
-  /** Those of some segments that lack an object, or part of one. It only lists. */
+  /** Finds the segments with a missing or short object, using only a listing. */
   CompletionStage<List<Extent>> incomplete(List<Extent> segments) {
     if (segments.isEmpty()) {
       return completedStage(segments);
@@ -125,7 +125,7 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
         && sizes.getOrDefault(objects.key(segment), 0L) > segment.indexBytes();
   }
 
-  /** The segments that reach beyond an offset: those of one page, or those up to the next page. */
+  /** The next segments that end above the offset: one page's, or all up to the next page. */
   CompletionStage<List<Extent>> segmentsFrom(long offset) {
     List<Extent> extents = beyond(offset, catalog.extents());
     return !extents.isEmpty() && extents.getFirst().isPage()
@@ -152,8 +152,8 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
   }
 
   /**
-   * Deletes the segments among those of this catalog that a restore to an earlier time has dropped.
-   * No earlier catalog may be needed. What an unclean election has cut off stays.
+   * Deletes segments that a point-in-time restore dropped, within this catalog's number range. Call
+   * only when no earlier catalog is needed. Segments truncated by an unclean election are kept.
    */
   public CompletionStage<Void> deleteDropped() {
     Set<String> named = new HashSet<>();
@@ -193,8 +193,8 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
   }
 
   /**
-   * The prefixes of the attempts whose objects some catalog of this partition names, each with the
-   * end of its segments.
+   * Maps the prefix of each attempt that the given catalog refers to, to the end offset of that
+   * attempt's segments.
    */
   public CompletionStage<Map<String, Long>> endsByAttempt(Catalog other) {
     Map<String, Long> ends = new HashMap<>();
@@ -202,7 +202,8 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
             other.extents(),
             objects::segments,
             (extent, segments) -> {
-              ends.putIfAbsent(extent.attempt().prefix(), -1L); // a page may come alone
+              // an attempt may have written only a page
+              ends.putIfAbsent(extent.attempt().prefix(), -1L);
               segments.forEach(it -> ends.merge(it.attempt().prefix(), it.endOffset(), Math::max));
               return Stages.done();
             })
@@ -234,7 +235,7 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
         });
   }
 
-  /** Under throttling a large log would never be read as a whole. */
+  /** Retries each request, because a throttled store would otherwise never serve a large log. */
   private <R> CompletionStage<R> retrying(Supplier<CompletionStage<R>> request) {
     int[] failures = {0};
     Predicate<Throwable> isRetriable =

@@ -21,8 +21,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the bucket in step with a leader's log. Two leaders are safe: both upload only stable
- * records under their own names, and of two catalogs with one number the store takes one.
+ * Keeps the bucket in step with a leader's log. Two concurrent leaders are safe: each uploads only
+ * stable records, under its own keys, and the store accepts only one catalog per number.
  */
 final class CatalogWriter {
   private static final Logger LOG = LoggerFactory.getLogger(CatalogWriter.class);
@@ -33,13 +33,16 @@ final class CatalogWriter {
   private final LogBackup backup;
   private final ObjectRepair repair;
 
-  /** Until the first comparison, nothing appended since the election can be in the bucket. */
+  /**
+   * Bounds the first comparison with the catalog, which cannot hold records appended since the
+   * election.
+   */
   private long comparableEnd;
 
-  /** Whether the log has the latest catalog, as far as its own writes tell. */
+  /** Whether the log has the latest catalog, judging by the results of this writer's requests. */
   private boolean isCurrent;
 
-  /** Whether a failed or deposed upload may have left objects under the next number. */
+  /** Whether a failed upload or a former leader may have left objects under the next number. */
   private boolean mayHaveRivals = true;
 
   private long generation;
@@ -74,9 +77,9 @@ final class CatalogWriter {
   }
 
   /**
-   * Completes with whether more is to be done at once.
+   * Runs one round, and completes with whether another should follow at once.
    *
-   * @param due local retention would delete all below it
+   * @param due the offset below which local retention would delete segments
    */
   CompletionStage<Boolean> round(long due, boolean isWanted) {
     LogCut cut = backup.cut().filter(it -> it.isStarted).orElse(null);
@@ -102,7 +105,10 @@ final class CatalogWriter {
     return new RemoteRetention(log, backup.cut(), backup.mergeEnd() > uploadStart(head()));
   }
 
-  /** An open cut needs the records behind its last stable offset on this disk. */
+  /**
+   * Runs any work that is due. Uploads stop at a pending restore point's last stable offset,
+   * because the point needs the later records on the local disk.
+   */
   private CompletionStage<Boolean> update(long due, boolean isWanted) {
     return uploadEnd(due)
         .thenApply(end -> Math.min(end, backup.cut().map(it -> it.stableOffset).orElse(end)))
@@ -128,7 +134,7 @@ final class CatalogWriter {
                         }));
   }
 
-  /** A step that fails does not hold up the others: retention may be what cures it. */
+  /** Continues after a failed step, because a later step such as retention may fix the cause. */
   private CompletionStage<Boolean> work(long due, long end, long expired, boolean isWanted) {
     List<Throwable> failures = new ArrayList<>();
     long before = head().number();
@@ -166,7 +172,9 @@ final class CatalogWriter {
             }));
   }
 
-  /** The end of the sealed segments beyond the copy lag, or of all that a backup wants. */
+  /**
+   * Where uploads stop: after the sealed segments past the copy lag, or later if a backup needs it.
+   */
   private CompletionStage<Long> uploadEnd(long due) {
     RemoteTerms.Limits lag = log.terms().copyLag();
     long wanted = backup.mergeEnd();
@@ -189,7 +197,9 @@ final class CatalogWriter {
     return Math.max(catalog.endOffset(), local.logStartOffset());
   }
 
-  /** Once the bucket has nothing left, the topic's retention goes on in the local segments. */
+  /**
+   * The end of the local segments past the topic's retention, or 0 while remote segments remain.
+   */
   private CompletionStage<Long> expiredEnd() {
     LogConfig.Retention limits = log.retention().limits();
     return retention().expires() && log.summary().segments() == 0
@@ -198,7 +208,10 @@ final class CatalogWriter {
   }
 
   /**
-   * @param needsProof whether local segments are about to go, or the catalog is in doubt
+   * Reads the latest catalog, unless the known catalog can be trusted.
+   *
+   * @param needsProof forces the read, because local segments are about to be deleted or the
+   *     catalog is in doubt
    */
   private CompletionStage<Void> refresh(boolean needsProof) {
     boolean isTrusted = isCurrent && !needsProof && !mayHaveRivals && !log.lacksCheckpoint();
@@ -216,8 +229,9 @@ final class CatalogWriter {
   }
 
   /**
-   * A cluster that takes its bucket back may find a catalog that a restore has set back in time.
-   * Its own has all that it has offloaded, and is whole while the bucket keeps it.
+   * Prefers this replica's catalog after its cluster reclaims the bucket, because a restore may
+   * have rewound the latest catalog. The replica's catalog covers everything that it has offloaded,
+   * and stays complete as long as it exists in the bucket.
    */
   private CompletionStage<Catalog> ownOr(Catalog latest) {
     long written = latest.author().generation();
@@ -258,8 +272,8 @@ final class CatalogWriter {
   }
 
   /**
-   * Ends the catalog where this log has other records, or goes on behind a loss. What is cut off
-   * stays in the bucket, with the old catalog, until retention passes it.
+   * Truncates the catalog where this log diverges from it, or continues it after lost records. The
+   * truncated segments and the old catalog stay in the bucket until retention removes them.
    */
   private CompletionStage<Void> cut(Catalog catalog, long start, long common) {
     LOG.warn(
@@ -284,7 +298,7 @@ final class CatalogWriter {
       return kept.thenCompose(
           _ -> commit(attempt, catalog.emptyAt(start, catalog.expiredNumber())));
     }
-    // An empty segment has the producer state, by which a new replica can begin here.
+    // Append an empty segment with the producer state, so that a new replica can start here.
     return kept.thenCompose(
             _ ->
                 log.objects()
@@ -314,12 +328,15 @@ final class CatalogWriter {
             .thenCompose(next -> commit(attemptAfter(next), next));
   }
 
-  /** Drops all segments. Restore points keep the catalog before. */
+  /** Drops all segments. Restore points keep the previous catalog. */
   CompletionStage<Void> beginAnew() {
     return commit(attemptAfter(head()), head().emptyAt(local.logStartOffset(), head().number()));
   }
 
-  /** One local segment a round, so that partitions take turns and retention keeps its grain. */
+  /**
+   * Uploads one local segment per round, so that partitions take turns and retention still deletes
+   * in segment-sized steps.
+   */
   private CompletionStage<Void> upload(long end) {
     if (backup.isOutdated()) {
       return beginAnew();
@@ -367,7 +384,7 @@ final class CatalogWriter {
     var author =
         new Catalog.Author(
             attempt, generation, task.leaderEpoch(), log.remote().shard().clock().wallMs());
-    // An upload may take long enough for a restore to take the bucket.
+    // Check ownership again, because a restore may have taken over the bucket during the upload.
     return log.remote()
         .generation()
         .thenCompose(_ -> log.objects().fold(changed.by(author)))
@@ -386,7 +403,7 @@ final class CatalogWriter {
         .thenRun(() -> mayHaveRivals = false);
   }
 
-  /** What can't be deleted now expires with its number. */
+  /** Ignores failures, because leftover objects are deleted when their number expires. */
   private CompletionStage<Void> deleteRivals(Catalog committed) {
     return Stages.settled(log.objects().deleteRivals(committed.author().attempt(), ""));
   }

@@ -45,7 +45,7 @@ final class DownloadedSegments {
     }
   }
 
-  /** Recovery takes a gap between two files for a loss, so each begins where the last one ends. */
+  /** Starts each file where the previous one ends, because recovery treats a gap as data loss. */
   private void add(Volume volume, RecordBatch batch) throws IOException {
     // The log may start within its first batch.
     baseOffset = Math.min(baseOffset, batch.baseOffset());
@@ -66,7 +66,7 @@ final class DownloadedSegments {
     nextOffset = batch.nextOffset();
   }
 
-  /** Stands for offsets that compaction has removed. */
+  /** Builds an empty batch as a placeholder for offsets that compaction removed. */
   private RecordBatch emptyAt(long offset) {
     return RecordBatch.at(
         new RecordBatchBuilder()
@@ -92,7 +92,7 @@ final class DownloadedSegments {
     }
   }
 
-  /** Gives the folder the log's name, so that a crash leaves all of it or nothing. */
+  /** Completes the folder and renames it into place, so that a crash leaves no partial log. */
   void finish(Volume volume, LogIdentity log) throws IOException {
     if (nextOffset < catalog.endOffset()) {
       add(volume, emptyAt(catalog.endOffset() - 1));

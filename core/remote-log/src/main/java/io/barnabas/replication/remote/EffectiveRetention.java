@@ -5,18 +5,18 @@ import io.barnabas.log.LogConfig;
 import io.barnabas.log.retention.LogRetention;
 import java.util.concurrent.CompletionStage;
 
-/** Applies a topic's retention to one replica, except as far as a restore has suspended it. */
+/** Applies a topic's retention to one replica, except for limits that a restore has suspended. */
 public final class EffectiveRetention {
   private final TieredLog log;
 
-  /** Whether a disk that was about to fill has ended the suspension. */
+  /** Whether the suspension was ended early because the disk was almost full. */
   private boolean hasResumed;
 
   EffectiveRetention(TieredLog log) {
     this.log = log;
   }
 
-  /** A suspended limit is -1. */
+  /** The retention limits in effect. A suspended limit is -1. */
   LogConfig.Retention limits() {
     LogConfig.Retention all = configured();
     RemoteTerms.Suspension restored = log.terms().restored();
@@ -35,7 +35,7 @@ public final class EffectiveRetention {
     return log.local().config().retention();
   }
 
-  /** Within the topic's retention, only a tiered log's {@link RemoteTask} deletes segments. */
+  /** Applies the topic's retention. A tiered log's {@link RemoteTask} applies local retention. */
   CompletionStage<Void> deleteOldSegments() {
     LogConfig.Retention limits = limits();
     if ((limits.ms() < 0 && limits.bytes() < 0 && !limits.equals(configured()))
@@ -59,14 +59,14 @@ public final class EffectiveRetention {
                 end -> end == 0 ? Stages.done() : log.tier().deleteSegmentsBelow(end, reason));
   }
 
-  /** Whether a suspension takes disk space. It takes none in a tiered log whose uploads work. */
+  /** Whether suspended retention uses disk space. It does not if tiering uploads are working. */
   public boolean holdsDiskSpace() {
     return !limits().equals(configured()) && !(log.terms().offloads() && log.trouble().isEmpty());
   }
 
   /**
-   * Ends the suspension if that frees disk space, and frees it at once. Completes with whether it
-   * has.
+   * Ends the suspension if that frees disk space, and deletes the expired segments at once.
+   * Completes with whether any were deleted.
    */
   public CompletionStage<Boolean> resumeForRoom() {
     long before = log.local().logStartOffset();

@@ -8,7 +8,8 @@ import java.util.stream.Stream;
  * A range of offsets in a catalog: one remote segment, or a page that lists many.
  *
  * @param endOffset exclusive
- * @param maxTimestampMs the time of the upload where no record has one
+ * @param maxTimestampMs the largest record timestamp, or the upload time if no record has a
+ *     timestamp
  * @param indexBytes the size of the manifest's frame, or of the page
  */
 public record Extent(
@@ -22,10 +23,10 @@ public record Extent(
   static final int BYTES = 53;
   static final int PAGE_SEGMENTS = 256;
 
-  /** What it stands for. */
+  /** Whether an extent is a whole segment, a truncated segment or a page. */
   public enum Kind {
     SEGMENT('S'),
-    /** A segment whose end has diverged. Its producer snapshot is of no use. */
+    /** A segment whose diverged end was truncated. Its producer snapshot is no longer valid. */
     TRUNCATED('T'),
     PAGE('P');
 
@@ -44,7 +45,7 @@ public record Extent(
     return kind == Kind.PAGE;
   }
 
-  /** The rest counts as empty: bytes that are cut off must not make retention delete others. */
+  /** A truncated extent gets size 0, so that its dropped bytes do not trigger size retention. */
   Extent truncatedTo(long offset) {
     return endOffset <= offset
         ? this

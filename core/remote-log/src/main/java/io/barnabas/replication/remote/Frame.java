@@ -18,7 +18,7 @@ public final class Frame {
 
   private Frame() {}
 
-  /** Wraps what a writer puts into a buffer of at most so many bytes. */
+  /** Builds a frame around a body of at most {@code maxBodyBytes}, which the writer fills in. */
   public static ByteBuffer write(int maxBodyBytes, Consumer<ByteBuffer> writer) {
     ByteBuffer frame = ByteBuffer.allocate(HEADER_BYTES + maxBodyBytes);
     writer.accept(frame.position(CHECKED_FROM).putShort(VERSION));
@@ -27,9 +27,9 @@ public final class Frame {
   }
 
   /**
-   * The body of the frame at the buffer's position, which moves behind it.
+   * Reads the frame at the buffer's position, advances past it, and returns its body.
    *
-   * @throws ObjectStoreException if it is corrupt, or of a later release
+   * @throws ObjectStoreException if the frame is corrupt, or was written by a later release
    */
   public static ByteBuffer read(String name, ByteBuffer bytes) {
     ByteBuffer frame = bytes.slice();

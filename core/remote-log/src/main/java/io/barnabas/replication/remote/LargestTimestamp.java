@@ -7,10 +7,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 
 /**
- * Finds the first remote record with the largest timestamp. A catalog has only an upper bound of
- * that, for its record may have been deleted. Then the range of times is bisected.
+ * Finds the first remote record with the largest timestamp. The catalog's maximum timestamp is only
+ * an upper bound, because its record may have been deleted. In that case a binary search finds the
+ * true maximum.
  *
- * @param firstNotBefore the lookup by time
+ * @param firstNotBefore finds the first record at or after a timestamp
  */
 record LargestTimestamp(LongFunction<CompletionStage<Optional<TimestampedOffset>>> firstNotBefore) {
   /** Both bounds are inclusive, and the lower one is not negative. */

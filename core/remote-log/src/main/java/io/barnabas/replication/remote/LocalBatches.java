@@ -10,7 +10,7 @@ import java.util.function.Supplier;
 
 /** Verified batches of a local log, from any number of its segments. */
 record LocalBatches(ByteBuffer bytes, long endOffset) {
-  /** Reads up to an offset, or until it has about so many bytes. */
+  /** Reads up to {@code toOffset}, stopping early after about {@code maxBytes}. */
   static CompletionStage<LocalBatches> read(
       TieredLog log, long fromOffset, long toOffset, int maxBytes) {
     List<ByteBuffer> parts = new ArrayList<>();

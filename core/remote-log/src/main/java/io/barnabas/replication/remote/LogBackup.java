@@ -14,20 +14,21 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Saves a leader's log for restore points. What follows the catalog's end goes into packs, until it
- * is large or old enough to be merged into a remote segment. A new leader packs that tail anew.
+ * Saves a leader's log for restore points. The tail (the records after the catalog's end) goes into
+ * packs until it is large or old enough to be merged into a remote segment. A new leader packs the
+ * tail again.
  */
 final class LogBackup {
-  /** So much that is new is worth the requests of a segment. */
+  /** With this many unsaved bytes, uploading a remote segment is worth its extra requests. */
   private static final int DIRECT_BYTES = 1 << 20;
 
   private static final int MAX_TAIL_BYTES = 8 << 20;
   private static final int PIECE_BYTES = 1 << 20;
 
-  /** So many small pieces become one, which keeps points small and restores quick. */
+  /** This many small pieces are combined, which keeps restore points small and restores fast. */
   private static final int FAN_IN = 8;
 
-  /** Only the records behind an open transaction get so many. */
+  /** Only a tail that an open transaction keeps from being merged can reach this limit. */
   private static final int MAX_PIECES = 16_384;
 
   private static final int SLACK_BYTES = 4 << 20;
@@ -38,15 +39,17 @@ final class LogBackup {
   private final List<SavedLog.Piece> tail = new ArrayList<>();
   private @Nullable LogCut cut;
 
-  // As they were when the first piece was read.
+  // The tail's start offset and (next field) the cleaned offset when its first piece was read.
   private long tailStart;
   private long tailCleanedOffset;
   private long tailDueNs;
 
-  /** It outlasts a cut that is given up, so a backlog keeps its progress. */
+  /**
+   * The offset up to which to merge. Survives an abandoned restore point, so a backlog continues.
+   */
   private long mergeEnd;
 
-  // When the copy of a compacted log began, by either clock.
+  // When the upload of a compacted log began, by the wall clock and by the monotonic clock.
   private long copyWallMs = Long.MIN_VALUE;
   private long copyMonotonicMs;
 
@@ -62,7 +65,9 @@ final class LogBackup {
     return cut;
   }
 
-  /** An ended cut would keep its result on the heap until the next point. */
+  /**
+   * Drops the finished cut, which would keep its result on the heap until the next restore point.
+   */
   void onCutEnded() {
     cut = null;
   }
@@ -87,7 +92,7 @@ final class LogBackup {
     return log.tier().estimateBytes(savedEnd(), endOffset);
   }
 
-  /** Drops the pieces that are of no use, and decides on a merge. The catalog must be current. */
+  /** Drops obsolete or lost pieces, and decides whether to merge. The catalog must be current. */
   void plan(LogCut at, Packs packs) {
     long from = Math.max(head().endOffset(), at.startOffset);
     while (!tail.isEmpty() && tail.getFirst().endOffset() <= from) {
@@ -138,9 +143,9 @@ final class LogBackup {
   }
 
   /**
-   * Whether the log may have dropped a tombstone from an offset on, whose value the copy has. The
-   * value was there when the copy began, and its tombstone outlives it by {@code
-   * delete.retention.ms}.
+   * Whether compaction may have removed a tombstone at or after the offset, for a value that is in
+   * the bucket's copy. The value still existed when the copy began, and its tombstone outlives it
+   * by {@code delete.retention.ms}.
    */
   boolean mayMissTombstone(Catalog.Copy copy, long offset) {
     return !log.isTiered()
@@ -153,7 +158,7 @@ final class LogBackup {
     return local.cleanedOffset() > 0 && local.cleanedOffset() != copy.cleanedOffset();
   }
 
-  /** A copy never gets younger: a clock that is set back brings no expired tombstone back. */
+  /** The copy's age. It never decreases, since setting the clock back restores no tombstone. */
   private long ageMs(Catalog.Copy copy) {
     long nowMs = log.remote().nowNs() / 1_000_000;
     long sinceMs = nowMs - Math.abs(log.remote().shard().clock().wallMs() - copy.beganMs());
@@ -173,7 +178,7 @@ final class LogBackup {
     } else if (tail.size() >= MAX_PIECES) {
       at.giveUp("a transaction is open at offset " + at.stableOffset);
     } else if (isOutdated() || (!head().extents().isEmpty() && from < local.logStartOffset())) {
-      return log.remote().throttle().thenApply(_ -> true); // the catalog changes first
+      return log.remote().throttle().thenApply(_ -> true); // retry after the catalog is updated
     } else if (Math.max(from, local.logStartOffset()) >= at.endOffset) {
       at.complete(result(at));
     } else if (!log.remote().mayUpload()) {
@@ -192,7 +197,7 @@ final class LogBackup {
 
   private void scheduleMerge() {
     RemoteShard remote = log.remote();
-    // Spread, so that not all partitions are merged for the same point.
+    // Add jitter, so that partitions do not all merge at the same restore point.
     long periodNs = remote.host().mergePeriodMs() * 1_000_000;
     tailDueNs =
         remote.nowNs()
@@ -201,7 +206,7 @@ final class LogBackup {
   }
 
   private SavedLog result(LogCut at) {
-    // An empty catalog may know of a deletion that this leader missed as a follower.
+    // An empty catalog may reflect a deletion that this leader missed as a follower.
     long first =
         !head().extents().isEmpty()
             ? head().startOffset()
@@ -211,7 +216,7 @@ final class LogBackup {
         0, start, at.endOffset, SavedLog.Merged.of(head()), List.copyOf(tail), List.of());
   }
 
-  /** The run is read again from the log, as the start of the next piece. */
+  /** Drops a trailing run of small pieces. Their records are read again into the next piece. */
   private void dropSmallRun() {
     int first = tail.size();
     long runBytes = 0;

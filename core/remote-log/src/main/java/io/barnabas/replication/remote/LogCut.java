@@ -13,11 +13,14 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A leader's log at the cut of a restore point. Until it is saved or given up, the log keeps what
- * the point needs: the cleaner and uploads stop at the cut, and deletions wait a little.
+ * The offsets of a leader's log at the instant of a restore point (the cut). Until the cut is saved
+ * or abandoned, the log keeps the records that the point needs: compaction and uploads stop at the
+ * cut, and deletions wait briefly.
  */
 public final class LogCut {
-  /** Retention must go on with a slow bucket, and DeleteRecords within its client's time-out. */
+  /**
+   * Bounds the wait, so that a slow bucket neither stalls retention nor times out DeleteRecords.
+   */
   private static final long MAX_DELETION_WAIT_MS = 5_000;
 
   private final TieredLog log;
@@ -34,7 +37,7 @@ public final class LogCut {
   private boolean isAwaited;
   private boolean isOverrun;
 
-  /** How the cuts of one point are saved. */
+  /** The bucket generation and the packs with which a restore point's logs are saved. */
   public record Order(long generation, Packs packs) {}
 
   LogCut(TieredLog log, PartitionLeader leader, RemoteTask task, LogBackup backup) {
@@ -45,7 +48,7 @@ public final class LogCut {
     startOffset = log.promisedStartOffset();
   }
 
-  /** Notes the log's start. Empty unless it is backed up. */
+  /** Starts a cut by capturing the log start offset. Empty if the log is not backed up. */
   public static Optional<LogCut> begin(PartitionLeader leader) {
     return leader.whole() instanceof TieredLog log && log.terms().isBackedUp()
         ? log.backup().map(it -> it.begin(leader))
@@ -60,7 +63,7 @@ public final class LogCut {
     return leader.leaderEpoch();
   }
 
-  /** Notes the log's end. */
+  /** Captures the high watermark and the last stable offset. */
   public void note() {
     if (!leader.knowsHighWatermark()) {
       giveUp("its new leader waits for replicas");
@@ -73,7 +76,7 @@ public final class LogCut {
     }
   }
 
-  /** An estimate. */
+  /** Estimates the bytes that remain to be uploaded. */
   public long unsavedBytes() {
     return isOpen() ? backup.unsavedBytes(endOffset) : 0;
   }
@@ -82,18 +85,18 @@ public final class LogCut {
     return log.summary().segments() > 0;
   }
 
-  /** Has some of the catalog's objects looked for, and uploaded again if they are missing. */
+  /** Requests a check of some of the catalog's objects, which uploads missing ones again. */
   public void checkObjects() {
     checksObjects = true;
   }
 
-  /** From now on a deletion that waits has this log saved out of turn. */
+  /** Allows saving. From now on, a waiting deletion starts the save ahead of other logs. */
   public void allow(Order given) {
     order = given;
     startIf(isAwaited);
   }
 
-  /** Fails with the cause, for the operator. */
+  /** Saves the log. On failure, the exception's message is meant for the operator. */
   public CompletionStage<SavedLog> save() {
     startIf(true);
     return saved;

@@ -29,7 +29,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Makes the folder of a restored replica from its sealed catalog, before the log opens. One shard.
+ * Builds a restored replica's folder from its sealed catalog, before the log opens. Confined to one
+ * shard.
  */
 final class LogDownload implements RemoteLogs.Download {
   private static final Logger LOG = LoggerFactory.getLogger(LogDownload.class);
@@ -52,7 +53,7 @@ final class LogDownload implements RemoteLogs.Download {
     objects = RemotePartition.of(remote.store(), log);
   }
 
-  /** As {@link RemoteLogs#seal}. */
+  /** Implements {@link RemoteLogs#seal}. */
   static CompletionStage<Long> seal(
       RemoteShard remote, LogIdentity log, int leaderEpoch, boolean isMirror) {
     var ending =
@@ -117,7 +118,7 @@ final class LogDownload implements RemoteLogs.Download {
         .thenCompose(seed -> finish(volume -> seed.write(volume, log), seed.offset()));
   }
 
-  /** A start deletes what a crash has left under the temporary name. */
+  /** Downloads into a temporary folder, which the next start deletes after a crash. */
   private CompletionStage<Void> download(Catalog catalog) {
     long sizeBytes = catalog.summary().sizeBytes();
     if (sizeBytes > roomBytes.getAsLong()) {

@@ -5,16 +5,16 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The index of a remote segment. In its object, the producer snapshot of the segment's end follows.
+ * The index of a remote segment. Its object also holds the producer snapshot at the segment's end.
  *
- * @param aborted all that have records here, wherever their markers are
+ * @param aborted all aborted transactions with records in the segment, wherever their markers are
  */
 public record Manifest(List<Block> blocks, List<AbortedTransaction> aborted) {
   /**
    * Whole batches that are read and verified together.
    *
-   * @param objectOffset names the object
-   * @param crc CRC-32C; it also covers offsets and epochs, which a batch's own does not
+   * @param objectOffset the offset in the key of the block's object
+   * @param crc a CRC-32C that, unlike a batch's own checksum, also covers offsets and leader epochs
    */
   public record Block(
       long objectOffset,
@@ -24,7 +24,7 @@ public record Manifest(List<Block> blocks, List<AbortedTransaction> aborted) {
       long maxTimestampMs,
       int crc) {}
 
-  /** Its entry in a catalog. */
+  /** Builds the segment's catalog entry. */
   public Extent segment(Attempt attempt, long baseOffset, long endOffset, long nowMs) {
     long maxTimestampMs = blocks.stream().mapToLong(Block::maxTimestampMs).max().orElse(0);
     return new Extent(
@@ -37,7 +37,7 @@ public record Manifest(List<Block> blocks, List<AbortedTransaction> aborted) {
         encode().remaining());
   }
 
-  /** Its whole object. */
+  /** Encodes the manifest's object: the manifest, followed by the producer snapshot. */
   public ByteBuffer encodeWith(ByteBuffer producers) {
     return Frame.join(encode(), Frame.write(producers.remaining(), out -> out.put(producers)));
   }

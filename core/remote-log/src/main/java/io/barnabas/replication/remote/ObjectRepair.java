@@ -14,16 +14,16 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Uploads a leader's lost and corrupt objects again. Each run lists a long stretch of them, and
- * reads a short one back.
+ * Uploads a leader's missing and corrupt objects again. Each run checks a large range of objects by
+ * listing, and a small range by reading it back.
  */
 final class ObjectRepair {
   private static final Logger LOG = LoggerFactory.getLogger(ObjectRepair.class);
 
-  /** About what one listing covers. */
+  /** Roughly the amount of data that one listing covers. */
   private static final long STRETCH_BYTES = 4L << 30;
 
-  // What one run reads back.
+  // The number of bytes that one run reads back.
   private static final int READ_BYTES = 1 << 20;
   private static final int READ_SEGMENTS = 4;
 
@@ -39,7 +39,7 @@ final class ObjectRepair {
   /** The read that found {@link #corrupt}. It is repeated until the object is put back. */
   private Supplier<CompletionStage<?>> failedRead = Stages::done;
 
-  /** Of records that are remote only. */
+  /** A loss of records that have no local copy, and so cannot be uploaded again. */
   private record Loss(long endOffset, String cause) {
     static final Loss NONE = new Loss(-1, "");
   }
@@ -63,7 +63,10 @@ final class ObjectRepair {
     return ObjectStoreException.ifLost(catalog.thenCompose(this::check), _ -> replace(head));
   }
 
-  /** A catalog that the leader still has gets its key again, so earlier restore points heal too. */
+  /**
+   * Replaces a lost catalog. If the leader still has a copy, it reuses the key, which also repairs
+   * earlier restore points.
+   */
   private CompletionStage<Void> replace(Catalog head) {
     String key = log.objects().catalogKey(head.number());
     LOG.warn("The bucket has lost {}; uploading it again", key);
@@ -109,7 +112,7 @@ final class ObjectRepair {
     long start = Math.max(scan.catalog().startOffset(), log.startOffset());
     readOffset = Math.max(readOffset >= scan.catalog().endOffset() ? 0 : readOffset, start);
     unreadBytes = READ_BYTES;
-    // The listing deals with a lost page.
+    // Ignore a lost page here, because the listing check handles it.
     return ObjectStoreException.ifLost(
             scan.segmentsFrom(readOffset), _ -> completedStage(List.<Extent>of()))
         .thenApply(all -> all.stream().limit(READ_SEGMENTS).toList())
@@ -140,7 +143,9 @@ final class ObjectRepair {
         });
   }
 
-  /** The objects behind it may still be healed. One alert is enough. */
+  /**
+   * Skips an unrepairable segment, so that later ones are still checked. Reports only the first.
+   */
   private void passOver(Extent segment, Loss loss) {
     long offset = readOffset;
     readOffset = segment.endOffset();
@@ -151,7 +156,7 @@ final class ObjectRepair {
     }
   }
 
-  /** Reads the one of some blocks that has an offset, if any does. */
+  /** Reads the block that contains the offset, if there is one. */
   private CompletionStage<?> readAt(Extent segment, List<Manifest.Block> blocks, long offset) {
     return Stages.all(
         blocks.stream()
@@ -170,7 +175,7 @@ final class ObjectRepair {
     return log.objects().block(segment, block).thenRun(() -> readOffset = end);
   }
 
-  /** Verifies the producer snapshot behind it too. */
+  /** Reads a manifest, and also verifies the producer snapshot in the same object. */
   private CompletionStage<Manifest> wholeManifest(Extent segment) {
     return log.objects().producers(segment).thenCompose(_ -> log.objects().manifest(segment));
   }
@@ -186,7 +191,7 @@ final class ObjectRepair {
   private CompletionStage<Void> repair(
       CatalogScan scan, Extent extent, String cause, Consumer<Loss> remoteOnly) {
     if (log.summary().head().number() != scan.catalog().number()) {
-      return Stages.done(); // it was cut at an earlier loss
+      return Stages.done(); // an earlier loss has already truncated the catalog
     }
     if (log.isRemote(Math.max(extent.baseOffset(), log.startOffset()))) {
       remoteOnly.accept(new Loss(extent.endOffset(), cause));
@@ -201,7 +206,7 @@ final class ObjectRepair {
         exact, _ -> writer.truncate(scan.catalog(), log.startOffset(), extent.baseOffset()));
   }
 
-  /** Fails as the object's read did, if the log no longer has the very bytes. */
+  /** Uploads a lost object again. Fails with the read's error if the local bytes now differ. */
   private CompletionStage<Void> putIfLost(Extent segment, BlockRange object) {
     Manifest.Block last = object.blocks().getLast();
     String key = log.objects().key(segment, last);

@@ -20,19 +20,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one shard has read from the bucket, on the heap. Loads under way and bytes that fetches hold
- * count against its size, so it bounds all reads. The last item admitted may exceed it, so that
- * large batches have the same chance as small ones.
+ * A shard's heap cache of data read from the bucket. Loads in flight and bytes held by fetches
+ * count against the limit, so it bounds the memory of all remote reads. The last admitted item may
+ * exceed the limit, so that large batches are not starved.
  */
 final class RemoteCache {
-  /** There is no room for a load now, or it is overdue. The reader asks again. */
+  /** The cache has no room for a load, or a running load is overdue. The reader should retry. */
   static final class Busy extends RefusedException {
     Busy() {
       super(ErrorCode.KAFKA_STORAGE_ERROR, "too many reads of remote storage are under way");
     }
   }
 
-  /** More would only keep blocks that have been read. */
+  /** A larger cache would only keep blocks that were already read. */
   private static final long MAX_BYTES = 160 << 20;
 
   private static final int MAX_LOADS = 64;
@@ -40,11 +40,12 @@ final class RemoteCache {
   private static final int SLOT_BYTES = 512;
   private static final long IDLE_NS = 30_000_000_000L;
 
-  /** Clients retry at once; a failure is kept so long, to spare the store. */
+  /** How long a failure is cached, to protect the store from clients that retry at once. */
   private static final long FAILURE_MS = 500;
 
   /**
-   * Time for a reader to come back for its block; else readers would evict each other's forever.
+   * How long a loaded block is pinned for its reader. Otherwise readers could evict each other's
+   * blocks forever.
    */
   private static final long LEASE_MS = 2_000;
 
@@ -53,7 +54,7 @@ final class RemoteCache {
   private final long maxRangeBytes;
   private final LongSupplier maxWaitMs;
 
-  /** Neither loading nor held, the longest unused first. */
+  /** Slots that are neither loading nor held, least recently used first. */
   private final SequencedSet<Slot> spent = new LinkedHashSet<>();
 
   /** Blocks whose lease has ended before they were read. */
@@ -64,10 +65,10 @@ final class RemoteCache {
   private long heldBytes;
   private int loads;
 
-  /** Until then nothing is read ahead: it would be evicted unread. */
+  /** Read-ahead is off until this time, because its blocks would be evicted unread. */
   private long crowdedUntilNs = Long.MIN_VALUE;
 
-  /** Of a slot that was evicted for the load that begins now. */
+  /** The buffer of a just-evicted slot, for reuse by the load that is starting. */
   private byte @Nullable [] freed;
 
   private static final class Slot {
@@ -87,14 +88,15 @@ final class RemoteCache {
   }
 
   /**
-   * Something to load. Equal keys have equal types.
+   * An item to load. Items with equal keys must have the same type.
    *
-   * @param isLeased whether it is kept for its reader, who calls {@link #onRead}
+   * @param isLeased whether the item is pinned for its reader, which calls {@link #onRead}
    */
   record Item<T>(String key, long heapBytes, boolean isLeased, Supplier<CompletionStage<T>> load) {}
 
   /**
-   * @param maxWaitMs nobody joins an older load: a hung store must not hold up every fetch
+   * @param maxWaitMs a load older than this gets no more waiters, so that a hung store does not
+   *     delay every fetch
    */
   RemoteCache(Shard shard, DividedMemory.Part memory, long maxRangeBytes, LongSupplier maxWaitMs) {
     this.shard = shard;
@@ -104,9 +106,9 @@ final class RemoteCache {
   }
 
   /**
-   * Fails with {@link Busy}, or as the load does.
+   * Returns an item, loading it if absent. Fails with {@link Busy} or the load's error.
    *
-   * @param isAhead whether nobody waits for it; such loads leave half of the room to others
+   * @param isAhead whether this is read-ahead, which may use only half of the cache
    */
   @SuppressWarnings("unchecked")
   <T> CompletionStage<T> get(Item<T> item, boolean isAhead) {
@@ -128,7 +130,7 @@ final class RemoteCache {
     return (CompletionStage<T>) slot.value;
   }
 
-  /** Keeps a loaded item counted until the result is run, on any thread. */
+  /** Pins a loaded item until the returned callback is run, which any thread may do. */
   Runnable hold(String key) {
     Slot slot = slots.get(key);
     if (slot == null) {
@@ -138,7 +140,7 @@ final class RemoteCache {
     return () -> shard.execute(() -> file(slot, -1));
   }
 
-  /** Its reader needs a block no more. */
+  /** Called when a block's reader no longer needs it. */
   void onRead(String key) {
     Slot slot = slots.get(key);
     if (slot != null) {
@@ -165,8 +167,8 @@ final class RemoteCache {
   }
 
   /**
-   * For the load of a range. Once it is evicted another load overwrites it, so its readers {@link
-   * #hold} it.
+   * Returns a buffer for loading a range. The buffer is reused after eviction, so readers must
+   * {@link #hold} the item.
    */
   byte[] bufferFor(String key) {
     byte[] buffer = freed == null ? new byte[(int) maxRangeBytes()] : freed;
@@ -179,7 +181,7 @@ final class RemoteCache {
     return loads;
   }
 
-  /** Whether a load would be admitted after so many others of a block each. */
+  /** Whether a load would still be admitted after this many other single-block loads. */
   boolean hasRoomAfter(int blocks) {
     boolean hasRoom =
         loads + blocks < MAX_LOADS
@@ -222,7 +224,7 @@ final class RemoteCache {
     return true;
   }
 
-  /** A request that has timed out may still write to its buffer. */
+  /** Does not reuse a failed load's buffer, because a timed-out request may still write to it. */
   private void evict(Slot slot) {
     remove(slot);
     if (slot.buffer != null && !slot.value.isCompletedExceptionally()) {
@@ -262,7 +264,7 @@ final class RemoteCache {
         });
   }
 
-  /** Puts a slot at the end of the list that it belongs in. */
+  /** Updates a slot's holder count, and moves an unheld slot to the end of its eviction list. */
   private void file(Slot slot, int moreHolders) {
     unlist(slot);
     heldBytes +=
@@ -287,7 +289,7 @@ final class RemoteCache {
     }
   }
 
-  /** Gives back the memory of readers that have gone. */
+  /** Evicts idle slots, to free the memory of readers that have stopped. */
   void dropIdle() {
     long nowNs = nowNs();
     for (SequencedSet<Slot> list : List.of(spent, unread)) {

@@ -14,14 +14,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A tiered replica's file. It begins with a copy of a catalog, which covers all that the replica
- * has deleted locally. Blocking.
+ * The checkpoint file of a tiered replica. It starts with a copy of a catalog that covers
+ * everything the replica has deleted locally. Blocking.
  *
- * @param startOffset the log start offset, of which the bucket may not have heard yet
- * @param sweptNumber the expired objects up to this number are deleted
+ * @param startOffset the log start offset, which may be ahead of the one in the bucket
+ * @param sweptNumber the number up to which expired objects have been deleted
  */
 public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumber) {
-  /** Claims nothing, so that the bucket is asked. */
+  /** An empty checkpoint, which makes the replica read the catalog from the bucket. */
   static final RemoteCheckpoint UNKNOWN = new RemoteCheckpoint(Catalog.EMPTY, 0, 0);
 
   private static final Logger LOG = LoggerFactory.getLogger(RemoteCheckpoint.class);
@@ -42,7 +42,9 @@ public record RemoteCheckpoint(Catalog catalog, long startOffset, long sweptNumb
     }
   }
 
-  /** It may use the disk's reserve: no local segment can go before it is written. */
+  /**
+   * May use the disk reserve, because no local segment can be deleted until this write succeeds.
+   */
   RemoteCheckpoint write(Volume volume, LogIdentity log) throws IOException {
     ByteBuffer content =
         Frame.join(

@@ -16,22 +16,22 @@ public final class RemoteMemory {
   private static final int DOWNLOAD_BYTES = 32 << 20;
   private static final int MAX_DOWNLOADS_PER_SHARD = 16;
 
-  /** A small cache gets small ranges, so that several are under way. */
+  /** A small cache uses smaller ranges, so that at least this many fit. */
   private static final int MIN_RANGES = 16;
 
-  /** Each shard may exceed its limit by one range, which is at most half of an equal part. */
+  /** Keeps a range within half of a shard's equal share, as a shard may exceed its limit by one. */
   private static final int MIN_RANGES_PER_SHARD = 2;
 
   final int objectBytes;
   final long rangeBytes;
 
-  /** One for each object in memory. */
+  /** One permit for each object that is held in memory for upload. */
   final Permits uploads;
 
-  /** One for each segment being uploaded. More would only queue ahead of the backup's pieces. */
+  /** One permit per segment upload. More permits would only delay the backup's pack uploads. */
   final Permits segments;
 
-  /** One for each log that is being restored. */
+  /** One permit for each log that is being restored. */
   final Permits downloads;
 
   final DividedMemory blocks;

@@ -20,7 +20,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects of one partition. All that is read is verified. It keeps no state.
+ * Stateless access to one partition's objects in the bucket. Every read is verified.
  *
  * <pre>
  * topics/TOPIC-ID/PARTITION/catalog/INVERTED_NUMBER
@@ -34,7 +34,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
   private static final int LISTED_CATALOGS = 32;
   private static final int PARALLEL_DELETIONS = 8;
 
-  /** Leaves room for the id within the longest name of a folder. */
+  /** Leaves room for the topic id within the maximum length of a folder name. */
   private static final int MAX_TOPIC_CHARS = 200;
 
   public static RemotePartition of(ObjectStore store, LogIdentity log) {
@@ -49,7 +49,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
         + "/";
   }
 
-  /** The highest number sorts first. */
+  /** Inverts the number, so that the latest catalog is listed first. */
   public String catalogKey(long number) {
     return prefix + "catalog/" + Attempt.digits(Long.MAX_VALUE - number);
   }
@@ -62,7 +62,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
     return dataPrefix() + attempt.prefix() + Attempt.digits(offset) + suffix;
   }
 
-  /** Of a manifest or page. */
+  /** The key of an extent's manifest or page. */
   public String key(Extent extent) {
     return key(extent.attempt(), extent.baseOffset(), extent.isPage() ? ".page" : ".manifest");
   }
@@ -71,7 +71,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
     return key(segment.attempt(), block.objectOffset(), SegmentPaths.LOG);
   }
 
-  /** Descending. Names that are not ours, such as a console's folder markers, are passed over. */
+  /** Lists catalog numbers in descending order, skipping foreign keys such as folder markers. */
   private CompletionStage<List<Long>> catalogNumbers() {
     String folder = prefix + "catalog/";
     return store
@@ -87,14 +87,14 @@ public record RemotePartition(ObjectStore store, String prefix) {
                     .toList());
   }
 
-  /** {@link Catalog#EMPTY} if there is none. */
+  /** The latest catalog, or {@link Catalog#EMPTY} if there is none. */
   public CompletionStage<Catalog> latest() {
     return latestNumber().thenCompose(this::latest);
   }
 
   /**
-   * As {@link #latest}, but fails where objects show that there was one: only a first upload
-   * precedes all catalogs. A leader that began empty would delete them.
+   * Like {@link #latest}, but fails if there is no catalog although data objects beyond the first
+   * upload exist. A leader that started empty would delete those objects.
    */
   public CompletionStage<Catalog> latestUnlessLost() {
     return latest()
@@ -111,7 +111,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
                                     : latest().thenApply(this::required)));
   }
 
-  /** For a successor that takes nothing over: a corrupt catalog counts as an empty one. */
+  /** Like {@link #latest}, but treats a corrupt catalog as empty, for a caller that replaces it. */
   public CompletionStage<Catalog> latestOrBlank() {
     return ObjectStoreException.ifLost(
         latest(),
@@ -121,7 +121,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
                     it -> Catalog.EMPTY.by(new Catalog.Author(new Attempt(it, 0), 0, -1, 0))));
   }
 
-  /** The last that was written up to a time. If all those are deleted, the oldest that is left. */
+  /** The last catalog written by the given time or, if all those are deleted, the oldest left. */
   public CompletionStage<Catalog> asOf(long timeMs) {
     return latestUnlessLost()
         .thenCompose(
@@ -131,7 +131,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
                     : search(timeMs, 0, Catalog.EMPTY, it));
   }
 
-  /** A binary search above a number, in which a lost catalog counts as too old. */
+  /** Binary search over the numbers above {@code low}. A lost catalog is treated as too old. */
   private CompletionStage<Catalog> search(long timeMs, long low, Catalog before, Catalog after) {
     if (after.number() <= low + 1) {
       return completedStage(before.number() > 0 || low == 0 ? before : after);
@@ -145,7 +145,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
                     : search(timeMs, low, before, it));
   }
 
-  /** One that a restore point or a replica knows. */
+  /** Reads the catalog that a restore point or replica refers to. Fails if it was replaced. */
   public CompletionStage<Catalog> catalog(Attempt attempt) {
     return catalog(attempt.number())
         .thenApply(
@@ -172,8 +172,8 @@ public record RemotePartition(ObjectStore store, String prefix) {
   }
 
   /**
-   * Only a number that is still the highest after the read can't have been deleted meanwhile, and
-   * then taken by a late write that was never committed.
+   * Reads a catalog, and then checks that its number is still the highest. Otherwise the catalog
+   * may have been deleted, and its number reused by a late write that was never committed.
    */
   private CompletionStage<Catalog> latest(long number) {
     if (number == 0) {
@@ -185,7 +185,9 @@ public record RemotePartition(ObjectStore store, String prefix) {
         .thenCompose(highest -> highest > number ? latest(highest) : read);
   }
 
-  /** One that nobody may have deleted, or a late write could have taken its number. */
+  /**
+   * Use only for a catalog that cannot have been deleted: a late write may reuse a freed number.
+   */
   public CompletionStage<Catalog> catalog(long number) {
     return catalog(catalogKey(number));
   }
@@ -195,15 +197,15 @@ public record RemotePartition(ObjectStore store, String prefix) {
   }
 
   /**
-   * Writes the successor of the latest catalog. After false or a failure, only {@link #latest}
-   * tells whether it counts. Old numbers become free again, so a write also needs no higher one to
-   * exist.
+   * Writes the successor of the latest catalog. After false or a failure, use {@link #latest} to
+   * learn whether the write took effect. Deleted numbers can be written again, so the commit also
+   * checks that no higher number exists.
    */
   public CompletionStage<Boolean> commit(Catalog next) {
     return write(next, 1);
   }
 
-  /** As {@link #commit}, but the earlier catalogs stay, for restore points. */
+  /** Like {@link #commit}, but keeps the earlier catalogs for restore points. */
   public CompletionStage<Boolean> commitBeside(Catalog next) {
     return write(next, LISTED_CATALOGS);
   }
@@ -222,7 +224,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
                         .handle(outcome((_, _) -> true)));
   }
 
-  /** The segments of a page; a segment stands for itself. */
+  /** The segments of a page, or the extent itself if it is a segment. */
   public CompletionStage<List<Extent>> segments(Extent extent) {
     return !extent.isPage()
         ? CompletableFuture.completedStage(List.of(extent))
@@ -265,7 +267,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
             });
   }
 
-  /** The catalog with the segments of one page in that page's place. */
+  /** Returns the catalog with one page replaced by its segments. */
   CompletionStage<Catalog> unfold(Catalog catalog, Extent page) {
     return segments(page)
         .thenApply(
@@ -276,7 +278,9 @@ public record RemotePartition(ObjectStore store, String prefix) {
                         .toList()));
   }
 
-  /** Moves full runs of segments into pages. The first stays, for retention looks at it. */
+  /**
+   * Moves full runs of segments into pages. The first segment stays inline, for retention checks.
+   */
   public CompletionStage<Catalog> fold(Catalog catalog) {
     List<Extent> extents = new ArrayList<>(catalog.extents());
     int from = extents.size();
@@ -304,11 +308,12 @@ public record RemotePartition(ObjectStore store, String prefix) {
   }
 
   /**
-   * Deletes one listing of what neither the latest catalog nor one from a number on needs; true if
-   * nothing is left. Catalogs go first, so one that exists has its objects.
+   * Deletes one listing's worth of objects that neither the latest catalog nor those from {@code
+   * firstKept} on need. Completes with true if no such object is left. Catalogs are deleted before
+   * data, so an existing catalog always has its objects.
    *
-   * @param aboveNumber what has this number or a lower one stays too
-   * @param expiredNumber the lowest of those catalogs'
+   * @param aboveNumber objects with this number or a lower one are kept too
+   * @param expiredNumber the lowest expired number of the kept catalogs
    */
   public CompletionStage<Boolean> deleteHistory(
       long aboveNumber, long firstKept, long expiredNumber) {
@@ -328,7 +333,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
             });
   }
 
-  /** Deletes one listing of expired objects, orphans too; true if none is left. */
+  /** Deletes one listing's worth of expired objects, including orphans; true if none is left. */
   CompletionStage<Boolean> deleteExpired(Catalog catalog) {
     return deleteData(0, catalog.expiredNumber());
   }
@@ -347,7 +352,7 @@ public record RemotePartition(ObjectStore store, String prefix) {
                 listed.size() < ObjectStore.MAX_LISTED || listed.getLast().compareTo(end) >= 0);
   }
 
-  /** Deletes what the other attempts at a committed catalog have uploaded. */
+  /** Deletes the objects of the losing attempts at a committed catalog's number. */
   CompletionStage<Void> deleteRivals(Attempt winner, String after) {
     return deleteIf(
             dataPrefix() + Attempt.digits(winner.number()),

@@ -42,7 +42,7 @@ final class RemoteReader {
   private static final long BUSY_RETRY_MS = 20;
   private static final long TROUBLE_NS = 60_000_000_000L;
 
-  /** Well below the time after which the cache drops what is unread. */
+  /** The maximum read-ahead, in reading time. Well below the cache's idle timeout. */
   private static final long AHEAD_NS = 10_000_000_000L;
 
   private final TieredLog log;
@@ -50,7 +50,9 @@ final class RemoteReader {
   private final RemotePartition objects;
   private final BlockReader blocks;
 
-  /** By the offsets at which recent reads have ended. */
+  /**
+   * The read-ahead state of sequential readers, keyed by the offset where their last read ended.
+   */
   private final SequencedMap<Long, Pace> streams = new LinkedHashMap<>();
 
   private @Nullable String trouble;
@@ -63,9 +65,9 @@ final class RemoteReader {
     this.blocks = new BlockReader(log);
   }
 
-  /** How many blocks a stream's next read is to read ahead, and when its last one was. */
+  /** A sequential reader's read-ahead in blocks, and the time of its last read. */
   private record Pace(int ahead, long readNs) {
-    /** A slow reader would have the same blocks loaded and dropped again and again. */
+    /** Caps read-ahead for a slow reader, whose blocks would be evicted and reloaded repeatedly. */
     int aheadAt(long nowNs) {
       return (int) Math.min(ahead, AHEAD_NS / Math.max(1, nowNs - readNs));
     }
@@ -79,7 +81,7 @@ final class RemoteReader {
     return Optional.ofNullable(trouble).filter(_ -> remote.nowNs() - troubleNs < TROUBLE_NS);
   }
 
-  /** Empty if the records can't be had in time; their load goes on. */
+  /** Completes with no records if they are not loaded in time. The load continues. */
   CompletionStage<ReadResult> read(long offset, int maxBytes, Reading reading, long bound) {
     CompletableFuture<ReadResult> answer = new CompletableFuture<>();
     Wanted wanted = new Wanted(offset, maxBytes, reading, bound, answer::isDone);
@@ -163,7 +165,7 @@ final class RemoteReader {
               }
               CompletableFuture<BlockReader.Loaded> loaded =
                   blocks.load(segment, ranges.getFirst(), wanted.offset()).toCompletableFuture();
-              // It grows only while a reader goes on and has to wait.
+              // Read-ahead grows only when a sequential reader has to wait.
               int nextAhead =
                   loaded.isDone()
                       ? pace.ahead()
@@ -177,7 +179,7 @@ final class RemoteReader {
                         }
                         return slice(wanted, segment, manifest, block, nextAhead);
                       });
-              // Only now is a cached block held, so that no load takes its buffer.
+              // Read ahead only after the cached block is held, so that no load reuses its buffer.
               if (ahead > 0 && !loaded.isCompletedExceptionally()) {
                 long distance = blocks.readAhead(segment, ranges, wanted.offset(), -1, ahead);
                 readAhead(segments.subList(1, segments.size()), distance, ahead);
@@ -186,12 +188,12 @@ final class RemoteReader {
             });
   }
 
-  /** A topic that was compacted before it was tiered has gaps. */
+  /** Continues after the segment, because a topic that was compacted before tiering has gaps. */
   private CompletionStage<ReadResult> readBehind(Extent segment, Wanted wanted) {
     return log.read(endOf(segment), wanted.maxBytes(), wanted.reading(), wanted.bound());
   }
 
-  /** Beyond the local start, the catalog may have records that this log does not. */
+  /** Stops at the local log start offset, above which the catalog may diverge from this log. */
   private long endOf(Extent segment) {
     return Math.min(segment.endOffset(), log.local().logStartOffset());
   }
@@ -240,7 +242,10 @@ final class RemoteReader {
                     .toList()));
   }
 
-  /** A response takes one oversized batch. The blocks of the others stay for the next fetches. */
+  /**
+   * Lends a block to a response. A response includes at most one oversized batch, so the blocks of
+   * skipped batches stay cached for the next fetch.
+   */
   private MemoryFile lend(BlockReader.Loaded block, boolean isOversized, Runnable onSent) {
     if (!isOversized) {
       onSent.run();
@@ -258,7 +263,9 @@ final class RemoteReader {
         });
   }
 
-  /** Whether the read has begun where another ended. A look at one record costs one block. */
+  /**
+   * Records a read, and returns whether it is sequential. An isolated read loads only one block.
+   */
   private boolean noteRead(long offset, long nextOffset, int ahead) {
     boolean isSequential = streams.remove(offset) != null;
     streams.compute(
@@ -291,7 +298,7 @@ final class RemoteReader {
     }
   }
 
-  /** The first remote-only record that is not older than a time. */
+  /** Finds the first remote-only record at or after the timestamp. */
   CompletionStage<Optional<TimestampedOffset>> offsetForTimestamp(long timestampMs) {
     long timeoutMs = remote.host().settings().lookupTimeoutMs();
     CompletableFuture<Optional<TimestampedOffset>> answer = new CompletableFuture<>();
@@ -360,7 +367,7 @@ final class RemoteReader {
         .thenApply(found -> found.filter(it -> it.offset() < endOf(segment)));
   }
 
-  /** It decompresses, so it runs off the shard. */
+  /** Runs off the shard, because the search decompresses batches. */
   private static Optional<TimestampedOffset> search(
       TimeLookup lookup, ByteBuffer batches, long timestampMs) {
     for (RecordBatch batch : RecordBatches.whole(batches)) {
@@ -408,7 +415,8 @@ final class RemoteReader {
   }
 
   /**
-   * An index is loaded only if its block will find room, or a wide fetch would load all in vain.
+   * Loads an index only if the block cache has room for its block. Otherwise a fetch of many
+   * partitions would load all their indexes in vain.
    */
   private <T> CompletionStage<T> index(RemoteCache.Item<T> item, boolean isAhead) {
     RemoteCache indexes = remote.indexes();
@@ -418,7 +426,8 @@ final class RemoteReader {
   }
 
   /**
-   * Consumers give up at CORRUPT_MESSAGE. With an outdated catalog, the object may have expired.
+   * Returns CORRUPT_MESSAGE, which stops consumers, only if the catalog is current. With an
+   * outdated catalog, a missing object may simply have expired.
    */
   private RefusedException refusal(Throwable cause) {
     if (cause instanceof RefusedException refused) {

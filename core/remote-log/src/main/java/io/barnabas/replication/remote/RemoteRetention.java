@@ -9,11 +9,11 @@ import java.util.concurrent.CompletionStage;
 /**
  * Applies the log start offset, {@code retention.ms} and {@code retention.bytes} to a catalog.
  *
- * @param cut keeps its records in the catalog
+ * @param cut a pending restore point, whose records must stay in the catalog
  * @param isMerging whether a backup is about to add a segment
  */
 record RemoteRetention(TieredLog log, Optional<LogCut> cut, boolean isMerging) {
-  /** Whether the catalog's start is to move. It needs no request. */
+  /** Whether the catalog's start offset should advance. Sends no request to the store. */
   boolean isDue() {
     Catalog head = log.summary().head();
     return head.extents().isEmpty()
@@ -22,14 +22,14 @@ record RemoteRetention(TieredLog log, Optional<LogCut> cut, boolean isMerging) {
             || isExpired(head.extents().getFirst(), log.summary().sizeBytes() + bytesBeyond(head));
   }
 
-  /** A backup only follows the local log's start. */
+  /** Whether age and size limits apply. A backup-only catalog just follows the local log start. */
   boolean expires() {
     return log.isTiered() && cut.isEmpty();
   }
 
   /**
-   * Where a tiered log is to start if its local part alone is beyond the topic's retention, as when
-   * uploads fail or lag. It needs no object store.
+   * The new start offset of a tiered log whose local part alone exceeds the topic's retention, as
+   * when uploads fail or lag. Does not use the object store.
    */
   static CompletionStage<Long> startByLocalPart(TieredLog log) {
     LogConfig.Retention limits = log.retention().limits();
@@ -69,7 +69,9 @@ record RemoteRetention(TieredLog log, Optional<LogCut> cut, boolean isMerging) {
             || (limits.bytes() >= 0 && logBytes - oldest.sizeBytes() >= limits.bytes()));
   }
 
-  /** A segment that is uploaded in part is left out, so that no byte counts twice. */
+  /**
+   * The local bytes after the catalog's end. Skips a partly uploaded segment, to count none twice.
+   */
   private long bytesBeyond(Catalog catalog) {
     return log.local().segments().all().stream()
         .filter(it -> it.baseOffset() >= catalog.endOffset())

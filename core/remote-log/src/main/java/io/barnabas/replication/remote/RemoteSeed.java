@@ -11,13 +11,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a replica needs to begin its local log at the end of a remote segment.
+ * The state that a replica needs to start its local log at the end of a remote segment.
  *
- * @param producers the snapshot as of the offset
+ * @param producers the producer snapshot at the offset
  */
 public record RemoteSeed(Catalog catalog, long offset, ByteBuffer producers)
     implements RemoteLog.Seed {
-  /** The first at or after an offset; empty if the catalog has none. */
+  /** Finds the first segment end at or after the offset; empty if the catalog has none. */
   public static CompletionStage<Optional<RemoteSeed>> find(
       RemotePartition objects, Catalog catalog, long offset) {
     return Stages.first(

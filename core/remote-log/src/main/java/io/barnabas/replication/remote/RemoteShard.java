@@ -23,7 +23,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
-/** What the partitions of one shard share for remote storage: memory, turns and settings. */
+/** The remote storage resources that a shard's partitions share: caches, permits and settings. */
 public final class RemoteShard implements RemoteLogs {
   private static final long THROTTLE_MS = 50;
   private static final int MAX_TASKS = 16;
@@ -40,33 +40,35 @@ public final class RemoteShard implements RemoteLogs {
   private boolean isStarted;
   private long highWatermarkSum;
 
-  /** The broker around it. Any shard may ask. */
+  /** The services that the broker provides. May be called from any shard. */
   public interface Host {
     Bucket bucket();
 
-    /** Current before a replica is told of changed terms. */
+    /** A topic's remote storage config, updated before replicas are notified of a change. */
     RemoteTerms termsOf(Uuid topicId);
 
     Settings settings();
 
-    /** The longest that a backup leaves records in packs, or keeps what the cleaner has removed. */
+    /** The maximum time that a backup leaves records in packs, or keeps compacted-away records. */
     long mergePeriodMs();
 
-    /** The newest that the bucket has of a partition. It completes on the asking shard. */
+    /** Finds a partition's newest data in the bucket. Completes on the calling shard. */
     CompletionStage<SavedBatches> saved(ShardStore asker, LogIdentity log);
 
-    /** Whether the metadata has the partition as a restore made it. */
+    /**
+     * Whether the metadata shows that a restore created the partition, and it is still recovering.
+     */
     default boolean isRestored(LogIdentity log) {
       return false;
     }
 
-    /** Leaders of a shard have committed records within the last task interval. */
+    /** Called when a shard's leaders have committed records within the last task interval. */
     default void onAppends() {}
 
-    /** A restored log is being written to a disk. */
+    /** Called while a restored log is being written to disk. */
     default void onDownload() {}
 
-    /** As {@link RemoteLogs#rewind}. It completes on the asking shard. */
+    /** Implements {@link RemoteLogs#rewind}. Completes on the calling shard. */
     CompletionStage<Void> rewind(Shard asker, LogIdentity log, int leaderEpoch, long endOffset);
 
     /** Called on the partition's shard. */
@@ -81,7 +83,7 @@ public final class RemoteShard implements RemoteLogs {
       CopyLimit copies,
       CopyLimit fetches) {}
 
-  /** What Kafka's metrics count. */
+  /** The events behind Kafka's remote storage metrics. */
   public enum Event {
     COPY_REQUESTS,
     COPY_BYTES,
@@ -107,7 +109,7 @@ public final class RemoteShard implements RemoteLogs {
     indexes = new RemoteCache(shard, memory.indexes.newPart(), memory.rangeBytes, maxWaitMs);
   }
 
-  /** To be called when the broker's metadata is current: outdated settings must delete nothing. */
+  /** Call once the broker's metadata is current, so that outdated configs cannot delete data. */
   public void start() {
     isStarted = true;
     tasks.loop("remote storage check", backoff(), this::check).runNow();
@@ -189,7 +191,7 @@ public final class RemoteShard implements RemoteLogs {
     return blocks;
   }
 
-  /** Catalogs, pages and manifests, which blocks must not push out. */
+  /** The cache of catalogs, pages and manifests. Separate, so that blocks cannot evict them. */
   RemoteCache indexes() {
     return indexes;
   }
@@ -207,22 +209,22 @@ public final class RemoteShard implements RemoteLogs {
     return rounds;
   }
 
-  /** Runs work that holds one object, once the broker has memory for that. */
+  /** Runs work that holds one object in memory, once the broker has room for it. */
   <T> CompletionStage<T> asUpload(Supplier<CompletionStage<T>> work) {
     return memory.uploads.runOn(shard, work);
   }
 
-  /** Runs the upload of a whole segment in its turn among those of all shards. */
+  /** Runs a segment upload, once a broker-wide permit is free. */
   <T> CompletionStage<T> asSegmentUpload(Supplier<CompletionStage<T>> work) {
     return memory.segments.runOn(shard, work);
   }
 
-  /** Whether the limit on uploads admits one now. Ask again after waiting for memory. */
+  /** Whether the upload quota allows an upload now. Check again after waiting for memory. */
   boolean mayUpload() {
     return host.settings().copies().admits(nowNs());
   }
 
-  /** The pause of an upload that the limit does not admit. */
+  /** The pause before a throttled upload checks the quota again. */
   CompletionStage<Void> throttle() {
     return Stages.after(shard, THROTTLE_MS);
   }

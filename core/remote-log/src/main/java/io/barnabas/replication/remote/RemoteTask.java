@@ -16,9 +16,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Runs the rounds of a replica in one role, one at a time. A round first decides from local state
- * whether there is work, so an idle partition makes no request. Then it reads the catalog; a leader
- * changes it; and last, local segments go that it covers.
+ * Runs a replica's remote storage work in rounds, for as long as its role lasts. A round first
+ * checks local state for work, so an idle partition sends no requests. It then reads the catalog,
+ * updates it if the replica leads, and deletes local segments that the catalog covers.
  */
 final class RemoteTask {
   private static final Logger LOG = LoggerFactory.getLogger(RemoteTask.class);
@@ -36,7 +36,7 @@ final class RemoteTask {
   private boolean isAskedToConfirm;
   private @Nullable String trouble;
 
-  // A replica that waits for an upload asks ever more rarely while its log and the catalog rest.
+  // A replica waiting for an upload polls with back-off while its log and catalog are unchanged.
   private long polledState = -1;
   private long polledSinceNs;
   private long nextPollNs;
@@ -47,7 +47,7 @@ final class RemoteTask {
     this.leaderEpoch = leaderEpoch;
     writer = leaderEpoch == TieredLog.FOLLOWING ? null : new CatalogWriter(log, this);
     rounds = remote.tasks().loop("remote storage", remote.backoff(), this::run);
-    rounds.mayTake(Long.MAX_VALUE); // it waits for its turn, and for a throttle
+    rounds.mayTake(Long.MAX_VALUE); // a round may wait for permits and for the quota
   }
 
   int leaderEpoch() {
@@ -59,7 +59,7 @@ final class RemoteTask {
         .or(() -> Optional.ofNullable(writer).flatMap(CatalogWriter::trouble));
   }
 
-  /** Empty for a follower. */
+  /** The leader's backup state; empty for a follower. */
   Optional<LogBackup> backup() {
     return Optional.ofNullable(writer).map(CatalogWriter::backup);
   }
@@ -88,7 +88,7 @@ final class RemoteTask {
     return writer != null && writer.isCurrent();
   }
 
-  /** It does not cut a back-off short. */
+  /** Requests a round, without shortening a back-off. */
   void wake() {
     isWoken = true;
     if (!rounds.isActive()) {
@@ -112,7 +112,7 @@ final class RemoteTask {
     return hasMore || isWoken ? 0 : Task.IDLE;
   }
 
-  /** A log that is moved, truncated or trimmed during a round is no trouble. */
+  /** Records a failure, unless the log was merely moved, truncated or trimmed during the round. */
   void note(Throwable cause) {
     if (isEnded
         || cause instanceof LogException.Unavailable
@@ -134,7 +134,7 @@ final class RemoteTask {
         : cause.toString();
   }
 
-  /** Completes with whether more is to be done at once. */
+  /** Runs one round, and completes with whether another should follow at once. */
   private CompletionStage<Boolean> round() {
     requireCurrent();
     RemoteTerms.Limits limits = log.terms().localRetention();
@@ -170,7 +170,7 @@ final class RemoteTask {
     return state() != polledState || remote.nowNs() >= nextPollNs;
   }
 
-  /** A catalog that lacks what is remote only here is of another history, and not taken over. */
+  /** Adopts the latest catalog, unless it has diverged and lacks this log's remote-only records. */
   private CompletionStage<Void> follow(long due) {
     return remote
         .generation()
@@ -210,12 +210,11 @@ final class RemoteTask {
             });
   }
 
-  /** Where the log begins, given a catalog that is the same as the log up to an offset. */
+  /** The log start offset, given a catalog that matches the log up to {@code common}. */
   long startWith(Catalog catalog, long common) {
     long start = Math.max(log.promisedStartOffset(), Math.min(catalog.startOffset(), common));
     long localStart = log.local().logStartOffset();
-    // Nothing is offloaded beyond a catalog's end: such a start is from before the topic was
-    // tiered.
+    // Offloading never passes the catalog's end, so a later local start predates tiering.
     boolean predates = !log.knowsStart() && catalog.endOffset() < localStart;
     return predates || common <= start ? Math.max(start, localStart) : start;
   }
@@ -237,7 +236,7 @@ final class RemoteTask {
         .thenCompose(_ -> log.local().deleteRecordsBefore(start));
   }
 
-  /** Deletes local segments. The bucket must have shown the saved catalog in this round. */
+  /** Deletes offloaded local segments. The bucket must have confirmed the catalog in this round. */
   CompletionStage<Void> offload(long due) {
     requireCurrent();
     long nowNs = remote.nowNs();

@@ -1,12 +1,12 @@
 package io.barnabas.replication.remote;
 
 /**
- * What a topic's settings ask of the bucket. A limit of -1 is none.
+ * A topic's tiered storage and backup config. A limit of -1 means unlimited.
  *
  * @param isTiered {@code remote.storage.enable}
  * @param isCopyDisabled {@code remote.log.copy.disable}
  * @param deletesOnDisable {@code remote.log.delete.on.disable}
- * @param isBackedUp whether restore points have the topic
+ * @param isBackedUp whether restore points include the topic
  * @param restored how a restore has suspended retention
  */
 public record RemoteTerms(
@@ -21,14 +21,14 @@ public record RemoteTerms(
       new RemoteTerms(
           false, false, false, false, new Limits(-1, -1), new Limits(0, -1), Suspension.NONE);
 
-  /** A segment is beyond them if it is older, or if so many bytes follow it. */
+  /** A segment exceeds the limits if it is older than {@code ms}, or followed by {@code bytes}. */
   public record Limits(long ms, long bytes) {}
 
   /**
-   * Retention is suspended until a time, while the log is no larger than a size.
+   * Suspends retention until {@code untilMs}, as long as the log is within {@code maxBytes}.
    *
-   * @param ofAge whether {@code retention.ms} is
-   * @param ofSize whether {@code retention.bytes} is
+   * @param ofAge whether {@code retention.ms} is suspended
+   * @param ofSize whether {@code retention.bytes} is suspended
    */
   public record Suspension(long untilMs, long maxBytes, boolean ofAge, boolean ofSize) {
     public static final Suspension NONE = new Suspension(-1, -1, false, false);

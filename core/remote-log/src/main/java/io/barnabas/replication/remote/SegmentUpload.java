@@ -20,17 +20,18 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * Uploads stable batches as one remote segment: objects in the format of Kafka's log files, then a
- * manifest. It may begin and end at any batch, so replicas need not roll alike. To be used once.
+ * manifest. A remote segment may start and end at any batch, so replicas need not roll at the same
+ * offsets. Use an instance only once.
  */
 final class SegmentUpload {
-  /** What a consumer fetches of a partition by default. */
+  /** Matches a consumer's default fetch size per partition. */
   static final int BLOCK_BYTES = 1 << 20;
 
-  // A segment ends early at these, which bounds its manifest.
+  // A segment ends early at either of these two limits, which bounds its manifest's size.
   private static final int MAX_BLOCKS = 2048;
   private static final int MAX_ABORTED = 8192;
 
-  /** On a slow link it ends early too, so that a failure or a restart loses little. */
+  /** A segment ends after this upload time, so that a failure on a slow link loses little work. */
   private static final long MAX_NS = 10_000_000_000L;
 
   private final TieredLog log;
@@ -62,7 +63,7 @@ final class SegmentUpload {
     nextOffset = baseOffset;
   }
 
-  /** The segment may end before the end offset. After a failure it deletes what it can. */
+  /** Uploads the segment, which may end early. After a failure, tries to delete its objects. */
   CompletionStage<Extent> run() {
     return remote.asSegmentUpload(this::copyAll);
   }
@@ -85,7 +86,7 @@ final class SegmentUpload {
         .thenCompose(_ -> CompletableFuture.failedStage(failure));
   }
 
-  /** Completes when an object is read: the next one is read while it is uploaded. */
+  /** Completes once an object has been read, so that the next read overlaps with its upload. */
   private CompletionStage<Boolean> next() {
     if (hasFailed
         || nextOffset >= endOffset
@@ -146,7 +147,7 @@ final class SegmentUpload {
             });
   }
 
-  /** Verifies the very bytes that are uploaded: they will be the only copy. */
+  /** Splits the bytes into blocks and verifies them, because the upload will be the only copy. */
   static List<Manifest.Block> split(ByteBuffer bytes, long offset, long endOffset)
       throws IOException {
     List<Manifest.Block> blocks = new ArrayList<>();
@@ -156,7 +157,8 @@ final class SegmentUpload {
     long next = offset;
     long maxTimestampMs = -1;
     for (RecordBatch batch : RecordBatches.withPartialTail(bytes)) {
-      // No checksum covers an offset. Behind a gap, the next read confirms it by what follows.
+      // No checksum covers offsets. Leave a last batch that follows a gap to the next read, which
+      // checks it against its successor.
       if (batch.baseOffset() >= endOffset
           || (end > 0 && batch.baseOffset() > next && end + batch.sizeBytes() == wholeBytes)) {
         break;
@@ -174,7 +176,7 @@ final class SegmentUpload {
       maxTimestampMs = Math.max(maxTimestampMs, batch.maxTimestamp());
     }
     if (start > 0 && end - start < BLOCK_BYTES / 2 && next < endOffset) {
-      return blocks; // a short rest would cost each reader a request; the next object takes it
+      return blocks; // leave a short remainder to the next object, to save readers a request
     }
     if (end > start) {
       blocks.add(block(bytes, offset, start, end, next, maxTimestampMs));

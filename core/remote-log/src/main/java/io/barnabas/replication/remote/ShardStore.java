@@ -18,7 +18,7 @@ public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore 
   private static final Backoff RETRY = new Backoff(300, 1_200);
   private static final int PUT_ATTEMPTS = 4;
 
-  /** A segment has many objects: under throttling it would never get through as a whole. */
+  /** Retries each put, or a throttled store would never accept all objects of a segment. */
   @Override
   public CompletionStage<Void> put(String key, ByteBuffer content) {
     int[] failures = {0};
@@ -72,11 +72,13 @@ public record ShardStore(ObjectStore store, Shard shard) implements ObjectStore 
     return here(store.delete(key));
   }
 
-  /** The store's owner closes it. */
+  /** Does nothing, because the underlying store's owner closes it. */
   @Override
   public void close() {}
 
-  /** A shard that has ended leaves the stage incomplete, so nothing runs on another thread. */
+  /**
+   * Completes on the shard. If the shard has stopped, never completes, rather than run elsewhere.
+   */
   <T> CompletionStage<T> here(CompletionStage<T> stage) {
     CompletableFuture<T> result = new CompletableFuture<>();
     Stages.whenDone(stage, (_, _) -> shard.execute(() -> Stages.forward(stage, result)));

@@ -26,9 +26,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replica's log on a broker that has a bucket. Offsets from the start offset up to the local log
- * start offset are remote only. While it is tiered, what it knows of them changes only after its
- * {@link RemoteCheckpoint} has. A log that is merely backed up has no such file.
+ * A replica's log on a broker that has a bucket. Offsets from the log start offset up to the local
+ * log start offset are remote only. A tiered log writes its {@link RemoteCheckpoint} before it
+ * updates its in-memory view of those offsets. A log that is only backed up has no checkpoint.
  */
 public final class TieredLog extends RemoteLog {
   private static final Catalog.Summary NOTHING = Catalog.EMPTY.summary();
@@ -42,12 +42,12 @@ public final class TieredLog extends RemoteLog {
   private long startOffset;
   private long sweptNumber;
 
-  /** As in Kafka, it outlives its segment. */
+  /** As in Kafka, this offset is kept even after the last remote segment is deleted. */
   private long tieredEndOffset;
 
   private Catalog.Summary summary = NOTHING;
 
-  /** One for each role; null while the topic does not use the bucket. */
+  /** Replaced at each role change; null while the topic does not use the bucket. */
   private @Nullable RemoteTask task;
 
   private @Nullable RemoteReader reader;
@@ -69,7 +69,8 @@ public final class TieredLog extends RemoteLog {
         .inFolder(
             volume -> {
               Optional<RemoteCheckpoint> found = RemoteCheckpoint.read(volume, folder);
-              // Of a log that has lost its files: it would delete the records that come next.
+              // A start offset beyond the end means that the log lost its files. Reset the
+              // checkpoint, or it would delete new records.
               return found.isPresent() && found.get().startOffset() > endOffset
                   ? Optional.of(RemoteCheckpoint.UNKNOWN.write(volume, local.identity()))
                   : found;
@@ -79,8 +80,8 @@ public final class TieredLog extends RemoteLog {
               TieredLog log = new TieredLog(local, remote, mayHaveLostStart);
               found.ifPresent(log::onSaved);
               if (log.startOffset > local.logStartOffset()) {
-                // The directory's checkpoints are older. The first round repeats it after a
-                // failure.
+                // The log directory's checkpoints are behind. If this deletion fails, the first
+                // round repeats it.
                 local.advanceHighWatermark(log.startOffset);
                 Stages.watch(local.deleteRecordsBefore(log.startOffset));
               }
@@ -167,7 +168,7 @@ public final class TieredLog extends RemoteLog {
     return terms.localRetention().bytes();
   }
 
-  /** Of the last catalog that this replica has seen. */
+  /** The summary of the last catalog that this replica has seen. */
   public Catalog.Summary summary() {
     return summary;
   }
@@ -219,7 +220,7 @@ public final class TieredLog extends RemoteLog {
       return reader().read(offset, maxBytes, reading, bound);
     }
     CompletionStage<ReadResult> read = super.read(offset, maxBytes, reading, bound);
-    // The segment may leave the disk during the read.
+    // The local segment may be offloaded during the read.
     return !isTiered
         ? read
         : read.exceptionallyCompose(
@@ -262,7 +263,9 @@ public final class TieredLog extends RemoteLog {
         : CompletableFuture.completedStage(Optional.empty());
   }
 
-  /** A segment that is offloaded during a lookup would be searched in neither place. */
+  /**
+   * Repeats the lookup if a segment was offloaded meanwhile, as neither tier may have searched it.
+   */
   private <T> CompletionStage<T> atRest(Supplier<CompletionStage<T>> lookup) {
     if (hasUnlistedRange()) {
       return CompletableFuture.failedStage(
@@ -329,9 +332,9 @@ public final class TieredLog extends RemoteLog {
   }
 
   /**
-   * Takes over what is known now. The two numbers only rise.
+   * Stores the new remote state. The start offset and the swept number never decrease.
    *
-   * @param catalog null leaves it as it is
+   * @param catalog the new catalog, or null to keep the current one
    */
   CompletionStage<Void> save(@Nullable Catalog catalog, long start, long swept) {
     if (!isTiered) {
@@ -375,7 +378,8 @@ public final class TieredLog extends RemoteLog {
   }
 
   /**
-   * Ends the tiering of a topic that has it switched off, unless that would drop records unasked.
+   * Stops tiering once it is disabled, unless that would drop remote-only records without {@code
+   * remote.log.delete.on.disable}.
    */
   CompletionStage<Void> disableIfAsked() {
     if (!isTiered || terms.isTiered() || (hasRemoteOnly() && !terms.deletesOnDisable())) {
@@ -392,7 +396,7 @@ public final class TieredLog extends RemoteLog {
             });
   }
 
-  /** An object that another leader has expired is no loss: this replica's catalog is outdated. */
+  /** Reports an outdated catalog instead of a loss if another leader has expired the object. */
   <T> CompletionStage<T> unlessExpired(Extent extent, CompletionStage<T> read) {
     long number = extent.attempt().number();
     return ObjectStoreException.ifLost(
@@ -406,7 +410,7 @@ public final class TieredLog extends RemoteLog {
         new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, "the catalog has changed"));
   }
 
-  /** The catalog of the summary, or a later one. */
+  /** Loads the full catalog that the summary describes, or a later catalog. */
   CompletionStage<Catalog> catalog() {
     Catalog head = summary.head();
     if (summary.segments() <= 1) {
@@ -424,8 +428,8 @@ public final class TieredLog extends RemoteLog {
   }
 
   /**
-   * Up to where a catalog has this log's records. A replica that has copied a compacted log knows
-   * later starts of its epochs, so there those are not compared.
+   * The offset up to which a catalog matches this log. Epoch start offsets are not compared for a
+   * compacted log, because a replica that fetched it sees epochs start later.
    */
   long commonEnd(Catalog catalog, long endOffset) {
     boolean mayHaveGaps = local().config().retention().compact() || local().cleanedOffset() > 0;
@@ -436,12 +440,12 @@ public final class TieredLog extends RemoteLog {
   }
 
   /**
-   * How far a catalog can be believed. After a takeover it may be of another copy of this cluster,
-   * which had other records in the same leader epochs.
+   * The offset up to which a catalog can be trusted. After a takeover, the catalog may come from
+   * another copy of this cluster, which had different records in the same leader epochs.
    */
   long credibleEnd(Catalog catalog, long generation) {
     long written = catalog.author().generation();
-    // An owner in between may have replaced what the checkpoint covers.
+    // An intermediate owner may have replaced the records that the checkpoint covers.
     long known = written == summary.head().author().generation() ? summary.head().endOffset() : 0;
     return written < generation ? Math.max(known, local().logStartOffset()) : Long.MAX_VALUE;
   }

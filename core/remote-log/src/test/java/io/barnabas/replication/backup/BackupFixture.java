@@ -47,7 +47,7 @@ abstract class BackupFixture {
   /** The latest catalog. */
   Catalog catalog = Catalog.EMPTY;
 
-  /** Notes what a seal reports. */
+  /** Records the events that a seal reports. */
   static final class Events implements CatalogSeal.Observer {
     final List<String> seen = new ArrayList<>();
 
@@ -67,7 +67,7 @@ abstract class BackupFixture {
     }
   }
 
-  /** Notes the batches and gaps that are read; gaps in a row count once. */
+  /** Records the batches and gaps that are read. Consecutive gaps count once. */
   static final class Recording implements SavedBatches.Sink {
     final List<RecordBatch> batches = new ArrayList<>();
     final List<String> seen = new ArrayList<>();
@@ -152,7 +152,7 @@ abstract class BackupFixture {
     assertThat(await(objects.commitBeside(catalog))).isTrue();
   }
 
-  /** Stores the batches in a pack, behind bytes of another partition. */
+  /** Stores the batches in a pack, after some bytes of another partition. */
   SavedLog.Piece pack(RecordBatch... batches) {
     ByteBuffer bytes = Frame.join(Stream.of(batches).map(RecordBatch::bytes).toList());
     Attempt pack = new Attempt(1, ++packs);
@@ -188,7 +188,7 @@ abstract class BackupFixture {
     return read.batches;
   }
 
-  /** Each batch as its first offset and its kind. */
+  /** Describes each batch by its base offset and its kind. */
   List<String> contentOf(Catalog written) {
     return batchesOf(objects, written).stream()
         .map(it -> it.baseOffset() + " " + kindOf(it))

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The point has one remote segment, and a tail that ends in an open transaction. */
+/** The restore point has one remote segment, and a tail that ends in an open transaction. */
 class CatalogSealTest extends BackupFixture {
   private static final long GENERATION = 2;
 

@@ -24,8 +24,9 @@ import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bytes are those of 0.3.0, and never change. They have to be read for good, and written for as
- * long as one can roll back to it. No two fields have the same value, so that a swap shows.
+ * Pins the formats of release 0.3.0; never change the expected bytes. These formats must stay
+ * readable forever, and must be written as long as a rollback to 0.3.0 is supported. All fields
+ * have distinct values, so that swapped fields are detected.
  */
 class ReleasedFormatsTest {
   private static final Path ROOT = Path.of("/disk");
@@ -100,7 +101,7 @@ class ReleasedFormatsTest {
     assertThat(await(objects.latest())).isEqualTo(CATALOG);
   }
 
-  /** 0.4.0 appends when the copy of a compacted log began. */
+  /** Release 0.4.0 added trailing fields that record when a compacted log's upload began. */
   @Test
   void theCatalogOfACompactedLog() {
     Catalog catalog = CATALOG.as(new Catalog.Copy(34, 35));
@@ -132,7 +133,7 @@ class ReleasedFormatsTest {
         .isEqualTo("topics/" + "t".repeat(200) + "-AAAAAAAAAAEAAAAAAAAAAg/");
   }
 
-  /** A broker that can't read it asks the bucket instead, so no client would show a change. */
+  /** Client tests cannot catch a format change here, since a broker falls back to the bucket. */
   @Test
   void aCheckpoint() throws IOException {
     var checkpoint = new RemoteCheckpoint(CATALOG, 34, 35);
