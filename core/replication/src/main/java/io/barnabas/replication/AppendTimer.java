@@ -3,11 +3,11 @@ package io.barnabas.replication;
 import io.barnabas.log.PartitionLog;
 import java.util.concurrent.TimeUnit;
 
-/** Times one append of a replica after another, and reports slow ones. One shard. */
+/** Times a replica's appends, one at a time, and reports slow writes. Confined to one shard. */
 final class AppendTimer {
   private final ReplicaWorld world;
 
-  /** The end of the append that is being timed; -1 without one. */
+  /** The end offset of the append that is being timed, or -1 if there is none. */
   private long offset = -1;
 
   private long sinceNs;

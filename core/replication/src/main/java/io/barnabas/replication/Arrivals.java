@@ -4,27 +4,28 @@ import io.barnabas.environment.Internal;
 import io.barnabas.log.PartitionLog;
 
 /**
- * When fetched batches reached a replica in sync, by this broker's wall clock. If it comes to lead
- * a mirror, that tells how its predecessors fared: timestamps are the producers' choice.
+ * Tracks when fetched batches reached an in-sync replica, by this broker's wall clock. If the
+ * replica becomes a mirror's leader, these times show whether earlier leaders had outages. Record
+ * timestamps cannot show that, because producers set them.
  */
 @Internal
 public final class Arrivals {
   /** Kafka's default of message.timestamp.after.max.ms. */
   private static final long MAX_SKEW_MS = 3_600_000;
 
-  /** Elections and reconnects take less. */
+  /** Shorter pauses, such as elections and reconnects, do not count as outages. */
   private static final long MIN_OUTAGE_MS = 5_000;
 
-  /** -1 if the last batch came before the log was opened, or while it was out of sync. */
+  /** When the last batch arrived; -1 if before the log was opened, or while out of sync. */
   private long lastMs = -1;
 
-  /** Since then, no pause was long enough for an outage. */
+  /** The time since which batches have arrived without an outage. */
   private long steadySinceMs;
 
-  /** The worst that the copy's past may have been. */
+  /** Worst-case estimates of the mirror's earlier outage and lag. */
   public record Past(long outageMs, long lagMs) {}
 
-  /** The longest time without contact in which the source removes no tombstone. */
+  /** The longest outage during which the source cluster cannot have removed a tombstone. */
   public static long maxOutageMs(PartitionLog log) {
     return Math.max(log.config().compaction().deleteRetentionMs(), MIN_OUTAGE_MS);
   }
@@ -40,10 +41,11 @@ public final class Arrivals {
   }
 
   /**
-   * Any time since the last batch was produced is an outage, unless batches were seen to arrive.
+   * Counts all time since the last batch was produced as an outage, except while this replica saw
+   * batches arrive.
    */
   public Past past(long lastTimestampMs, MirrorTerms terms, long wallMs) {
-    // What a failback keeps is older than its link.
+    // The records that a failback keeps are older than the mirror link.
     long earliestMs = terms.cutOffset() > 0 ? 0 : terms.sinceMs();
     boolean wasSeen = lastMs >= terms.sinceMs();
     long arrivedMs = wasSeen ? lastMs : wallMs;

@@ -3,8 +3,8 @@ package io.barnabas.replication;
 import io.barnabas.environment.task.Stages;
 
 /**
- * Tracks the log start offset that a crash would leave, by which DeleteRecords is confirmed. To be
- * used on the partition's shard.
+ * Tracks the log start offset that would survive a crash, which DeleteRecords waits for. Confined
+ * to the partition's shard.
  */
 final class DurableStart {
   /** As in Kafka, a deletion that awaits no follower succeeds even with a timeout of 0. */
@@ -21,7 +21,7 @@ final class DurableStart {
     this.checkpointed = replica.log().logStartOffset();
   }
 
-  /** If it lags behind the log start offset, it catches up in the background. */
+  /** The durable log start offset. Starts a checkpoint in the background if it lags. */
   long offset() {
     long offset = replica.whole().startOffset();
     if (offset > checkpointed && !isCheckpointing) {
@@ -30,7 +30,7 @@ final class DurableStart {
     return Math.min(offset, checkpointed);
   }
 
-  /** A truncation may have lowered the log start offset. */
+  /** Called after a truncation, which may have lowered the log start offset. */
   void onCut() {
     checkpointed = Math.min(checkpointed, replica.log().logStartOffset());
   }

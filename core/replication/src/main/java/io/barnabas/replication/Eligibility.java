@@ -3,11 +3,11 @@ package io.barnabas.replication;
 import java.util.List;
 
 /**
- * Who may lead a partition besides, or despite, being in sync.
+ * The factors besides the ISR that decide which replicas may lead a partition.
  *
- * @param eligible out of sync, but with all committed records (KIP-966)
- * @param suspended whose disks are full or have failed
- * @param lost whose logs are corrupt or incomplete
+ * @param eligible replicas that are out of sync, but have all committed records (KIP-966)
+ * @param suspended replicas whose disks are full or have failed
+ * @param lost replicas whose logs are corrupt or incomplete
  * @param allowsUnclean whether the operator accepts a leader that lacks committed records
  */
 public record Eligibility(

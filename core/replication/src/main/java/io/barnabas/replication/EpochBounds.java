@@ -5,9 +5,9 @@ import io.barnabas.log.LeaderEpochs.EpochEnd;
 import java.util.OptionalInt;
 
 /**
- * Where epochs begin and end in a leader's log. Its own begins with its election, even before its
- * first record is in the log: without that a follower could keep what it has of an epoch in
- * between.
+ * Finds the start and end offsets of epochs in a leader's log. The leader's own epoch starts at its
+ * election, even before it has any record. Otherwise a follower could keep records from an
+ * intermediate epoch.
  */
 final class EpochBounds {
   private final Replica replica;
@@ -20,7 +20,10 @@ final class EpochBounds {
     electedAtOffset = replica.log().logEndOffset();
   }
 
-  /** Of the leader's epoch. What was still being written at the election may have failed. */
+  /**
+   * The start offset of the leader's epoch. It is capped at the log end offset, because writes in
+   * flight at the election may have failed.
+   */
   long start() {
     return Math.min(electedAtOffset, replica.log().logEndOffset());
   }

@@ -12,15 +12,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
-/** Appends what was fetched, for followers and mirrors. */
+/** Appends fetched batches, for followers and mirrors. */
 @Internal
 public final class FetchedBatches {
-  /** Half of what a segment's index reaches, which leaves the other half for a gap. */
+  /** Half of the offset range that a segment's index can address, leaving the rest for a gap. */
   public static final int MAX_SPAN = 1 << 30;
 
   private FetchedBatches() {}
 
-  /** The last batch may be cut off. */
+  /** Returns the whole batches of a fetch response, without any partial last batch. */
   public static ByteBuffer whole(PartitionData answer) {
     if (answer.records() == null) {
       return ByteBuffer.allocate(0);
@@ -29,7 +29,7 @@ public final class FetchedBatches {
     return records.slice(records.position(), RecordBatches.withPartialTail(records).wholeBytes());
   }
 
-  /** In pieces that a segment can hold. None follows one that was refused: it would leave a gap. */
+  /** Appends in pieces that fit a segment. Stops at the first rejected piece, to avoid a gap. */
   static CompletionStage<Void> append(
       ByteBuffer batches, LogConfig config, Function<ByteBuffer, CompletionStage<?>> append) {
     List<CompletableFuture<?>> pieces = new ArrayList<>(1);

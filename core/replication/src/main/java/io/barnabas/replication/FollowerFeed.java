@@ -22,10 +22,10 @@ final class FollowerFeed {
   @SuppressWarnings("UnnecessaryLambda") // one object serves all appends
   private final IntConsumer watcher = _ -> onUnsynced();
 
-  /** No fetch waits for a batch below it, so the end of that batch's sync wakes nobody. */
+  /** Fetches were already woken for batches below this offset, so their sync need not wake any. */
   private long announcedOffset;
 
-  /** Changes with each announcement of bounds. It is odd, and so never 0. */
+  /** Changes with each {@link #announceBounds}. Always odd, so it is never 0. */
   private int boundsVersion = 1;
 
   FollowerFeed(Replica replica, DataWaiters waiters) {
@@ -34,7 +34,7 @@ final class FollowerFeed {
     this.limitedCopies = new LimitedCopies(replica.world().copyLimits().sending());
   }
 
-  /** Has the last append announced when its write begins. */
+  /** Arranges for waiting fetches to be woken as soon as the last append's write starts. */
   void announceEarly() {
     new UnsyncedEnd(replica.log()).watch(watcher);
   }
@@ -53,7 +53,7 @@ final class FollowerFeed {
     }
   }
 
-  /** Ends the waits, so that followers hear of the log's new start or high watermark. */
+  /** Wakes waiting fetches, so that followers learn the new log start offset or high watermark. */
   void announceBounds() {
     boundsVersion += 2;
     waiters.signal();
@@ -66,7 +66,7 @@ final class FollowerFeed {
     return areNew;
   }
 
-  /** Reads beyond the written offset where memory allows it. */
+  /** Reads beyond the written offset if the unsynced batches are in memory. */
   CompletionStage<ReplicaRead> readAhead(FetchPartition wanted, Reading reading) {
     UnsyncedEnd unsynced = new UnsyncedEnd(replica.log());
     ReadResult data =
@@ -86,7 +86,7 @@ final class FollowerFeed {
     if (replica.whole() instanceof RemoteLog tiered
         && tiered.startOffset() < log.logStartOffset()
         && wanted.fetchOffset() < log.logStartOffset()) {
-      tiered.confirm(); // the follower will begin by the catalog, which may have a diverged end
+      tiered.confirm(); // the follower will start from the catalog, whose end may have diverged
       return CompletableFuture.failedStage(
           new RefusedException(
               ErrorCode.OFFSET_MOVED_TO_TIERED_STORAGE, "the offset is in remote storage only"));
@@ -97,7 +97,7 @@ final class FollowerFeed {
     return LogReads.read(replica.whole(), wanted, reading, log.writtenOffset());
   }
 
-  /** A follower that has had its share gets nothing for now; it comes again. */
+  /** Reads for a throttled follower. Over its quota, it gets no records and fetches again. */
   CompletionStage<ReplicaRead> readLimited(FetchPartition wanted, Reading reading, Reader reader) {
     long offset = wanted.fetchOffset();
     if (!limitedCopies.admits(

@@ -4,8 +4,8 @@ import io.barnabas.log.PartitionLog;
 import java.util.List;
 
 /**
- * What must hold of every replica. The checks are cheap and always on: a defect ends the step that
- * met it, before it reaches the log or the controller.
+ * The invariants of every replica. The checks are cheap and always on, so a violation aborts the
+ * current step before it affects the log or the controller.
  */
 final class Invariants {
   private Invariants() {}
@@ -24,7 +24,7 @@ final class Invariants {
     }
   }
 
-  /** An epoch has one leader, and epochs do not go back. */
+  /** Checks that each epoch has one leader, and that epochs never decrease. */
   static void checkSuccession(Assignment before, Assignment after) {
     boolean hasTwoLeaders =
         after.leader() != before.leader()

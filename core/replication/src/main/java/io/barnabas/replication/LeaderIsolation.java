@@ -7,8 +7,9 @@ import io.barnabas.protocol.RefusedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a leader hears from neither the controller nor its followers. Another broker may
- * lead by then, and clients had better look for it than wait. To be used on the partition's shard.
+ * Detects that a leader has lost contact with both the controller and its followers. Another broker
+ * may be the leader by then, so clients should refresh their metadata instead of waiting. Confined
+ * to the partition's shard.
  */
 final class LeaderIsolation {
   private static final long FOLLOWER_SILENCE_NS = 1_500_000_000;
@@ -21,19 +22,19 @@ final class LeaderIsolation {
   private final Runnable onIsolated;
   private long heardNs;
 
-  /** Null unless appends wait: an idle partition has no task. */
+  /** The periodic check. Null unless appends are waiting, so an idle partition has no task. */
   private @Nullable Task watch;
 
-  /** Grows with each false alarm: slow links or disks must not make a leader refuse for good. */
+  /** Grows with each false alarm, so that slow links or disks do not keep causing rejections. */
   private long allowedSilenceNs = FOLLOWER_SILENCE_NS;
 
   private boolean isAlarmed;
   private boolean isDeposed;
 
   /**
-   * @param followers their fetches that wait for records
-   * @param commits the appends that wait for them
-   * @param onIsolated told each time that the leader is found isolated
+   * @param followers the follower fetches that wait for records
+   * @param commits the appends that wait for followers
+   * @param onIsolated called each time that the leader is found isolated
    */
   LeaderIsolation(
       ReplicaWorld world,
@@ -59,19 +60,19 @@ final class LeaderIsolation {
     }
   }
 
-  /** An idle follower is heard through its session, whose requests do not come here. */
+  /** Also counts fetch session activity, since an idle follower's fetches skip this partition. */
   private boolean areFollowersSilent() {
     long nowNs = world.shard().clock().monotonicNs();
     onHeard(followers.activeNs(nowNs));
     return nowNs - heardNs > allowedSilenceNs;
   }
 
-  /** From now on it counts as isolated, whoever it hears from. */
+  /** Makes the leader count as isolated from now on, even if it still has contact. */
   void onDeposed() {
     isDeposed = true;
   }
 
-  /** A leader has no successor, and serves on, if no other replica in sync can be running. */
+  /** If no other in-sync replica can be running, the leader has no successor and keeps serving. */
   boolean isIsolated() {
     boolean isIsolated =
         isDeposed
@@ -80,7 +81,7 @@ final class LeaderIsolation {
                 && areFollowersSilent()
                 && inSync.strandedCount() < inSync.size() - 1);
     if (isIsolated) {
-      followers.signal(); // so that their next fetch ends the alarm
+      followers.signal(); // so that a follower's next fetch can clear the alarm
       isAlarmed = true;
       onIsolated.run();
     }
@@ -109,7 +110,7 @@ final class LeaderIsolation {
     }
   }
 
-  /** No append waits any more. */
+  /** Called when no append is waiting any more. */
   void stopWatching() {
     if (watch != null) {
       watch.cancel();

@@ -13,7 +13,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Decides what a leader answers to a read, and notes followers' progress by theirs. One shard. */
+/** Serves a leader's reads, and tracks follower progress from fetches. Confined to one shard. */
 final class LeaderReads {
   private static final long ELIGIBLE_PATIENCE_NS = 30_000_000_000L;
 
@@ -25,7 +25,7 @@ final class LeaderReads {
   private final FollowerFeed feed;
   private final LeaderIsolation isolation;
 
-  /** When each eligible follower first asked for the lost start. */
+  /** When each eligible follower first fetched from the lost start of this log. */
   private Map<Integer, Long> askedForStartNs = Map.of();
 
   LeaderReads(
@@ -55,7 +55,8 @@ final class LeaderReads {
     if (!replica.mayHaveLostStart()) {
       return serve(wanted, reading, reader);
     }
-    // Followers may have what was lost here, and would delete all before this log's start.
+    // Hide the log start offset from followers. They may still have the records lost here, and
+    // would delete them.
     if (reader.isFollower() && isLost(wanted.fetchOffset()) && mayTakeOver(reader.brokerId())) {
       return startIsMissing();
     }
@@ -63,7 +64,10 @@ final class LeaderReads {
         .thenApply(read -> reader.isFollower() ? read.withoutLogStart() : read);
   }
 
-  /** However late an eligible replica returns, the repair gets time to look at its log. */
+  /**
+   * Whether the repair may still use an eligible follower's log. The wait starts at that follower's
+   * first fetch, however late it returns.
+   */
   private boolean mayTakeOver(int follower) {
     if (!replica.terms().assignment().eligibility().eligible().contains(follower)) {
       return false;
@@ -137,7 +141,7 @@ final class LeaderReads {
     long endOffset = log.unavailable().isEmpty() ? log.logEndOffset() : log.writtenOffset();
     if (offset >= log.logStartOffset() && offset <= endOffset) {
       if (offset > log.writtenOffset()) {
-        replica.noteSent(offset); // it may have got them in an earlier epoch
+        replica.noteSent(offset); // the follower may have fetched them in an earlier epoch
       }
       long needed = Math.max(log.highWatermark(), bounds.start());
       inSync.onFetch(reader, wanted, log.writtenOffset(), needed);

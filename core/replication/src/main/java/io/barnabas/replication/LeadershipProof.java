@@ -12,23 +12,20 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Holds reads until it is proven that no other broker had taken over the partition when they came,
- * as Raft's ReadIndex does. No clock is trusted. One of two things is proof:
+ * Delays a read until it is proven that this broker was still the leader when the read arrived,
+ * like Raft's ReadIndex. No clock is trusted. Confined to the partition's shard. Either of these is
+ * proof:
  *
  * <ul>
- *   <li>Each replica that may be elected has sent a fetch in this leader epoch since. That a fetch
- *       arrives later does not show it, for it may have waited in a socket. But a follower sends
- *       one fetch at a time on a connection, so it sent this one after the previous was answered.
- *       While no controller responds, a replica that is found down since counts too.
- *   <li>The controller has accepted an AlterPartition that was sent since.
+ *   <li>Every electable replica has sent a fetch in this leader epoch after the read arrived. A
+ *       fetch's arrival time proves nothing, because it may have waited in a socket. But a follower
+ *       has one fetch in flight per connection, so each fetch was sent after the previous response.
+ *       While no controller responds, a replica that is found down after the read also counts.
+ *   <li>The controller has accepted an AlterPartition request sent after the read arrived.
  * </ul>
- *
- * To be used on the partition's shard.
  */
 final class LeadershipProof {
-  /**
-   * A read that has waited for a whole period is put to the controller, whose answer is a write.
-   */
+  /** How long a read waits before the controller is asked, which costs a metadata write. */
   private static final long CHECK_MS = 250;
 
   private static final long TIMEOUT_NS = 5_000_000_000L;
@@ -40,10 +37,10 @@ final class LeadershipProof {
   private final Runnable endFetchWaits;
   private final ArrayDeque<Read> reads = new ArrayDeque<>(1);
 
-  /** By follower; kept only while reads wait. */
+  /** The latest fetch of each follower. Kept only while reads are waiting. */
   private final Map<Integer, Seen> fetches = new HashMap<>();
 
-  /** By follower, the last read that came before it was found down. Kept only while reads wait. */
+  /** For each follower found down, the last read before that. Kept only while reads are waiting. */
   private final Map<Integer, Long> downAfter = new HashMap<>();
 
   /** Reads are numbered from 1. */
@@ -56,8 +53,10 @@ final class LeadershipProof {
   private record Read(long number, long cameNs, CompletableFuture<Void> proven) {}
 
   /**
-   * @param answeredAfter the last read that came before this fetch is answered
-   * @param sentAfter the last read that came before the follower sent it, as far as is known
+   * A follower's fetch, ordered against the reads.
+   *
+   * @param answeredAfter the last read that arrived before this fetch's response
+   * @param sentAfter the last read known to have arrived before the follower sent this fetch
    */
   private record Seen(FetchOrigin fetch, long answeredAfter, long sentAfter) {}
 
@@ -73,7 +72,7 @@ final class LeadershipProof {
     this.isolation = isolation;
   }
 
-  /** As {@link PartitionLeader#confirmLeadership}. */
+  /** Implements {@link PartitionLeader#confirmLeadership}. */
   CompletionStage<Void> await() {
     if (inSync.isAlone() || inSync.successors().findAny().isEmpty()) {
       return CompletableFuture.completedStage(null);
@@ -91,12 +90,12 @@ final class LeadershipProof {
     return read.proven();
   }
 
-  /** Whether a follower's fetch is to be answered at once, because a read waits for its next. */
+  /** Whether to respond to a follower at once, because a read is waiting for its next fetch. */
   boolean awaits(int follower) {
     return !reads.isEmpty() && sentAfter(follower) < lastRead && inSync.maySucceed(follower);
   }
 
-  /** A follower's fetch in this leader epoch is about to read the partition. */
+  /** Called when a follower's fetch in this leader epoch is about to read the partition. */
   void onFetch(int follower, FetchOrigin fetch) {
     if (reads.isEmpty()) {
       return;
@@ -119,7 +118,7 @@ final class LeadershipProof {
     return Math.max(sentAfter(follower), downAfter.getOrDefault(follower, 0L));
   }
 
-  /** Lets the reads go that all possible successors have confirmed; those may be fewer by now. */
+  /** Completes the reads that all currently electable replicas have confirmed. */
   void settle() {
     if (!reads.isEmpty()) {
       proveUpTo(inSync.successors().mapToLong(this::confirmed).min().orElse(lastRead));

@@ -22,10 +22,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** A leader's log while its link is the only writer. To be used on the partition's shard. */
+/**
+ * The leader's log of a mirror partition, which only the mirror link may write to. Confined to the
+ * partition's shard.
+ */
 @Internal
 public final class MirrorLog {
-  /** Followers that fall further behind would leave the ISR during a long copy. */
+  /** Limits how far followers can fall behind, so that they stay in the ISR during a long copy. */
   private static final long MAX_UNCOMMITTED_BYTES = 16 << 20;
 
   private final Replica replica;
@@ -40,7 +43,7 @@ public final class MirrorLog {
     this.leader = leader;
   }
 
-  /** Follows the metadata; null where the partition takes writes. */
+  /** Applies the mirror's metadata. Returns null if the partition accepts client writes. */
   static @Nullable MirrorLog update(
       @Nullable MirrorLog current, Replica replica, PartitionLeader leader) {
     Mirrors mirrors = replica.world().fetches().mirrors();
@@ -68,7 +71,10 @@ public final class MirrorLog {
                 .formatted(log().topicPartition().topic())));
   }
 
-  /** A local transaction has no records here, and its marker would take an offset of the source. */
+  /**
+   * Skips a local transaction's marker. The transaction has no records in the mirror, and its
+   * marker would take one of the source's offsets.
+   */
   CompletionStage<AppendResult> skipMarker() {
     return CompletableFuture.completedStage(new AppendResult(-1, -1, -1, startOffset(), true));
   }
@@ -85,12 +91,12 @@ public final class MirrorLog {
     return leader.leaderEpoch();
   }
 
-  /** With what is in remote storage. */
+  /** The log start offset, including records in remote storage. */
   public long startOffset() {
     return replica.whole().startOffset();
   }
 
-  /** Why nothing can be appended; empty if it can. */
+  /** The reason why appends are not possible, or empty if they are. */
   public String obstacle() {
     RuntimeException refusal =
         log().unavailable().isPresent()
@@ -99,7 +105,7 @@ public final class MirrorLog {
     return refusal == null ? "" : String.valueOf(refusal.getMessage());
   }
 
-  /** Whether it waits for a moment: for followers, or for a move between log directories. */
+  /** Whether appends must wait briefly, for followers, a truncation or a log directory move. */
   public boolean isBusy() {
     while (!uncommitted.isEmpty() && uncommitted.element().lastOffset() < log().highWatermark()) {
       uncommittedBytes -= uncommitted.remove().sizeBytes();
@@ -140,8 +146,8 @@ public final class MirrorLog {
   }
 
   /**
-   * Follows the source's log start, as far as the copy is committed. A failed log tries again when
-   * it works.
+   * Advances the log start offset to the source's, but not past the high watermark. A failed log
+   * catches up in a later call.
    */
   public void deleteRecordsBefore(long sourceStartOffset) {
     long offset = Math.min(sourceStartOffset, log().highWatermark());
@@ -151,8 +157,8 @@ public final class MirrorLog {
   }
 
   /**
-   * Aborts the open transactions, which no coordinator here knows; completes when that is written.
-   * It can be repeated.
+   * Aborts the open transactions, which this cluster's coordinators do not know. Completes when the
+   * markers are written. Safe to repeat.
    */
   public CompletionStage<Void> seal(MirrorTerms.Reset reset) {
     List<RecordBatch> markers = aborts();
@@ -168,7 +174,7 @@ public final class MirrorLog {
         it -> leader.announce(log().append(it.bytes(), leaderEpoch(), AppendOrigin.COORDINATOR)));
   }
 
-  /** A marker for each open transaction, without an offset. */
+  /** Builds an abort marker for each open transaction, with no offset assigned yet. */
   public List<RecordBatch> aborts() {
     List<RecordBatch> markers = new ArrayList<>();
     for (ActiveProducer producer : log().activeProducers()) {

@@ -6,15 +6,17 @@ import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 
 /**
- * What the metadata say of a mirror partition.
+ * The metadata of a mirror partition.
  *
- * @param sourceTopicId zero where the source has none
- * @param sinceMs wall-clock time at which copying began
- * @param hasBegun whether its first offset is settled, so that a later start of the source is a gap
- * @param reset the marker by which the promotion has replicas forget the source's producers
- * @param cutOffset from here on, records of leader epochs below {@code cutEpoch} are void
- * @param cutEpoch -1 if there is no cut
- * @param gaps as far as leaders' reports were stored
+ * @param sourceTopicId zero if the source has no topic id
+ * @param sinceMs the wall-clock time at which mirroring began
+ * @param hasBegun whether the mirror's first offset is fixed, after which a higher start offset at
+ *     the source is a gap
+ * @param reset the marker that a promotion writes to clear the source's producer state
+ * @param cutOffset the offset from which records of leader epochs below {@code cutEpoch} must be
+ *     truncated
+ * @param cutEpoch -1 if no truncation is required
+ * @param gaps the gaps that leaders have reported, as stored in the metadata
  */
 @Internal
 public record MirrorTerms(
@@ -30,7 +32,7 @@ public record MirrorTerms(
   public enum Reset {
     NONE,
     PRODUCERS,
-    /** It also tells readers that records may be missing before it. */
+    /** Resets the producer state, and signals to readers that earlier records may be missing. */
     FAILOVER
   }
 

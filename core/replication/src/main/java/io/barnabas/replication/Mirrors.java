@@ -4,7 +4,7 @@ import io.barnabas.environment.Internal;
 import io.barnabas.log.LogIdentity;
 import org.jspecify.annotations.Nullable;
 
-/** Has partitions fetched from other clusters. To be used on one shard. */
+/** Fetches mirror partitions from other clusters. Confined to one shard. */
 @Internal
 public interface Mirrors {
   Mirrors NONE = _ -> null;
@@ -12,7 +12,7 @@ public interface Mirrors {
   /** Null for a partition that never was a mirror. */
   @Nullable MirrorTerms termsOf(LogIdentity partition);
 
-  /** Fetches for a leader until it is taken back, or takes its changed terms over. */
+  /** Starts fetching for a leader until {@link #end} is called, or applies changed metadata. */
   default void lead(MirrorLog log, MirrorTerms terms) {}
 
   default void end(MirrorLog log) {}

@@ -9,7 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Lets so many pieces of work run at a time, in order of arrival. One shard. */
+/** An asynchronous semaphore that runs work in order of arrival. Confined to one shard. */
 @Internal
 public final class Permits {
   private final Shard shard;
@@ -21,7 +21,7 @@ public final class Permits {
     this.free = count;
   }
 
-  /** Starts the work in its turn, which ends with the work, however that ends. */
+  /** Runs the work once a permit is free, and releases the permit when it succeeds or fails. */
   public <T> CompletionStage<T> run(Supplier<CompletionStage<T>> work) {
     CompletableFuture<Void> turn = new CompletableFuture<>();
     if (free > 0) {
@@ -33,7 +33,7 @@ public final class Permits {
     return turn.thenCompose(_ -> work.get()).whenComplete((_, _) -> release());
   }
 
-  /** As {@link #run}, for any shard. The work runs on that shard, and completes there. */
+  /** Like {@link #run}, but callable from any shard. The work runs and completes on that shard. */
   public <T> CompletionStage<T> runOn(Shard asker, Supplier<CompletionStage<T>> work) {
     return Stages.ask(asker, shard, () -> run(() -> Stages.ask(shard, asker, work)));
   }

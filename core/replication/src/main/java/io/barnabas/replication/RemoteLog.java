@@ -9,12 +9,13 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * What a replica needs of a log that may have segments in remote storage. A class, so that the
- * fetch path's type check stays one comparison. To be used on the partition's shard.
+ * A replica's view of a log that may have segments in remote storage. This is a class rather than
+ * an interface, so that the type check on the fetch path is a single comparison. Confined to the
+ * partition's shard.
  */
 @Internal
 public abstract class RemoteLog extends WholeLog {
-  /** In place of a leader epoch. */
+  /** Passed instead of a leader epoch when the replica is a follower. */
   public static final int FOLLOWING = -1;
 
   /** The state with which a local log starts at the end of a remote segment. */
@@ -36,10 +37,13 @@ public abstract class RemoteLog extends WholeLog {
   /** Ends the log's uploads and deletions. */
   public abstract void close();
 
-  /** Has the remote metadata read again; true if this is the leader, and has read it before. */
+  /**
+   * Requests a refresh of the remote metadata. Returns true if this replica is the leader and
+   * already had current metadata.
+   */
   public abstract boolean confirm();
 
-  /** The log start offset, also where the local log has yet to follow it. */
+  /** The log start offset, even if the local log has not yet advanced to it. */
   public abstract long promisedStartOffset();
 
   /** The effective {@code local.retention.bytes}, which applies while the log is tiered. */

@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
-/** Remote storage, as the replicas of one shard need it. To be used on that shard. */
+/** The remote storage operations that a shard's replicas need. Confined to that shard. */
 @Internal
 public interface RemoteLogs {
   /**
@@ -36,9 +36,9 @@ public interface RemoteLogs {
   CompletionStage<Long> seal(LogIdentity log, int leaderEpoch, boolean isMirror);
 
   /**
-   * For a leader that will give the offsets from an end offset on to new records: moves groups and
-   * share groups back to it, and aborts the open transactions that have lost records. It fails
-   * while a coordinator can't do so, and may be repeated.
+   * Resets groups and share groups to the end offset, and aborts open transactions that have lost
+   * records. A leader calls this before it reuses later offsets for new records. Fails if any
+   * coordinator cannot comply yet, and is safe to repeat.
    */
   CompletionStage<Void> rewind(LogIdentity log, int leaderEpoch, long endOffset);
 
@@ -51,7 +51,10 @@ public interface RemoteLogs {
 
   /** Creates the folder of a restored replica, before its log opens. To be run once. */
   interface Download {
-    /** Empty if the replica has files, or a leader has written since the restore. */
+    /**
+     * Downloads the log. Completes empty, without downloading, if the replica already has files or
+     * a leader has written since the restore.
+     */
     CompletionStage<Optional<StartPoint>> run();
 
     /** Fails the run without waiting for the object store. */

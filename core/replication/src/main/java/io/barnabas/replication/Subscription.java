@@ -4,21 +4,23 @@ import io.barnabas.environment.Internal;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A fetch session's or a share partition's registration at one replica. A read arms it, and the
- * first change after that fires it, so a partition costs one message for each read and nothing
- * while it is idle. To be used on the partition's shard.
+ * Registers a fetch session or share partition for changes to one replica. A read arms the
+ * subscription and the next change fires it, so a partition costs one message per read and nothing
+ * while idle. Confined to the partition's shard.
  */
 @Internal
 public abstract class Subscription {
   static final int NO_BROKER = -1;
 
-  /** Where it is armed, with its neighbours there. */
+  /** The linked list that holds this subscription while it is armed. */
   @Nullable DataWaiters list;
 
   @Nullable Subscription previous;
   @Nullable Subscription next;
 
-  /** The follower that had everything when it armed this, and so is caught up until it fires. */
+  /**
+   * The follower that was caught up when it armed this subscription, and stays so until it fires.
+   */
   int idleFollower = NO_BROKER;
 
   /** {@link FollowerFeed#boundsVersion} at the last read; 0 before the first. */
@@ -26,25 +28,27 @@ public abstract class Subscription {
 
   private boolean isCancelled;
 
-  /** What a replica asks of the session that has just read it. */
+  /** Tells a session when it must read the replica again. */
   public enum Advice {
     /** The same read gives the same result until the subscription fires. */
     WAIT,
-    /** The replica needs to see each request: time or other brokers' state may change things. */
+    /** Read on every request, because time or other brokers' state may change the result. */
     POLL,
-    /** As {@link #POLL}, and this request is to be answered at once. */
+    /** Like {@link #POLL}, and respond to the current request at once. */
     RESPOND
   }
 
-  /** A read may give another result now. Must not call the replica. */
+  /** Called when a read may now give a different result. Must not call back into the replica. */
   protected abstract void onNews();
 
-  /** When the session last had a request under way; the given time if it has one now. */
+  /** When the session last had a request in progress; {@code nowNs} if it has one now. */
   protected long activeNs(long nowNs) {
     return nowNs;
   }
 
-  /** Ends it for good: a read that still waits for its log does not arm it again. */
+  /**
+   * Cancels permanently, so that a read still waiting for its log cannot re-arm the subscription.
+   */
   public final void cancel() {
     isCancelled = true;
     disarm();
@@ -54,7 +58,7 @@ public abstract class Subscription {
     return isCancelled;
   }
 
-  /** Before a read, whose own effects are no news. */
+  /** Call before a read, so that the read's own effects do not fire the subscription. */
   public final void disarm() {
     if (list != null) {
       list.unlink(this);

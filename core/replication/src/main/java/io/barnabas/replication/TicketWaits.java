@@ -9,12 +9,16 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongSupplier;
 
-/** Serves the deprecated {@link Role#whenReadable} by subscriptions. One shard. */
+/**
+ * Implements the deprecated {@link Role#whenReadable} with subscriptions. Confined to one shard.
+ */
 final class TicketWaits {
-  /** Callers may count marks as bytes, so a record counts as more than any of them waits for. */
+  /**
+   * Callers may treat marks as byte counts, so one record must exceed any caller's minimum size.
+   */
   private static final int MARK_BITS_PER_OFFSET = 21;
 
-  /** Empty for good in a broker, which has one of these for each partition. */
+  /** Allocated lazily, because a broker has an instance per partition and never uses it. */
   private Map<Object, CompletableFuture<Long>> waits = Collections.emptyMap();
 
   static long markOf(long offset) {
@@ -22,9 +26,9 @@ final class TicketWaits {
   }
 
   /**
-   * Completes with the mark of the readable offset once that is above the given one, or has moved.
+   * Completes with the readable offset's mark once it exceeds {@code mark}, or advances.
    *
-   * @param readable the offset up to which the ticket's reader can read
+   * @param readable supplies the offset up to which the ticket's reader can read
    */
   CompletionStage<Long> add(
       Object ticket, long mark, LongSupplier readable, DataWaiters waiters, Shard shard) {
@@ -51,7 +55,7 @@ final class TicketWaits {
       @Override
       protected void onNews() {
         if (goesOn()) {
-          shard.execute(this::await); // armed now, it would fire again in this signal
+          shard.execute(this::await); // re-arming now would fire again within the same signal
         }
       }
     }.await();

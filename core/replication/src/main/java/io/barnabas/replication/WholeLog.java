@@ -11,8 +11,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A partition's log as clients see it. This class serves one that is all on the local disk. With
- * tiered storage it begins below {@link PartitionLog#logStartOffset}. To be used on its shard.
+ * A partition's log as clients see it, which with tiered storage starts below {@link
+ * PartitionLog#logStartOffset}. This base class serves a log that is entirely local. Confined to
+ * the log's shard.
  */
 @Internal
 public class WholeLog {
@@ -27,7 +28,7 @@ public class WholeLog {
     return local;
   }
 
-  /** The log start offset; a lower bound of it unless {@link #knowsStart}. */
+  /** The log start offset, or only a lower bound while {@link #knowsStart} is false. */
   public long startOffset() {
     return local.logStartOffset();
   }
@@ -36,12 +37,12 @@ public class WholeLog {
     startWatcher = watcher;
   }
 
-  /** The start offset or the remote epochs have changed, and the local log does not tell. */
+  /** Signals a change of the start offset or remote epochs that the local log does not report. */
   protected final void onStartChanged() {
     startWatcher.run();
   }
 
-  /** False until the bucket has told what lies below the local segments. */
+  /** False until the metadata of the offsets below the local log has been read from the bucket. */
   public boolean knowsStart() {
     return true;
   }
@@ -55,17 +56,17 @@ public class WholeLog {
     return false;
   }
 
-  /** The offset behind the last tiered record, as far as known here; 0 if there is none. */
+  /** The offset after the last tiered record that this replica knows of; 0 if there is none. */
   public long tieredEndOffset() {
     return 0;
   }
 
-  /** Only to be read. */
+  /** The leader epochs of the whole log. Callers must not modify them. */
   public LeaderEpochs epochs() {
     return local.leaderEpochs();
   }
 
-  /** Tells a producer where the whole log begins. */
+  /** Puts the whole log's start offset, instead of the local one, into an append result. */
   final AppendResult withStart(AppendResult result) {
     return result.logStartOffset() <= startOffset()
         ? result
@@ -77,13 +78,13 @@ public class WholeLog {
             result.duplicate());
   }
 
-  /** Leader epochs that begin no later than a given one, if the log has such. */
+  /** Leader epochs that reach back to the given epoch. Includes remote epochs only if needed. */
   final LeaderEpochs epochsSince(int epoch) {
     LeaderEpochs own = local.leaderEpochs();
     return own.latest().equals(OptionalInt.of(epoch)) || hasLocally(epoch) ? own : epochs();
   }
 
-  /** Whether the end of a leader epoch can be told. */
+  /** Whether the end offset of a leader epoch is known. */
   final boolean knowsEndOf(int epoch) {
     return knowsStart() || hasLocally(epoch);
   }
@@ -102,7 +103,7 @@ public class WholeLog {
     return new TimestampedOffset(-1, offset, epochs().epochAt(offset).orElse(-1));
   }
 
-  /** Reads at least one batch. Where the object store is slow, the result is empty. */
+  /** Reads at least one batch, or returns an empty result if the object store is slow. */
   public CompletionStage<ReadResult> read(long offset, int maxBytes, Reading reading, long bound) {
     return switch (reading) {
       case AS_STORED -> local.read(offset, maxBytes, bound, true);

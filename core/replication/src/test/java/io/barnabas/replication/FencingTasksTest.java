@@ -15,7 +15,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** The tasks that refuse what waits on an isolated leader. Its follower never fetches. */
+/**
+ * Tests the tasks that fail waiting requests on an isolated leader whose follower never fetches.
+ */
 class FencingTasksTest {
   private final ScriptedCluster cluster = new ScriptedCluster();
   private final Replica replica =

@@ -23,7 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** All followers are throttled, so the questions to their limit count the looks at them. */
+/** All followers are throttled, so calls to the throttle count how often followers are examined. */
 class FollowerFetchesTest implements CopyLimit {
   private static final int PARTITIONS = 100;
   private static final Uuid TOPIC = new Uuid(1, 2);
@@ -69,7 +69,7 @@ class FollowerFetchesTest implements CopyLimit {
     return new ReplicaTerms(assignment, 1, LogConfig.DEFAULT, true, true, false);
   }
 
-  /** As Kafka does, it says nothing of a known partition that has no news. */
+  /** Like Kafka, omits unchanged partitions of the session from the response. */
   private FetchResponse respond(FetchRequest request) {
     if (session.isEmpty() && request.sessionEpoch() > 0) {
       return new FetchResponse().errorCode(ErrorCode.FETCH_SESSION_ID_NOT_FOUND.code());
@@ -89,7 +89,7 @@ class FollowerFetchesTest implements CopyLimit {
     return new FetchResponse().sessionId(7).responses(List.of(topic));
   }
 
-  /** The time of 50 fetches. */
+  /** Advances time by 50 fetches. */
   private void pass() {
     named.clear();
     looks = 0;

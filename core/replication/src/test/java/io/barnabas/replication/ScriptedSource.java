@@ -34,7 +34,7 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A source of one broker with the partition t-0, without fetch sessions. */
+/** A scripted single-broker cluster with the partition t-0 and no fetch sessions. */
 final class ScriptedSource implements Transport {
   final List<ByteBuffer> log = new ArrayList<>();
   Uuid topicId = Uuid.ZERO;
@@ -44,7 +44,7 @@ final class ScriptedSource implements Transport {
   int leaderEpoch = 70;
   int throttleMs;
 
-  /** As Kafka 2.4, it withholds a larger response and pauses the client. */
+  /** Like Kafka 2.4, the source withholds a response above this size and throttles the client. */
   long quotaBytes = Long.MAX_VALUE;
 
   int maxBatches = Integer.MAX_VALUE;
@@ -52,13 +52,13 @@ final class ScriptedSource implements Transport {
   boolean isDown;
   long timestampMs = 1_000;
 
-  /** So many responses have no records, as if they were full. */
+  /** The number of responses to return without records, as if they were already full. */
   int emptyResponses;
 
-  /** If not negative, it lacks any epoch that a fetch names, and the one before ends here. */
+  /** If not negative, the source lacks any fetched epoch, and the previous epoch ends here. */
   long earlierEpochEnd = -1;
 
-  /** Answers in place of the log. */
+  /** If set, produces the fetch responses instead of the log. */
   @Nullable Function<FetchRequest, FetchResponse> onFetch;
 
   void append(RecordBatchBuilder builder, String... values) {

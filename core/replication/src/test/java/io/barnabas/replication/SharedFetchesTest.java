@@ -52,7 +52,7 @@ class SharedFetchesTest implements Transport {
   /** The leader's open sessions: the offset that each partition was last fetched from. */
   private final List<Map<Integer, Long>> sessions = new ArrayList<>();
 
-  /** What other shards have sent to shard 1 while it is in a slow task. */
+  /** The tasks that other shards have sent to shard 1 while it is stalled. */
   private List<Runnable> held;
 
   @BeforeEach
@@ -173,7 +173,7 @@ class SharedFetchesTest implements Transport {
     return sessions.stream().map(Map::keySet).toList();
   }
 
-  /** Each partition is in one session, which has told the leader that all is durable. */
+  /** Asserts that each partition is in exactly one session, which fetches from the log's end. */
   private void assertCaughtUp() {
     cluster.passMs(5_000);
     for (int i = 0; i < PARTITIONS; i++) {

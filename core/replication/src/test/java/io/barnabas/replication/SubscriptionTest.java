@@ -43,7 +43,7 @@ class SubscriptionTest {
           .toList();
   private int sessionId;
 
-  /** Returns the partitions that it read. Only partition 0 has a replica. */
+  /** Fetches, and returns the partitions that were read. Only partition 0 has a replica. */
   private List<Integer> fetch(int epoch, Object conditions) {
     var request =
         new FetchSessionRequest(sessionId, epoch, false, epoch > 0 ? List.of() : all, List.of());

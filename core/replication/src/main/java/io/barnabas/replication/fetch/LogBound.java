@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToIntFunction;
 
-/** An end of a log that ListOffsets can ask for. */
+/** The log boundaries that a ListOffsets request can look up. */
 @Internal
 public enum LogBound {
   LATEST(-1),
@@ -28,9 +28,9 @@ public enum LogBound {
   }
 
   /**
-   * Asks as a consumer.
+   * Builds a ListOffsets request as a consumer would.
    *
-   * @param leaderEpochs -1 for any
+   * @param leaderEpochs each partition's current leader epoch, or -1 to skip the check
    */
   public ListOffsetsRequest request(
       Collection<TopicPartition> partitions, ToIntFunction<TopicPartition> leaderEpochs) {

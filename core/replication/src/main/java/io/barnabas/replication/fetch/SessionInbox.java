@@ -13,8 +13,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries news from the partitions' shards to a session's. News is here before a producer is
- * acknowledged, so a later fetch finds it. Only a waiting request is woken, once for all news.
+ * Carries change notifications from the partitions' shards to a fetch session's shard. A
+ * notification is queued before the producer is acknowledged, so any later fetch sees it. A waiting
+ * request is woken once, however many notifications arrive.
  */
 final class SessionInbox {
   private static final long ACTIVE = Long.MAX_VALUE;
@@ -23,7 +24,7 @@ final class SessionInbox {
   private final AtomicReference<@Nullable Runnable> waker = new AtomicReference<>();
   private volatile long activeUntilNs = ACTIVE;
 
-  /** Delivers one partition's news. */
+  /** Delivers one partition's change notifications. */
   final class Registration extends Subscription {
     private final SessionPartition partition;
     private final Shard owner;
@@ -45,7 +46,7 @@ final class SessionInbox {
     }
   }
 
-  /** Ends the partitions' registrations, by one message to each shard. */
+  /** Cancels the partitions' registrations, with one message per shard. */
   static void cancel(Collection<SessionPartition> partitions) {
     Map<Shard, List<Subscription>> byShard = new LinkedHashMap<>();
     for (SessionPartition partition : partitions) {
@@ -62,7 +63,7 @@ final class SessionInbox {
     return news.poll();
   }
 
-  /** Runs the action once, on any thread, when there is news. */
+  /** Runs the action once, on any thread, when a notification is available. */
   void await(Runnable action) {
     waker.set(action);
     if (!news.isEmpty()) {
@@ -81,7 +82,7 @@ final class SessionInbox {
     activeUntilNs = ACTIVE;
   }
 
-  /** The request is answered, or has lost its session and is woken to find that out. */
+  /** Called when a request gets its response or loses its session. In the latter case, wakes it. */
   void onRequestEnded(long nowNs, boolean isAnswered) {
     activeUntilNs = nowNs;
     if (isAnswered) {

@@ -5,7 +5,7 @@ import java.util.Comparator;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** One partition of a fetch session. To be used on the session's shard. */
+/** One partition of a fetch session. Confined to the session's shard. */
 @Internal
 public final class SessionPartition {
   /** The order in which partitions are served. */
@@ -15,13 +15,13 @@ public final class SessionPartition {
   FetchPartition wanted;
   long turn;
 
-  /** Whether it is among those that the session has to read. */
+  /** Whether the session has to read this partition. */
   boolean isDue;
 
   boolean isRemoved;
   SessionInbox.@Nullable Registration registration;
 
-  /** Null after an error, which is told again and again. */
+  /** The state in the last response. Null after an error, so that errors are always resent. */
   @Nullable PartitionNews lastTold;
 
   long lastStableOffset;
@@ -32,7 +32,7 @@ public final class SessionPartition {
     this.wanted = wanted;
   }
 
-  /** For one read, outside the session. */
+  /** Returns a copy for a single read outside the session. */
   SessionPartition detachedCopy() {
     SessionPartition copy = new SessionPartition(wanted);
     copy.turn = turn;
@@ -40,7 +40,9 @@ public final class SessionPartition {
     return copy;
   }
 
-  /** How many responses in a row have left out its records because another partition came first. */
+  /**
+   * The number of consecutive responses that omitted this partition's records in favour of others.
+   */
   public int timesPassedOver() {
     return timesPassedOver;
   }
@@ -53,7 +55,10 @@ public final class SessionPartition {
     return wanted;
   }
 
-  /** What a read of an idle partition would give, with {@link #lastStableOffset()}. */
+  /**
+   * The state in the last response. With {@link #lastStableOffset()}, it equals the result of
+   * reading an idle partition.
+   */
   public PartitionNews lastTold() {
     return Objects.requireNonNull(lastTold);
   }

@@ -20,13 +20,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides how long the next fetch waits for the writes of the last. It waits briefly, so that
- * partitions share a sync, and then goes on without the late ones. One shard.
+ * Decides how long the next fetch waits for the previous response's writes. The fetch waits
+ * briefly, so that partitions share a sync, and then proceeds without the late partitions. Confined
+ * to one shard.
  */
 final class FollowerWrites {
   private static final long PATIENCE_MS = 50;
 
-  /** On one disk, a fetch that goes ahead misses the running sync and delays the next. */
+  /**
+   * Longer with a single disk, where an early fetch would miss the running sync and delay the next.
+   */
   private static final long ONE_DISK_PATIENCE_MS = 1_000;
 
   private final Shard shard;
@@ -39,17 +42,17 @@ final class FollowerWrites {
   /** Immutable, since the fetcher reads it on its own shard. */
   private Set<Path> directories = Set.of();
 
-  /** Followers whose last write was late: no fetch waits for their next. */
+  /** Followers whose last write was late. Fetches do not wait for their next write. */
   private final Set<FetchKey> slow = new HashSet<>();
 
-  /** The responses that late writes keep in memory, by log directory. */
+  /** The bytes of responses that late writes keep in memory, by log directory. */
   private final Map<Path, Long> heldBytes = new HashMap<>();
 
-  /** What the next fetch waits for. */
+  /** The writes that the next fetch is waiting for. */
   private @Nullable Round current;
 
   /**
-   * @param onLimitCrossed {@link #mayFetch} has changed for a whole directory
+   * @param onLimitCrossed called when {@link #mayFetch} changes for a whole directory
    */
   FollowerWrites(
       Shard shard,
@@ -94,7 +97,7 @@ final class FollowerWrites {
     private final Delivery response;
     private long dueNs;
 
-    // Both count one more until await().
+    // Both counters start at one, so that they cannot reach zero before await().
     private int unfinished = 1;
     private int awaited = 1;
 
@@ -112,7 +115,7 @@ final class FollowerWrites {
       Stages.whenDone(done, (_, _) -> countDown(isAwaited));
     }
 
-    /** Has the next fetch go out when the writes are done, or late. */
+    /** Triggers the next fetch once the writes are done or overdue. */
     void await() {
       current = this;
       dueNs = timer.after(response.hasSeveralDirectories() ? PATIENCE_MS : ONE_DISK_PATIENCE_MS);

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes single fetches from one broker for the repairs of a shard. One is under way at a time, with
- * the use of its bytes, so any number of repairs take the memory of one and advance in turn.
+ * Sends one-off fetches to one broker for a shard's repairs. Only one response is fetched and
+ * processed at a time, so repairs take turns and their memory use does not add up.
  */
 final class PeerReader {
   private static final int IDLE_MS = 5_000;

@@ -23,11 +23,12 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * The shards whose followers share one fetch session. It hands each its part of a response, and
- * brings their changes into the session. On the shard of the {@link LeaderFetcher}.
+ * The shards whose followers share one fetch session. Distributes each response among the shards,
+ * and applies their changes to the session. Confined to the {@link LeaderFetcher}'s shard.
  *
- * <p>A shard is asked only while no request is under way, and once at a time. A follower relies on
- * that: it takes a response for the answer to what it has last said that it wants.
+ * <p>A shard is polled for changes only between fetch requests, and by one call at a time.
+ * Followers rely on this: they assume that a response matches the fetch position they last
+ * reported.
  */
 final class ServedShards {
   private final Shard shard;
@@ -37,10 +38,10 @@ final class ServedShards {
   private final Map<FetchKey, ShardFollowers> owners = new HashMap<>();
   private final Set<Path> directories = new HashSet<>();
 
-  /** To be asked before the next request. */
+  /** The shards to poll before the next request. */
   private final Set<ShardFollowers> changed = new LinkedHashSet<>();
 
-  /** Have answered for the next request, and want to be asked for the one after it. */
+  /** The shards that were polled for the next request, and must be polled again after it. */
   private final Set<ShardFollowers> changing = new LinkedHashSet<>();
 
   private final Set<ShardFollowers> urgent = new HashSet<>();
@@ -57,7 +58,7 @@ final class ServedShards {
     return followerCounts.isEmpty();
   }
 
-  /** With those that are left out of the session for now. */
+  /** The number of followers, including those that are temporarily out of the session. */
   int followerCount() {
     return followerCount;
   }
@@ -96,7 +97,7 @@ final class ServedShards {
     session.forget(key.topicId(), "", key.partition());
   }
 
-  /** The fetcher has sent a request, or found that it can't. */
+  /** Called when the fetcher has sent a request, or found that it cannot send one. */
   void onAttempt(boolean isSent) {
     requests += isSent ? 1 : 0;
     changed.addAll(changing);
@@ -117,7 +118,7 @@ final class ServedShards {
   CompletionStage<?> deliver(LentAnswer<FetchResponse> answer) {
     Map<ShardFollowers, List<Fetched>> parts = new LinkedHashMap<>();
     if (followerCounts.size() == 1) {
-      // A shard that has gone idle in a session of its own needs empty responses to leave it.
+      // An idle shard needs to see empty responses, or it would never leave its own session.
       followerCounts.keySet().forEach(only -> parts.put(only, new ArrayList<>()));
     }
     long bytes = 0;
@@ -153,7 +154,7 @@ final class ServedShards {
     };
   }
 
-  /** A shard that fails stays among the changed, and so is asked again. */
+  /** Polls a shard. If the call fails, the shard stays in {@code changed} and is polled again. */
   private CompletionStage<?> ask(
       ShardFollowers followers, Supplier<CompletionStage<Changes>> question, Runnable onWithdrawn) {
     changed.add(followers);
@@ -175,7 +176,7 @@ final class ServedShards {
     urgent.remove(followers);
     Integer before = followerCounts.replace(followers, changes.followerCount());
     if (before == null) {
-      return; // it has left since it was asked
+      return; // the shard left the session during the call
     }
     followerCount += changes.followerCount() - before;
     directories.addAll(changes.directories());
@@ -193,7 +194,7 @@ final class ServedShards {
     }
   }
 
-  /** The memory of a response, which goes back when the last shard has written its part. */
+  /** Reference-counts a response's memory, and releases it when all shards have written. */
   private static final class Loan {
     private final Runnable release;
     private int users;

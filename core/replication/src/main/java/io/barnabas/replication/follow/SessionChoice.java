@@ -3,30 +3,33 @@ package io.barnabas.replication.follow;
 import io.barnabas.replication.follow.ShardFollowers.Delivery;
 
 /**
- * Decides whether a shard needs a fetch session of its own with a leader. A shared session makes
- * fewer and larger fetches, but its shards wait for each other, and it has one socket. Responses
- * grow when a session falls behind, so their size is the signal. One shard.
+ * Decides whether a shard needs its own fetch session with a leader. A shared session makes fewer
+ * and larger fetches, but its shards wait for each other and share one socket. The decision uses
+ * the response size, which grows when a session falls behind. Confined to one shard.
  */
 final class SessionChoice {
-  /** A shared session whose responses reach this weight is busy enough. */
+  /** A shard leaves the shared session when a response's weighted size reaches this. */
   private static final long HEAVY_BYTES = 512 << 10;
 
-  /** The weight of the work for each partition that has records. */
+  /** Added to a response's size for each partition with records, to reflect the work it causes. */
   private static final long PARTITION_BYTES = 1 << 10;
 
-  /** Long, because each return costs a connection when the next burst comes. */
+  /**
+   * The quiet time before a shard returns to the shared session. It is long, because the next burst
+   * after a return costs a new connection.
+   */
   private static final long MIN_CALM_NS = 60_000_000_000L;
 
   private static final long MAX_CALM_NS = 32 * MIN_CALM_NS;
 
-  /** A megabyte a second. */
+  /** Traffic below 1 MB/s counts as quiet. */
   private static final long CALM_NS_PER_BYTE = 1_000;
 
   private boolean isOwn;
   private boolean hasReturned;
   private long calmNs = MIN_CALM_NS;
 
-  /** When the calm began, or in the shared session, when this shard returned to it. */
+  /** When the quiet period began or, while in the shared session, when this shard rejoined it. */
   private long sinceNs;
 
   private long weightBytes;
@@ -45,7 +48,10 @@ final class SessionChoice {
     return isOwn;
   }
 
-  /** The shared session may be busy for other shards, so a return that fails doubles the wait. */
+  /**
+   * Doubles the required quiet time if the shard had only just returned, because other shards may
+   * be keeping the shared session busy.
+   */
   void leaveShared(long nowNs) {
     if (!isOwn) {
       boolean hasFailed = hasReturned && nowNs - sinceNs < MIN_CALM_NS;

@@ -16,8 +16,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * The partitions of one shard that follow one leader. Their {@link LeaderFetcher} is on this shard,
- * or on the shard that fetches for all that have little traffic. One shard.
+ * The partitions of one shard that follow one leader. Their {@link LeaderFetcher} runs on this
+ * shard, or on the shard whose session all low-traffic shards share. Confined to one shard.
  */
 final class ShardFollowers {
   private final ShardFetchers own;
@@ -29,10 +29,10 @@ final class ShardFollowers {
   private final FollowerWrites writes;
   private final SessionChoice choice;
 
-  /** Has the fetcher that serves this shard now. */
+  /** The owner of the fetcher that currently serves this shard. */
   private ShardFetchers host;
 
-  // What the fetcher was told since it last got changes.
+  // These two flags record the notifications sent to the fetcher since it last collected changes.
   private boolean isAnnounced;
   private boolean isUrgent;
 
@@ -46,16 +46,16 @@ final class ShardFollowers {
   /**
    * Describes a whole response, of which a shard gets a part.
    *
-   * @param requests how many the fetcher has sent
-   * @param partitions how many have records
+   * @param requests the number of requests that the fetcher has sent
+   * @param partitions the number of partitions with records
    * @param hasSeveralDirectories whether the session's partitions are on more than one disk
    */
   record Delivery(long requests, long sizeBytes, int partitions, boolean hasSeveralDirectories) {}
 
   /**
-   * What a shard wants of the next request.
+   * A shard's changes for the next fetch request.
    *
-   * @param hasMore whether it has to be asked for the request after that too
+   * @param hasMore whether the shard must be polled for the following request too
    */
   record Changes(
       List<FollowerSession.Change> partitions,
@@ -78,7 +78,7 @@ final class ShardFollowers {
     writes = new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon, this::onChangeOfAll);
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   Shard shard() {
     return shard;
   }
@@ -137,7 +137,7 @@ final class ShardFollowers {
     Stages.tell(shard, current.shard(), () -> message.accept(current.fetcherOf(leader)));
   }
 
-  /** The fetcher asks for the changes, between two requests. */
+  /** Called by the fetcher between two requests, to collect the changes. */
   CompletionStage<Changes> changes(long requests) {
     return CompletableFuture.completedStage(takeChanges(requests));
   }
@@ -149,7 +149,7 @@ final class ShardFollowers {
     return new Changes(partitions, followers.size(), writes.directories(), followers.hasMore());
   }
 
-  /** Works this shard's part of a response in; completes when it is durable, or late. */
+  /** Applies this shard's part of a response. Completes when the writes are durable or overdue. */
   CompletionStage<Changes> take(Delivery delivery, List<Fetched> part, Runnable release) {
     isAnnounced = true;
     long nowNs = shard.clock().monotonicNs();
@@ -169,13 +169,16 @@ final class ShardFollowers {
         _ -> wanted.equals(host) ? takeChanges(delivery.requests()) : moveTo(wanted));
   }
 
-  /** This shard has kept the shared fetcher waiting, which has gone on without it. */
+  /** Called when this shard was too slow, and the shared fetcher has continued without it. */
   CompletionStage<Changes> onLate() {
     choice.leaveShared(shard.clock().monotonicNs());
     return CompletableFuture.completedStage(moveTo(own));
   }
 
-  /** Only in an answer is it certain that the fetcher has no request under way for this shard. */
+  /**
+   * Switches fetchers. Call only while replying to the old fetcher, because only then can it have
+   * no request in flight for this shard.
+   */
   private Changes moveTo(ShardFetchers next) {
     leave();
     host = next;

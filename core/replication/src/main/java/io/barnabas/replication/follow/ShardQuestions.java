@@ -16,8 +16,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Supplier;
 
 /**
- * A fetcher's questions to other shards. One that its shard has not begun in time is withdrawn, so
- * that a slow task there does not stop the replication of the other shards. On the fetcher's shard.
+ * A fetcher's calls to other shards. A call that the other shard has not started in time is
+ * withdrawn, so that one slow shard does not stall replication for the rest. Confined to the
+ * fetcher's shard.
  */
 final class ShardQuestions {
   private static final long LATE_MS = 50;
@@ -26,7 +27,7 @@ final class ShardQuestions {
   private final DeadlineTimer timer;
   private final Set<Question> open = new LinkedHashSet<>();
 
-  /** Have yet to learn that their question was withdrawn. */
+  /** The shards that have not yet learned that their call was withdrawn. */
   private final Set<ShardFollowers> late = new HashSet<>();
 
   ShardQuestions(Shard shard) {
@@ -39,7 +40,7 @@ final class ShardQuestions {
     final long dueNs;
     final CompletableFuture<Optional<Changes>> answer = new CompletableFuture<>();
 
-    /** By the shard that begins the question, or by the fetcher that withdraws it. */
+    /** Set by whichever comes first: the shard starting the call, or the fetcher withdrawing it. */
     private final AtomicBoolean isClaimed = new AtomicBoolean();
 
     Question(ShardFollowers asked, long dueNs) {
@@ -52,12 +53,12 @@ final class ShardQuestions {
     }
   }
 
-  /** Whether that shard still takes itself for served here, though it is not. */
+  /** Whether the shard was dropped from this fetcher's session, but does not know yet. */
   boolean isLate(ShardFollowers followers) {
     return late.contains(followers);
   }
 
-  /** The answer is empty if the question was withdrawn. It has then not run, and never will. */
+  /** Completes empty if the call was withdrawn, in which case the work never runs. */
   CompletionStage<Optional<Changes>> ask(
       ShardFollowers followers, Supplier<CompletionStage<Changes>> work) {
     if (followers.shard().equals(shard)) {

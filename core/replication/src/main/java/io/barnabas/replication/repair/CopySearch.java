@@ -32,8 +32,9 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Asks the other replicas, the leader first, for what is damaged in this one. It reads all of that
- * before anything here is changed. To be used once, on the partition's shard.
+ * Searches the other replicas, leader first, for an intact copy of this replica's corrupt range.
+ * The whole range is read before any local file is changed. Use an instance only once, on the
+ * partition's shard.
  */
 final class CopySearch {
   private final ReplicaWorld world;
@@ -44,15 +45,15 @@ final class CopySearch {
   private boolean hasLeaderAnswered;
   private int lacking;
 
-  /** Of the latest response in a pass. Passes do not overlap. */
+  /** The error code of the latest response in the current pass. Passes do not overlap. */
   private ErrorCode passError = ErrorCode.NONE;
 
   /**
    * This replica's log.
    *
-   * @param isSound whether it has opened, and is intact but for a segment
-   * @param mayPatch false for a compacted one: segments that replicas have compacted at different
-   *     times don't fit together, and deleted keys could come back
+   * @param isSound whether the log has opened, and is intact except for a segment
+   * @param mayPatch false for a compacted log, because mixing segments that replicas compacted at
+   *     different times could bring deleted keys back
    */
   record Own(
       LogIdentity identity,
@@ -66,16 +67,16 @@ final class CopySearch {
       boolean mayPatch) {}
 
   sealed interface Result {
-    /** A peer has exactly the batches that belong into the range. */
+    /** A peer has exactly the batches that belong in the range. */
     record Patchable(int peer, Range range, long addedBytes) implements Result {}
 
-    /** A complete replica serves the range, but only its whole log can replace this one. */
+    /** A complete replica has the range, but this log can only be replaced as a whole. */
     record Replaceable() implements Result {}
 
     /** The leader has deleted the missing start too, or every peer lacks it. */
     record StartIsGone() implements Result {}
 
-    /** Nobody who answered has a better copy. */
+    /** No replica that responded has a better copy. */
     record NotFound(boolean hasLeaderAnswered) implements Result {}
   }
 
@@ -92,7 +93,7 @@ final class CopySearch {
             .lane(own.identity().topicPartition().hashCode());
   }
 
-  /** Never fails. */
+  /** Runs the search. The stage never fails. */
   CompletionStage<Result> run() {
     List<Integer> peers =
         assignment.replicas().stream()
@@ -108,7 +109,7 @@ final class CopySearch {
         .exceptionally(recovery(_ -> new Result.NotFound(hasLeaderAnswered)));
   }
 
-  /** A whole log is given up only for one that was read to its end. */
+  /** Reads the peer's whole log first, so that this log is replaced only by a readable copy. */
   private CompletionStage<Result> askForAll(int peer) {
     CompletionStage<ErrorCode> read =
         own.isSound()
@@ -137,7 +138,10 @@ final class CopySearch {
     return new Range(offset, own.endOffset(), 0, Place.LAST);
   }
 
-  /** Kafka wants the right to read the topic for such a fetch, which a follower may lack. */
+  /**
+   * Tolerates an authorization error: a Kafka peer requires topic Read permission for this fetch,
+   * which a follower may lack.
+   */
   private static boolean serves(ErrorCode error) {
     return error == ErrorCode.NONE
         || error == ErrorCode.OFFSET_OUT_OF_RANGE
@@ -174,7 +178,11 @@ final class CopySearch {
                     : CompletableFuture.completedStage(judge(peer, range, trial, error)));
   }
 
-  /** Retention may have gone on there. Only a peer of this release tells if it ends earlier. */
+  /**
+   * Retries from the peer's log start offset, which retention may have advanced. If the peer's log
+   * ends within the range, a fetch at {@code Long.MAX_VALUE} queries that offset; older peers do
+   * not support this.
+   */
   private CompletionStage<Optional<Result>> askFromItsStart(int peer, Range range) {
     return fetch(peer, range.end(), CompletableFuture::completedStage)
         .thenCompose(
@@ -198,7 +206,7 @@ final class CopySearch {
   private Optional<Result> judge(int peer, Range range, SegmentPatch trial, ErrorCode error) {
     boolean isLeader = peer == assignment.leader();
     long exact = trial.exactOffset();
-    // The end that was never committed may differ from the leader's, and would be truncated anyway.
+    // The uncommitted tail need not match the leader's, because it would be truncated anyway.
     boolean hasCommitted =
         isLeader
             && range.place() == Place.LAST
@@ -209,7 +217,8 @@ final class CopySearch {
     }
     boolean wouldLead =
         assignment.leader() == world.brokers().self() && assignment.isr().contains(peer);
-    // It has all that is committed, and can never catch up with a log that begins behind its end.
+    // Such a peer has all committed records, but can never catch up with this log, which starts
+    // after the peer's log ends.
     boolean isStranded =
         assignment.leader() == world.brokers().self()
             && assignment.eligibility().eligible().contains(peer)
@@ -227,7 +236,7 @@ final class CopySearch {
     return Optional.empty();
   }
 
-  /** Writes what a peer was found to have into the closed log. Fails if that has changed. */
+  /** Writes a peer's batches into the closed log. Fails if they have changed since the search. */
   CompletionStage<Boolean> patch(Result.Patchable found) {
     SegmentPatch patch = patchOf(found.range(), true);
     return pass(found.peer(), patch).thenCompose(_ -> onLane(FileChange.work(patch::finish)));
@@ -238,7 +247,7 @@ final class CopySearch {
         own.identity().folder(), range, own.epochs(), own.segmentBytes(), writes);
   }
 
-  /** Completes with the error that has ended it. */
+  /** Fetches the patch's range, and completes with the error code that ended the pass. */
   private CompletionStage<ErrorCode> pass(int peer, SegmentPatch patch) {
     return Stages.repeat(
             world.shard(), () -> fetch(peer, patch.nextOffset(), it -> take(peer, patch, it)))
@@ -246,7 +255,7 @@ final class CopySearch {
         .exceptionallyCompose(recovery(CopySearch::unlessCorrupt));
   }
 
-  /** Kafka sends what it has. */
+  /** Maps locally detected corruption to CORRUPT_MESSAGE, as a Kafka peer sends unverified data. */
   private static CompletionStage<ErrorCode> unlessCorrupt(Throwable failure) {
     return Corruption.in(failure).isPresent()
         ? CompletableFuture.completedStage(ErrorCode.CORRUPT_MESSAGE)
@@ -280,14 +289,19 @@ final class CopySearch {
     return error;
   }
 
-  /** Only the leader is told its epoch, and confirms it: more is believed of it than of others. */
+  /**
+   * Sends the leader epoch only to the leader, which must confirm it because the leader's response
+   * is trusted more than those of other peers.
+   */
   private <T> CompletionStage<T> fetch(
       int peer, long offset, Function<PartitionData, CompletionStage<T>> use) {
     int epoch = peer == assignment.leader() ? assignment.leaderEpoch() : -1;
     return world.fetches().read(peer, Reader.REPAIR, wanted(epoch, offset), use);
   }
 
-  /** Tells a leader that compares logs not to wait for this one, which can't fetch. */
+  /**
+   * Reports an empty log, so that a leader comparing logs does not wait for this replica's fetch.
+   */
   void reportEmpty() {
     int self = world.brokers().self();
     Stages.watch(

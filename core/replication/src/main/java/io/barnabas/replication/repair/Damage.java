@@ -6,11 +6,12 @@ import io.barnabas.replication.repair.Verdict.Finding;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A corrupt or diverged log, and how far its repair is.
+ * A corrupt or diverged log, and the state of its repair.
  *
  * @param finding DAMAGED, KEPT or REPAIRED. A KEPT log has opened since it was found damaged
- * @param epochs of a log that the damage keeps from opening; null for one that opens
- * @param oldEndOffset until a REPAIRED log is that long, a late fetch could get it into the ISR
+ * @param epochs the leader epochs if the damage prevents the log from opening; otherwise null
+ * @param oldEndOffset the log end offset before the repair. Until a REPAIRED log reaches it again,
+ *     a delayed fetch from before the repair could wrongly add the replica to the ISR
  */
 record Damage(
     Fault fault, Finding finding, long foundMs, @Nullable LeaderEpochs epochs, long oldEndOffset) {
@@ -36,12 +37,12 @@ record Damage(
         : new Corruption.WholeLog(fault.text());
   }
 
-  /** From here on the leader lacks this log's records. */
+  /** The first offset of this log whose record the leader lacks. */
   long ownFromOffset() {
     return fault instanceof Fault.Diverged(long offset, String _) ? offset : Long.MAX_VALUE;
   }
 
-  /** Whether the log's end and epochs are sound, so that it can follow a leader as it is. */
+  /** Whether the log's end and leader epochs are intact, so that it can follow without a repair. */
   boolean isLocal() {
     return epochs == null && (isAtStart() || corruption() instanceof Corruption.InSegment);
   }

@@ -3,26 +3,27 @@ package io.barnabas.replication.repair;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What one replica knows against its disk: failed, hung, full or unreadable. One shard. */
+/** Tracks whether a replica's disk is failed, hung, full or unreadable. Confined to one shard. */
 final class DiskHealth {
   /**
-   * After a failed read others serve for so many checks; so many such failures are a bad sector.
+   * A failed read suspends the replica for this many checks. The same number of such failures is
+   * treated as a bad sector.
    */
   private static final int READ_FAILURE_CHECKS = 3;
 
   private Fault.@Nullable OfDisk failure;
   private boolean isHung;
 
-  /** The append that found the disk full; -1 while there is room. */
+  /** The size of the append that found the disk full; -1 while there is space. */
   private long refusedBytes = -1;
 
   private int unreadableChecks;
   private int readFailures;
 
   /**
-   * The gravest fault; null if the disk is healthy.
+   * The most severe fault, or null if the disk is healthy.
    *
-   * @param lacksSent whether a failed write has taken back records that followers may have
+   * @param lacksSent whether a failed write has lost records that followers may already have
    */
   Fault.@Nullable OfDisk fault(boolean lacksSent) {
     if (hasFailed() || lacksSent) {
@@ -46,7 +47,7 @@ final class DiskHealth {
     return refusedBytes >= 0;
   }
 
-  /** The periodic check, with whether the disk hangs. */
+  /** Called at each periodic check, with whether the disk is hung. */
   void onCheck(boolean hangs) {
     unreadableChecks = Math.max(0, unreadableChecks - 1);
     isHung = hangs && !hasFailed();
@@ -58,14 +59,16 @@ final class DiskHealth {
     refusedBytes = roomBytes <= needed ? needed : -1;
   }
 
-  /** An append found no room. False if an append of that size was the last to be refused. */
+  /** Records an append rejected for lack of space. False if the last one had the same size. */
   boolean onRefused(long bytes) {
     boolean isNews = refusedBytes != bytes;
     refusedBytes = bytes;
     return isNews;
   }
 
-  /** True if reads keep failing, so that the log counts as corrupt. */
+  /**
+   * Records a failed read. Returns true if reads keep failing, so that the log counts as corrupt.
+   */
   boolean onReadFailure() {
     if (unreadableChecks > 0) {
       return false;
@@ -79,7 +82,7 @@ final class DiskHealth {
     readFailures = 0;
   }
 
-  /** The log did not open. Corruption is the log's fault, and not the disk's. */
+  /** Records that the log failed to open. Corruption does not count as a disk fault. */
   void onNotOpened(boolean isCorrupt) {
     failure = isCorrupt ? null : Fault.OfDisk.NOT_OPENED;
     readFailures = 0;

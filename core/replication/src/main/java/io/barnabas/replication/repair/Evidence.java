@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What is known against a replica's log, and the {@link Verdict} on it. One shard. */
+/**
+ * The evidence that a replica's log is corrupt or incomplete, and the resulting {@link Verdict}.
+ * Confined to one shard.
+ */
 final class Evidence {
   private static final Logger LOG = LoggerFactory.getLogger(Evidence.class);
   private static final long NS_PER_MS = 1_000_000;
@@ -40,18 +43,23 @@ final class Evidence {
   private long damagedNs;
   private @Nullable Succession comparison;
 
-  /** When the open log was found to lack its first segments; other damage may come after that. */
+  /** When the log's first segments were found missing. Kept even if other damage is found later. */
   private OptionalLong lostStartNs = OptionalLong.empty();
 
-  /** The leader epoch in which this log may lack what others have: by request, or as compared. */
+  /** The leader epoch in which data loss is accepted, by the operator or after a log comparison. */
   private int lossAcceptedEpoch = -1;
 
-  /** The leader epoch in which it hands over to an eligible replica that has its lost start. */
+  /**
+   * The leader epoch in which this replica hands over to an eligible peer that has the lost start.
+   */
   private int yieldingEpoch = -1;
 
   private long nextSearchNs;
 
-  /** Damaged ones that no peer had. Reads report them again and again, and must not hide others. */
+  /**
+   * The corrupt segments that no peer had. Reads keep reporting them, which must not hide other
+   * corrupt segments.
+   */
   private Set<Long> soughtSegments = Set.of();
 
   Evidence(ReplicaWorld world, Supplier<LogIdentity> identity, Assignment assignment) {
@@ -68,7 +76,8 @@ final class Evidence {
       comparison = null;
     }
     if (next.partitionEpoch() != assignment.partitionEpoch()) {
-      // Another replica may have come. Those that lack their start fetch it one after the other.
+      // Search again, as another replica may have returned. Replicas that lack their first segments
+      // search at staggered times.
       int turn = staysEligible() && finding() == Finding.KEPT ? next.replicas().indexOf(self) : 0;
       searchIn(turn * SEARCH_PAUSE_MS);
     }
@@ -80,7 +89,7 @@ final class Evidence {
     return Verdict.of(finding(), Peers.of(assignment, self, staysEligible()), isOpen);
   }
 
-  /** Of a replica that waits for a comparison or a repair. */
+  /** The standing of a replica that is waiting for a comparison or a repair. */
   Standing standing() {
     return !isReplaceable()
         ? Standing.ONLINE
@@ -99,7 +108,7 @@ final class Evidence {
     damage = next;
   }
 
-  /** A partition's only replica goes on with what it has. */
+  /** Records a possible loss, except on a partition's only replica, which continues regardless. */
   void suspect(DataLoss found) {
     doubt = isOnlyReplica() ? doubt : doubt.or(found);
   }
@@ -116,7 +125,7 @@ final class Evidence {
     return lossAcceptedEpoch == assignment.leaderEpoch();
   }
 
-  /** Returns whether a comparison has learned something new. */
+  /** Returns whether the fetch added a follower to a running log comparison. */
   boolean onFetch(Reader follower, FetchPartition wanted) {
     return comparison != null
         && wanted.currentLeaderEpoch() == assignment.leaderEpoch()
@@ -124,9 +133,9 @@ final class Evidence {
   }
 
   /**
-   * Returns whether it is news.
+   * Records damage, and returns true if the log was not already known to be damaged.
    *
-   * @param epochs of a log that does not open; else null
+   * @param epochs the leader epochs if the log fails to open; otherwise null
    */
   boolean noteDamage(Fault fault, @Nullable LeaderEpochs epochs, boolean isLeading) {
     if (isLostStart(fault) && !hasLostStart()) {
@@ -147,7 +156,7 @@ final class Evidence {
     }
     Finding finding = Finding.DAMAGED;
     if (known != null && !isNews && epochs == null && !(fault instanceof Fault.Diverged)) {
-      // A peer may have the segment that is found later, though none has the earlier one.
+      // A peer may have a newly reported segment, even if no peer had the earlier one.
       if (known.epochs() == null
           && (known.finding() != Finding.KEPT
               || (wasSought(fault) && !wasSought(known.fault()) && !known.isAtStart()))) {
@@ -165,7 +174,7 @@ final class Evidence {
     return isNews;
   }
 
-  /** Damage can pass, or change its meaning, with the metadata and the log's start. */
+  /** Re-evaluates the damage, which new metadata or retention can clear or reclassify. */
   void revise(@Nullable PartitionLog log) {
     if (damage == null || damage.finding() == Finding.REPAIRED) {
       return;
@@ -173,19 +182,19 @@ final class Evidence {
     Peers peers = Peers.of(assignment, self);
     boolean yields = yieldingEpoch == assignment.leaderEpoch() && hasEligiblePeer();
     if (damage.isAtStart() && !hasInSyncPeer() && !yields) {
-      damage = damage.as(Finding.KEPT); // it has all recent records, so it waits for nobody
+      damage = damage.as(Finding.KEPT); // the log has all recent records, so it need not wait
     } else if (damage.finding() == Finding.KEPT) {
       if (damage.corruption() instanceof Corruption.InSegment(long base, String _)
           && log != null
           && base < log.segments().first().baseOffset()) {
-        damage = null; // retention has deleted it
+        damage = null; // retention has deleted the corrupt segment
       } else if (!damage.isLocal() && peers != Peers.NONE && peers != Peers.BEHIND) {
         damage = damage.as(Finding.DAMAGED);
       }
     }
   }
 
-  /** Compares the logs of all replicas; true once this one, which is open, is to go on. */
+  /** Compares the logs of all replicas. Returns true once this log is open and none is better. */
   boolean findsNoneBetter(LogEnd end, boolean isOpen) {
     if (comparison == null) {
       comparison = new Succession(world, identity.get());
@@ -212,7 +221,7 @@ final class Evidence {
     return false;
   }
 
-  /** The log goes on as it is, with the damage that it had when it was compared. */
+  /** Called when the log is accepted as it is, with the damage that it had when it was compared. */
   void onAccepted(@Nullable Damage compared) {
     clearDoubt();
     if (compared != null && compared.finding() == Finding.DAMAGED && damage != null) {
@@ -220,7 +229,10 @@ final class Evidence {
     }
   }
 
-  /** Ends a repair whose log has caught up, or is as long as it was; returns that repair. */
+  /**
+   * Ends a repair once the log has caught up or regained its old length. Returns the repaired
+   * damage, or null.
+   */
   @Nullable Damage endRepair(boolean isCaughtUp, long endOffset) {
     Damage done = damage;
     if (done == null
@@ -248,7 +260,7 @@ final class Evidence {
     soughtSegments.add(segment);
   }
 
-  /** The files are about to change. */
+  /** Called before a repair changes the log's files. */
   void onLogEnded() {
     soughtSegments = Set.of();
     lostStartNs = OptionalLong.empty();
@@ -258,7 +270,7 @@ final class Evidence {
     return hasLostStart() && isRecent(lostStartNs.getAsLong());
   }
 
-  /** A peer that is not known to be complete may still have what is corrupt here. */
+  /** Whether a repair is still possible. Even an incomplete peer may have the corrupt range. */
   boolean awaitsRepair() {
     return !isOnlyReplica() && (finding() != Finding.KEPT || isRecent(damagedNs));
   }
@@ -287,7 +299,9 @@ final class Evidence {
         .anyMatch(id -> id != self && !all.isOffline(id) && world.brokers().isInService(id));
   }
 
-  /** For the only in-sync replica. False if no eligible replica can take over. */
+  /**
+   * Makes the only in-sync replica hand over. Returns false if no eligible replica can take over.
+   */
   boolean yieldToEligible() {
     yieldingEpoch = hasEligiblePeer() ? assignment.leaderEpoch() : -1;
     return yieldingEpoch >= 0;

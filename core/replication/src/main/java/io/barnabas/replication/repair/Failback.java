@@ -22,7 +22,10 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Cuts the offsets off a replica that a mirror's failback or recovery has made void. One shard. */
+/**
+ * Truncates the records that a mirror's failback or recovery has invalidated (void records). The
+ * truncation point in the metadata is called a cut. Confined to one shard.
+ */
 final class Failback {
   private static final Logger LOG = LoggerFactory.getLogger(Failback.class);
   private static final long RETRY_MS = 100;
@@ -32,12 +35,12 @@ final class Failback {
   private final Evidence evidence;
   private final ReplicaLifecycle.Host host;
 
-  /** A cut of a later leader epoch is younger than all of the log. */
+  /** A cut with a higher leader epoch than this is newer than every record in the log. */
   private int seenEpoch;
 
   private long openedEndOffset = -1;
 
-  /** From a cut until the log is open again. */
+  /** True from the start of a truncation until the log is open again. */
   private boolean isCutting;
 
   private @Nullable Task retry;
@@ -59,7 +62,7 @@ final class Failback {
     return !wasCut && !awaitsCut(opened);
   }
 
-  /** Null unless the partition has a cut whose leader epoch has begun. */
+  /** The mirror's metadata if it has a cut whose leader epoch has begun; otherwise null. */
   private @Nullable MirrorTerms cut() {
     MirrorTerms mirror = world.fetches().mirrors().termsOf(life.identity());
     return mirror != null
@@ -69,7 +72,7 @@ final class Failback {
         : null;
   }
 
-  /** Whether the log has void records; one that is not open may, if there is a cut. */
+  /** Whether the log has records to truncate. A closed log is assumed to, if there is a cut. */
   boolean awaitsCut(@Nullable Replica open) {
     MirrorTerms cut = cut();
     return cut != null && (open == null || hasVoidTail(open.whole(), cut));
@@ -83,7 +86,7 @@ final class Failback {
       return true;
     }
     seenEpoch = Math.max(seenEpoch, cut.cutEpoch());
-    // Leader epochs that contradict the batches tell nothing.
+    // Leader epochs that contradict the batches cannot justify a truncation.
     if (!isLonger || (damage != null && damage.corruption() instanceof Corruption.EpochMismatch)) {
       return false;
     }
@@ -91,7 +94,7 @@ final class Failback {
     if (epoch.isPresent() || log.logStartOffset() < log.logEndOffset()) {
       return epoch.orElse(-1) < cut.cutEpoch();
     }
-    // An empty log has no epoch that tells its age. It goes back only where nobody relies on it.
+    // An empty log has no epoch to show its age, so rewind it only if nothing depends on it.
     boolean isUnbegun = !cut.hasBegun() && (cut.isFetching() || cut.state() == MirrorState.PAUSED);
     Assignment assignment = life.assignment();
     int self = world.brokers().self();
@@ -102,7 +105,7 @@ final class Failback {
     return log.logEndOffset() == openedEndOffset && (isUnbegun || isSpare);
   }
 
-  /** The journal is to forget the log, so the segments must have all of it first. */
+  /** Flushes before truncating, because the truncation drops the log's journal entries. */
   void cutIfDue(Replica open) {
     if (!awaitsCut(open)) {
       return;
@@ -138,7 +141,7 @@ final class Failback {
         });
   }
 
-  /** Comes before each opening: a crash or a failure may have interrupted a cut. */
+  /** Finishes a truncation that a crash or failure interrupted. Runs before every open. */
   CompletionStage<?> finishCut() {
     LogIdentity log = life.identity();
     MirrorTerms mirror = world.fetches().mirrors().termsOf(log);
@@ -179,7 +182,7 @@ final class Failback {
 
   private static TailCut.Rest restOf(WholeLog whole, long offset) {
     if (offset > 0 && offset >= whole.local().logStartOffset()) {
-      // The cleaner may have dropped values for the sake of void ones.
+      // Compaction may have removed values that only the invalidated records superseded.
       return whole.local().cleanedOffset() > offset ? TailCut.Rest.LOST : TailCut.Rest.PREFIX;
     }
     // The producer state of an offloaded offset is not on this disk.

@@ -5,11 +5,11 @@ import io.barnabas.log.DataLoss;
 import io.barnabas.log.integrity.Corruption;
 import java.util.Objects;
 
-/** Why a replica is not simply online. Code branches on the type; the text is for people. */
+/** The reason why a replica is unhealthy. Code branches on the type; the text is for operators. */
 sealed interface Fault {
   String text();
 
-  /** The log is whole, but its disk keeps it from serving. */
+  /** The log is intact, but a disk problem keeps it from serving. */
   enum OfDisk implements Fault {
     FAILED("its disk has failed"),
     NOT_OPENED("its log can't be opened"),
@@ -37,7 +37,7 @@ sealed interface Fault {
     }
   }
 
-  /** The files are not what was written. */
+  /** The log's files differ from what was written. */
   record Corrupt(Corruption corruption) implements Fault {
     @Override
     public String text() {

@@ -5,9 +5,9 @@ import io.barnabas.log.PartitionLog;
 import java.util.Comparator;
 
 /**
- * How far a replica's log reaches.
+ * The end of a replica's log.
  *
- * @param epoch of its last record, -1 where there is none or that is not known
+ * @param epoch the leader epoch of the last record; -1 if the log is empty or the epoch is unknown
  */
 public record LogEnd(int epoch, long offset) {
   static final Comparator<LogEnd> ORDER =
@@ -17,7 +17,7 @@ public record LogEnd(int epoch, long offset) {
     return of(log.leaderEpochs(), log.writtenOffset());
   }
 
-  /** An epoch in which nothing was appended does not count. */
+  /** Uses the epoch of the last record, ignoring later epochs without records. */
   public static LogEnd of(LeaderEpochs epochs, long offset) {
     return new LogEnd(epochs.epochAt(offset - 1).orElse(-1), offset);
   }

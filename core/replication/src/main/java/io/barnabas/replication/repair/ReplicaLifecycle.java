@@ -55,9 +55,9 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.event.Level;
 
 /**
- * Owns a replica from its first opening to its end. Events only change the {@link Evidence} or the
- * {@link DiskHealth}, and call {@link #review}, which asks for the {@link Verdict} and takes the
- * next step. To be used on the partition's shard.
+ * Manages a replica from opening to closing. Events only change the {@link Evidence} or the {@link
+ * DiskHealth}, and call {@link #review}, which asks for the {@link Verdict} and takes the next
+ * step. Confined to the partition's shard.
  *
  * <pre>
  * Opening -> Online <-> Suspended      the disk is full, hangs or fails
@@ -79,10 +79,10 @@ public final class ReplicaLifecycle {
   private static final CompletionStage<Long> IDLE = CompletableFuture.completedStage(Task.IDLE);
   private static final long NS_PER_MS = 1_000_000;
 
-  /** Longer than a follower's fetch waits by default. */
+  /** The delay before a leader with a full disk hands over; above the default fetch wait. */
   private static final long LAST_FETCH_MS = 550;
 
-  /** A fruitless search is followed by a rest of so many times its duration, as a scrub is. */
+  /** After an unsuccessful search, the next one waits for this multiple of its duration. */
   private static final int SEARCH_REST_FACTOR = 20;
 
   private final ReplicaWorld world;
@@ -97,57 +97,55 @@ public final class ReplicaLifecycle {
   private ReplicaState state = new ReplicaState.Opening();
   private Optional<ReplicaFault> published = Optional.empty();
 
-  /** What the checkpoints are to say of the log while it is not open, or in doubt. */
+  /** The offsets to checkpoint while the log is closed or may be incomplete. */
   private Stored stored;
 
-  /** Null before the first attempt. Done without a {@link #replica}, the last one has failed. */
+  /** The latest attempt to open the log, or null. If done without a {@link #replica}, it failed. */
   private @Nullable CompletableFuture<Replica> opening;
 
   private @Nullable Replica replica;
 
-  /** Requests, in the order in which they came: an idempotent producer needs that. */
+  /** The waiting requests, in arrival order, which idempotent producers depend on. */
   private List<CompletableFuture<Void>> waiting = new ArrayList<>();
 
   private boolean isMoving;
   private @Nullable RefusedException moveFailure;
 
-  /** One step of a verdict is under way at a time. */
+  /** Whether a step is running. Only one step runs at a time. */
   private boolean isBusy;
 
-  /**
-   * A segment that is corrupt again after its repair has a fault that fetching it does not cure.
-   */
+  /** The last patched segment. If it is corrupt again, another patch would not help. */
   private long patchedSegment = -1;
 
-  // Made when needed: most replicas never wait for anything.
+  // Created lazily, because most replicas never need a task.
   private @Nullable Tasks tasks;
   private @Nullable Task lastFetch;
   private @Nullable Task retry;
   private Supplier<CompletionStage<Long>> nextAttempt = () -> IDLE;
 
-  /** The broker around the replica. */
+  /** The services and callbacks that the broker provides to a replica. */
   public interface Host {
-    /** Of the log's directory; null where there is none. */
+    /** The journal of the log's directory, or null if there is none. */
     @Nullable ShardJournal journal();
 
-    /** Completes when the directory's checkpoints say what {@link #stored} does. */
+    /** Completes when the directory's checkpoints match {@link #stored}. */
     CompletionStage<Void> checkpoint();
 
-    /** As {@link #checkpoint}, where only the log start offset has changed: a move goes on. */
+    /** Like {@link #checkpoint}, for a new log start offset only. Does not interrupt a move. */
     default CompletionStage<Void> checkpointStart() {
       return checkpoint();
     }
 
-    /** Takes room on the disk; false where that would eat into the reserve. */
+    /** Claims disk space. Returns false if that would use the reserve. */
     boolean takeRoom(long bytes);
 
-    /** What may still be written outside the reserve; -1 while the directory can't be used. */
+    /** The writable bytes outside the reserve; -1 while the directory is unusable. */
     long roomBytes();
 
     /** Whether followers of this log may write into the reserve. */
     boolean mayUseReserve();
 
-    /** The log is about to be closed or deleted; completes when nothing else uses it. */
+    /** Called before the log is closed or deleted. Completes when nothing else uses the log. */
     CompletionStage<Void> release(boolean isShutdown);
 
     void onOpened(Replica replica);
@@ -156,7 +154,7 @@ public final class ReplicaLifecycle {
 
     void onFault(Optional<ReplicaFault> fault);
 
-    /** Corruption or a likely loss was found. */
+    /** Called when corruption or a likely data loss is found. */
     void onIncident();
 
     void onStorageFailure();
@@ -165,13 +163,13 @@ public final class ReplicaLifecycle {
 
     void onReplicated(int bytes);
 
-    /** Null where the broker has no bucket. */
+    /** The remote storage, or null if the broker has no bucket. */
     default @Nullable RemoteLogs remote() {
       return null;
     }
   }
 
-  /** Where a log is, and what its directory's checkpoints say of it. */
+  /** A log's location and its checkpointed offsets. */
   public record Stored(LogIdentity identity, StartPoint start, long highWatermark) {
     static Stored of(PartitionLog log, boolean isClosed) {
       return new Stored(
@@ -182,7 +180,7 @@ public final class ReplicaLifecycle {
   }
 
   /**
-   * @param loss what the broker's start has found that may have cost the log its end
+   * @param loss any evidence, found at broker startup, that the end of the log was lost
    */
   public ReplicaLifecycle(
       ReplicaWorld world, Stored stored, DataLoss loss, ReplicaTerms terms, Host host) {
@@ -198,7 +196,7 @@ public final class ReplicaLifecycle {
     suspect(loss);
   }
 
-  // What others may know
+  // Accessors
 
   public LogIdentity identity() {
     return stored.identity();
@@ -216,7 +214,7 @@ public final class ReplicaLifecycle {
     return terms.assignment();
   }
 
-  /** Whether this broker is to lead. */
+  /** Whether the metadata names this broker as the leader. */
   public boolean isElected() {
     return assignment().leader() == self;
   }
@@ -226,22 +224,22 @@ public final class ReplicaLifecycle {
     return Optional.ofNullable(replica);
   }
 
-  /** Whether the log is open, or can't be opened for now. */
+  /** Whether the log is open, or the latest attempt to open it has failed. */
   public boolean isSettled() {
     return replica != null || (opening != null && opening.isDone());
   }
 
-  /** Whether the log has yet to be compared with other replicas; a restart must not forget that. */
+  /** Whether the log must still be compared with other replicas. This must survive a restart. */
   public boolean isInDoubt() {
     return !evidence.doubt().isNone();
   }
 
-  /** What the checkpoints are to say. */
+  /** The offsets to checkpoint. */
   public Stored stored() {
     return replica == null || isInDoubt() ? stored : Stored.of(replica.log(), false);
   }
 
-  /** What the checkpoints are to say of the closed log, whose files have changed. */
+  /** Sets the offsets to checkpoint, after the closed log's files have changed. */
   void store(StartPoint start, long highWatermark) {
     stored = new Stored(identity(), start, highWatermark);
   }
@@ -251,7 +249,7 @@ public final class ReplicaLifecycle {
     return tasks;
   }
 
-  /** Whether nothing is being done to the log. */
+  /** Whether the log is available, with no write, move or repair step in progress. */
   boolean isAtRest(PartitionLog log) {
     return !isClosed()
         && !isMoving
@@ -260,7 +258,7 @@ public final class ReplicaLifecycle {
         && log.writtenOffset() == log.logEndOffset();
   }
 
-  /** No other step begins until this one has ended, however it ends. */
+  /** Runs a step. No other step starts until this one succeeds or fails. */
   <T> void step(Supplier<CompletionStage<T>> work, Stages.Callback<T> then) {
     isBusy = true;
     Stages.whenDone(
@@ -281,7 +279,9 @@ public final class ReplicaLifecycle {
     return evidence.verdict(replica != null);
   }
 
-  /** A write that fails after followers got its records counts until the leader epoch ends. */
+  /**
+   * Whether a write failed after followers had fetched it. Stays true until the leader epoch ends.
+   */
   private boolean lacksSent() {
     return replica != null && replica.lacksSent(assignment().leaderEpoch());
   }
@@ -290,7 +290,9 @@ public final class ReplicaLifecycle {
     return disk.hasFailed() || lacksSent();
   }
 
-  /** A log that has a cut takes no role before it is open, and known to have no void records. */
+  /**
+   * Withholds any role from a log with a failback cut, until it is open and needs no truncation.
+   */
   private ReplicaTerms allowedTerms() {
     return !failback.awaitsCut(replica) && allowsRole() ? terms : terms.withoutLeader();
   }
@@ -378,7 +380,7 @@ public final class ReplicaLifecycle {
     return state instanceof ReplicaState.Faulty it ? Optional.of(it.fault()) : Optional.empty();
   }
 
-  /** The last replica in sync goes on leading as long as it can be read. */
+  /** The last in-sync replica keeps leading as long as its log is readable. */
   private Standing standing() {
     return switch (state) {
       case ReplicaState.Suspended _ ->
@@ -401,7 +403,8 @@ public final class ReplicaLifecycle {
     boolean isFullLeader =
         isElected() && state.equals(new ReplicaState.Suspended(Fault.OfDisk.FULL));
     if (isFullLeader && !isOverdue && published.isEmpty()) {
-      // Followers learn the high watermark first: with their disks full too, none could advance it.
+      // Let followers learn the high watermark first. If their disks are full too, a new leader
+      // could not advance it.
       if (lastFetch == null) {
         lastFetch = tasks().timer("leader handover", () -> publish(true)).runIn(LAST_FETCH_MS);
       }
@@ -428,7 +431,10 @@ public final class ReplicaLifecycle {
 
   // Requests
 
-  /** What clients are told meanwhile. With a hung disk the broker may never hear who leads now. */
+  /**
+   * The error for clients after the replica has stepped down, or null. It relies on local state,
+   * because a broker with a hung disk may never learn of the new leader.
+   */
   private @Nullable RefusedException steppedBack() {
     return published.isEmpty() || published.get().standing() == Standing.ONLINE
         ? null
@@ -439,7 +445,7 @@ public final class ReplicaLifecycle {
     return new RefusedException(ErrorCode.KAFKA_STORAGE_ERROR, why);
   }
 
-  /** Asks the replica in its role. While the log is being opened or moved, the request waits. */
+  /** Passes a request to the leader or follower role. Waits while the log is opening or moving. */
   public <R> CompletionStage<R> ask(Function<Role, CompletionStage<R>> request) {
     RefusedException refusal =
         state instanceof ReplicaState.Closed(String why) ? goodbye(why) : steppedBack();
@@ -473,9 +479,9 @@ public final class ReplicaLifecycle {
   }
 
   /**
-   * Learns from a follower's fetch how far its log is, whether or not the fetch is served.
+   * Records a follower's log end from its fetch, whether or not the fetch is served.
    *
-   * @param highWatermark the follower's; -1 if it tells none
+   * @param highWatermark the follower's high watermark, or -1 if the fetch has none
    */
   public void onFetch(Reader follower, FetchPartition wanted, long highWatermark) {
     if (wanted.currentLeaderEpoch() != assignment().leaderEpoch()) {
@@ -492,7 +498,10 @@ public final class ReplicaLifecycle {
     }
   }
 
-  /** A snapshot of the last run looks like a crash. Only a peer's high watermark gives it away. */
+  /**
+   * Detects a disk that was reverted to a snapshot from the last run. Locally that looks like a
+   * crash; only a follower's higher high watermark reveals the loss.
+   */
   private boolean lacksCommitted(FetchPartition wanted, long highWatermark) {
     return replica != null
         && highWatermark > replica.log().logEndOffset()
@@ -502,7 +511,7 @@ public final class ReplicaLifecycle {
         && wanted.lastFetchedEpoch() >= ownEnd().epoch();
   }
 
-  /** Serves another replica's repair with what is intact here, in any role. */
+  /** Serves intact batches to another replica's repair, as leader or follower. */
   public CompletionStage<ReplicaRead> readForRepair(FetchPartition wanted) {
     int epoch = wanted.currentLeaderEpoch();
     if (epoch >= 0 && (epoch != assignment().leaderEpoch() || !isElected())) {
@@ -523,20 +532,20 @@ public final class ReplicaLifecycle {
 
   // Events
 
-  /** Takes changed terms over, which may be another role. */
+  /** Applies a changed assignment or config, which may change the replica's role. */
   public void apply(ReplicaTerms next) {
     terms = next;
     evidence.apply(next.assignment());
     review();
   }
 
-  /** The periodic check, with whether the disk hangs. */
+  /** Called periodically, with whether the disk is hung. */
   public void check(boolean hangs) {
     disk.onCheck(hangs);
     checkRoom();
   }
 
-  /** The room on the disk may have changed. */
+  /** Called when the free disk space may have changed. */
   public void checkRoom() {
     disk.onRoom(host.mayUseReserve() ? Long.MAX_VALUE : host.roomBytes());
     if (!(state instanceof ReplicaState.Online) || disk.fault(lacksSent()) != null) {
@@ -544,7 +553,7 @@ public final class ReplicaLifecycle {
     }
   }
 
-  /** Takes room for an append; without any, the replica steps back. */
+  /** Claims disk space for an append. If there is none, the replica is suspended. */
   public boolean takeRoom(long bytes) {
     boolean isTaken = host.takeRoom(bytes);
     if (!isTaken && !host.mayUseReserve() && disk.onRefused(bytes)) {
@@ -553,7 +562,7 @@ public final class ReplicaLifecycle {
     return isTaken;
   }
 
-  /** Whether requests wait, and followers fetch nothing, because the log changes its directory. */
+  /** Pauses or resumes requests and follower fetches, for a move between log directories. */
   public void holdBack(boolean isHeldBack) {
     isMoving = isHeldBack;
     moveFailure = null;
@@ -562,7 +571,7 @@ public final class ReplicaLifecycle {
     askWaiting();
   }
 
-  /** A log that is held back opens in neither directory. */
+  /** Called when a moving log cannot be opened in either directory. */
   public void onMoveFailed(Throwable failure) {
     moveFailure = storageError(Fault.textOf(failure));
     askWaiting();
@@ -592,7 +601,7 @@ public final class ReplicaLifecycle {
     }
   }
 
-  /** Hears of the open log and its role. */
+  /** Receives the callbacks of the open log and its role. */
   private final class Events implements Replica.Owner {
     @Override
     public @Nullable RemoteLogs remote() {
@@ -713,7 +722,7 @@ public final class ReplicaLifecycle {
 
   // Opening
 
-  /** Begins to open the log, unless that has begun or the replica is closed. */
+  /** Starts opening the log, unless it was already started or the replica is closed. */
   public void open() {
     if (opening == null && !isClosed()) {
       load(restore::downloadIfDue);
@@ -721,7 +730,9 @@ public final class ReplicaLifecycle {
   }
 
   /**
-   * @param preparation comes first, also in each further attempt, until it has worked
+   * Opens the log, retrying after failures.
+   *
+   * @param preparation runs before each attempt, until it has succeeded once
    */
   void load(Supplier<CompletionStage<?>> preparation) {
     if (!isClosed()) {
@@ -777,8 +788,9 @@ public final class ReplicaLifecycle {
   }
 
   /**
-   * The epochs by which a corrupt log is compared. An only replica waits for the operator instead,
-   * for any length of time, and must not hold the journal.
+   * Reads the leader epochs with which a corrupt log is compared with its peers. A partition's only
+   * replica spills its journal entries instead, because it may wait indefinitely for the operator
+   * and must not block the journal.
    */
   private CompletionStage<LeaderEpochs> inspect(Throwable failure) {
     ShardJournal journal = host.journal();
@@ -793,7 +805,8 @@ public final class ReplicaLifecycle {
   }
 
   private void onOpened(Replica opened, CompletableFuture<Replica> attempt) {
-    Defects.guard(() -> examine(opened)); // requests and the shutdown wait for the attempt
+    // must not throw: requests and shutdown wait for the attempt
+    Defects.guard(() -> examine(opened));
     replica = opened;
     restore.end();
     attempt.complete(opened);
@@ -804,7 +817,10 @@ public final class ReplicaLifecycle {
     }
   }
 
-  /** A log works, and so may fail, before its opening has ended. It tells of that only once. */
+  /**
+   * Handles a storage failure that happened during the opening, as the log will not report it
+   * again.
+   */
   private void reviewOpened(PartitionLog log) {
     if (log.unavailable().orElse(null) instanceof LogException.StorageFailure failure) {
       new Events().onStorageFailure(log, failure);
@@ -831,12 +847,12 @@ public final class ReplicaLifecycle {
       noteDamage(new Fault.Corrupt(new Corruption.EpochMismatch(log.logEndOffset(), text)), null);
     }
     boolean isAsBefore = restore.onOpened(log);
-    // After a cut the role comes with the review, so that the host hears of the election.
+    // After a failback truncation, review() assigns the role, so that the host is notified.
     boolean takesRole = failback.onOpened(opened) && isAsBefore && allowsRole();
     opened.apply(takesRole ? terms : terms.withoutLeader());
   }
 
-  /** Damage that kept the log from opening is gone: the operator has put the files right. */
+  /** Clears any damage that kept the log from opening, since the operator has fixed the files. */
   private void onWorking() {
     disk.onOpened();
     stopRetrying();
@@ -867,7 +883,7 @@ public final class ReplicaLifecycle {
     review();
   }
 
-  /** A directory that fails may be the mount point of a disk that is gone: it is left alone. */
+  /** Reopens a failed log, but not in a failed directory, which may be an empty mount point. */
   private CompletionStage<Long> reopen() {
     if (replica == null) {
       return IDLE;
@@ -899,11 +915,11 @@ public final class ReplicaLifecycle {
     return replica != null && replica.log().equals(log);
   }
 
-  /** An attempt that fails is repeated, until {@link #stopRetrying}. */
+  /** Schedules an attempt, and retries after failures until {@link #stopRetrying}. */
   private void retryLater(Supplier<CompletionStage<Long>> attempt) {
     nextAttempt = attempt;
     if (retry == null) {
-      // A recovery or a restore takes as long as its log is large.
+      // No time limit, because recovery and restore times grow with the log's size.
       retry = tasks().loop("log opening", RETRY, () -> nextAttempt.get()).mayTake(Long.MAX_VALUE);
     }
     retry.runWithin(RETRY.firstMs());
@@ -934,7 +950,7 @@ public final class ReplicaLifecycle {
         : Objects.requireNonNullElseGet(read, LeaderEpochs::new);
   }
 
-  /** The doubt ends only when the checkpoints claim no more than the log has. */
+  /** Accepts the log as it is. Clears the doubt only after the checkpoints are lowered to match. */
   private void accept() {
     Damage compared = evidence.damage();
     stored = Stored.of(Objects.requireNonNull(replica).log(), false);
@@ -984,7 +1000,7 @@ public final class ReplicaLifecycle {
         });
   }
 
-  /** After a failed flush only a log that is still open gets its end back from the journal. */
+  /** Flushes before closing: if a flush fails, only an open log can recover from the journal. */
   private CompletionStage<Void> flushForRepair() {
     return replica != null && isWorking() ? replica.log().flush() : Stages.done();
   }
@@ -1008,7 +1024,7 @@ public final class ReplicaLifecycle {
   }
 
   private void onSearched(CopySearch search, Damage sought, Result result) {
-    // Old segments are deleted to make room, so fetching them must not take most of it back.
+    // Old segments may have been deleted to free space, so refetching may use only half of it.
     long neededBytes =
         result instanceof Result.Patchable found
             ? found.addedBytes() * (sought.isAtStart() ? 2 : 1)
@@ -1045,13 +1061,16 @@ public final class ReplicaLifecycle {
     }
   }
 
-  /** Whether writes go on without this replica, or never could. */
+  /** Whether the ISR can spare this replica, or is already complete so that waiting cannot help. */
   private boolean isSpare() {
     return assignment().isr().size() > terms.minInsyncReplicas()
         || assignment().isr().size() == assignment().replicas().size();
   }
 
-  /** A follower that needs the lost start can't join the ISR, and so never makes this one spare. */
+  /**
+   * Whether a follower may need the lost start to join the ISR. If so, waiting until the ISR can
+   * spare this replica would never end.
+   */
   private boolean blocksFollower() {
     return isElected()
         && assignment().replicas().stream()
@@ -1064,7 +1083,8 @@ public final class ReplicaLifecycle {
   }
 
   /**
-   * As Kafka does from the beginning. If the marker can't be deleted, the next start asks again.
+   * Accepts the loss of the first segments, which Kafka does immediately. If the marker cannot be
+   * deleted, the next start searches again.
    */
   private void acceptStart(String why) {
     Path folder = identity().folder();
@@ -1125,7 +1145,9 @@ public final class ReplicaLifecycle {
     return isDue && journal != null ? journal.forgetFound(identity()) : Stages.done();
   }
 
-  /** The checkpoints forget a quarantined log only when it is out of the way. */
+  /**
+   * Quarantines the log to fetch it again. Resets its checkpoints only after the folder has moved.
+   */
   private void replace(Damage sought) {
     Damage repaired = sought.repaired(shard.clock().wallMs(), ownEnd().offset());
     Quarantine aside = evidence.quarantine(repaired);
@@ -1161,13 +1183,13 @@ public final class ReplicaLifecycle {
         .thenCompose(_ -> host.checkpoint());
   }
 
-  /** Ends the log and has the journal forget it. What follows is to {@link #load} it. */
+  /** Closes the log and drops its journal entries. The callback must {@link #load} it again. */
   void discard(Runnable then) {
     step(
         () -> endForRepair(PartitionLog::discard, () -> forgetJournal(true)), (_, _) -> then.run());
   }
 
-  /** Until {@link #load} the log counts as one that can't be opened. */
+  /** Closes the log for a repair. Until {@link #load}, it is treated as having failed to open. */
   private CompletionStage<Void> endForRepair(
       Function<PartitionLog, CompletionStage<Void>> how, Supplier<CompletionStage<Void>> unopened) {
     String why = partition() + " is being repaired";
@@ -1182,7 +1204,7 @@ public final class ReplicaLifecycle {
         .whenComplete((_, _) -> none.completeExceptionally(storageError(why)));
   }
 
-  /** Repairs that began together have each counted on the same free space. */
+  /** Shrinks the quarantine if the disk is full, as concurrent repairs count on the same space. */
   private void catchUp() {
     Damage repaired = Objects.requireNonNull(evidence.damage());
     if (disk.isFull()) {
@@ -1206,7 +1228,7 @@ public final class ReplicaLifecycle {
     review();
   }
 
-  // The end
+  // Closing and deletion
 
   /** Closes the log; completes with whether that was clean. */
   public CompletionStage<Boolean> close() {
@@ -1214,7 +1236,7 @@ public final class ReplicaLifecycle {
     return end(true, why, ReplicaLifecycle::closeLog, CompletableFuture::failedStage);
   }
 
-  /** A log that has failed is let go, but what it leaves is not to be believed. */
+  /** Closes even a failed log, but then fails, so that its files do not count as cleanly closed. */
   private static CompletionStage<Void> closeLog(PartitionLog log) {
     return log.unavailable()
         .map(CompletableFuture::<Void>failedStage)
@@ -1223,7 +1245,7 @@ public final class ReplicaLifecycle {
             recovery(why -> log.close().thenCompose(_ -> CompletableFuture.failedStage(why))));
   }
 
-  /** Deletes the log and its files; completes with whether that went well. */
+  /** Deletes the log and its files; completes with whether that succeeded. */
   public CompletionStage<Boolean> delete() {
     published.ifPresent(_ -> host.onFault(Optional.empty()));
     return end(

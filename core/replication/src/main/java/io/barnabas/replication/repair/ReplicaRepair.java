@@ -17,7 +17,8 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Gives a caller that hosts its own replica the broker's {@link Evidence} and {@link Verdict}.
+ * Provides the broker's {@link Evidence} and {@link Verdict} logic to a caller that hosts its own
+ * replica.
  *
  * @deprecated the broker uses {@link ReplicaLifecycle}, which opens and repairs the log itself
  */
@@ -28,26 +29,26 @@ public final class ReplicaRepair {
   private final Evidence evidence;
   private boolean isAccepting;
 
-  /** The partition that the replica is of. */
+  /** The partition that hosts the replica. */
   public interface Host {
     LogIdentity identity();
 
     /** The log, once it is open. */
     Optional<PartitionLog> log();
 
-    /** Whether the log is open, or can't be opened for now. */
+    /** Whether the log is open, or the latest attempt to open it has failed. */
     boolean isSettled();
 
-    /** How far the log reached, for all that checkpoints and journal tell. */
+    /** The log's end according to the checkpoints and the journal. */
     LogEnd knownEnd();
 
-    /** Completes when the checkpoints claim no more than the log has. */
+    /** Completes when no checkpointed offset is beyond the log's end. */
     CompletionStage<Void> onCut();
 
     /** Moves the log aside and begins an empty one. */
     void replaceLog(Quarantine quarantine);
 
-    /** The replica's fault, or whether it may take up its role, may have changed. */
+    /** Called when the replica's fault, or its permission to lead or follow, may have changed. */
     void onHealthChanged();
   }
 
@@ -66,7 +67,7 @@ public final class ReplicaRepair {
     evidence.suspect(found);
   }
 
-  /** Returns whether it is news. */
+  /** Returns true if the log was not already known to be damaged. */
   public boolean onCorruption(Quarantine.Reason reason, String finding, boolean isLeading) {
     Fault fault =
         reason == Quarantine.Reason.DIVERGED

@@ -1,29 +1,29 @@
 package io.barnabas.replication.repair;
 
-/** Where a replica is in its life; {@link ReplicaLifecycle} has the chart. */
+/** A replica's lifecycle state. {@link ReplicaLifecycle} has the state diagram. */
 sealed interface ReplicaState {
   sealed interface Faulty extends ReplicaState {
     Fault fault();
   }
 
-  /** Requests wait for the log. */
+  /** Requests wait until the log is open. */
   record Opening() implements ReplicaState {}
 
   record Online() implements ReplicaState {}
 
-  /** Others serve, where there are any, until the disk works again. */
+  /** The disk has a fault. Other replicas, if there are any, serve until it recovers. */
   record Suspended(Fault fault) implements Faulty {}
 
-  /** It neither leads nor fetches until it is known whether a peer has a better log. */
+  /** The replica neither leads nor fetches until it knows whether a peer has a better log. */
   record AwaitingComparison(Fault fault) implements Faulty {}
 
-  /** It is damaged, but no peer is known to have a better copy. It leads and follows as usual. */
+  /** The log is damaged, but no better copy is known. The replica leads or follows as usual. */
   record LastCopy(Fault fault) implements Faulty {}
 
-  /** It fetches what was damaged, and catches up. */
+  /** The replica fetches the damaged range again, and catches up. */
   record Repairing(Fault fault) implements Faulty {}
 
-  /** Requests wait while the log changes its directory. */
+  /** Requests wait while the log moves to another log directory. */
   record Moving() implements ReplicaState {}
 
   record Closed(String why) implements ReplicaState {}

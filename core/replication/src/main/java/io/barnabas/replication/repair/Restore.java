@@ -26,15 +26,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fills a replica's folder from the bucket: after a restore, and before a replica leads that has
- * lost all its records. One shard.
+ * Fills a replica's folder from the bucket. This happens after a restore, and before a replica that
+ * has lost all its records starts to lead. Confined to one shard.
  */
 final class Restore {
   private static final Logger LOG = LoggerFactory.getLogger(Restore.class);
   private static final String MARKER = "awaits-bucket";
   private static final Backoff RETRY = new Backoff(500, 10_000);
 
-  /** How long the coordinators are awaited where no record is known to be lost. */
+  /** How long to wait for the coordinators to rewind groups, if no record is known to be lost. */
   private static final long PATIENCE_NS = 10_000_000_000L;
 
   private final ReplicaWorld world;
@@ -42,13 +42,13 @@ final class Restore {
   private final Evidence evidence;
   private final ReplicaLifecycle.Host host;
 
-  /** Until the log is open, which takes too long for requests to wait. */
+  /** Non-null until the downloaded log is open. Requests fail meanwhile, as a download is slow. */
   private RemoteLogs.@Nullable Download download;
 
-  /** Whether an empty log is no proof of an empty partition. */
+  /** Whether the partition may have records even though the local log is empty. */
   private boolean isSuspect;
 
-  /** Whether a missing folder makes it so. That of a new partition does not. */
+  /** Whether a missing folder makes the log suspect. For a new partition it does not. */
   private boolean needsFolder;
 
   private boolean isMarked;
@@ -57,7 +57,7 @@ final class Restore {
   private @Nullable Sealed sealed;
   private String cause = "it is being asked";
 
-  /** The bucket's answer in a leader epoch. */
+  /** The result of sealing the remote log in a leader epoch. */
   private record Sealed(int epoch, long endOffset, long timeNs) {}
 
   Restore(
@@ -84,7 +84,7 @@ final class Restore {
     return life.assignment().isr().contains(world.brokers().self());
   }
 
-  /** Whether the replica is elected, and must not lead before the bucket has answered. */
+  /** Whether the replica is elected, but must not lead until the bucket has been checked. */
   boolean awaitsBucket() {
     return (isSuspect || isRefilled) && life.isElected();
   }
@@ -99,7 +99,10 @@ final class Restore {
     mark(isSuspect && (isMarked || !evidence.isReplaceable()));
   }
 
-  /** The empty log has a folder by now, so the next start would see no loss. */
+  /**
+   * Persists the suspicion in a marker file. The empty log has a folder by now, so the next start
+   * would otherwise detect no loss.
+   */
   private void mark(boolean isWanted) {
     if (isWanted != isMarked) {
       isMarked = isWanted;
@@ -117,7 +120,7 @@ final class Restore {
     mark(false);
   }
 
-  /** No peer has more than the open log. */
+  /** Starts checking the bucket. Called once no peer has more records than the open log. */
   void askBucket() {
     if (lookup == null) {
       lookup =
@@ -138,11 +141,11 @@ final class Restore {
     MirrorTerms mirror = world.fetches().mirrors().termsOf(life.identity());
     boolean isMirror = mirror != null && mirror.state() != MirrorState.PROMOTED;
     if (isMirror && Objects.requireNonNull(mirror).cutEpoch() >= 0) {
-      // The bucket may still have what a failback has made void, and the source has the rest.
+      // Skip the bucket: it may hold records that a failback truncated. The source has the rest.
       return completedStage(onAnswer(epoch, false));
     }
     return seal(epoch, isMirror)
-        // A mirror gets the same records again, at the same offsets.
+        // A mirror needs no rewind, as it fetches the same records at the same offsets.
         .thenCompose(
             it ->
                 (isMirror || !awaitsBucket() ? Stages.done() : rewind(it))
@@ -163,7 +166,7 @@ final class Restore {
             });
   }
 
-  /** It precedes the first write, or groups would skip the records up to their old offsets. */
+  /** Rewinds groups before the first write, or they would skip new records below their offsets. */
   private CompletionStage<Void> rewind(Sealed end) {
     return Objects.requireNonNull(host.remote())
         .rewind(life.identity(), end.epoch(), end.endOffset())
@@ -244,7 +247,9 @@ final class Restore {
     return life.onLane(it -> it.deleteRecursively(folder)).thenCompose(_ -> download());
   }
 
-  /** As after a failback, the role comes with the next review, so that the host hears of it. */
+  /**
+   * Returns false after a refill, so that the next review assigns the role and notifies the host.
+   */
   boolean onOpened(PartitionLog log) {
     boolean takesRole = !isRefilled;
     isRefilled = false;
@@ -267,7 +272,7 @@ final class Restore {
     isSuspect = false;
     life.store(start, 0);
     if (!evidence.doubt().isLikely()) {
-      evidence.clearDoubt(); // that its folder was missing is explained now
+      evidence.clearDoubt(); // the restore explains the missing folder
     }
     host.onLogStartOffset();
   }
@@ -276,7 +281,7 @@ final class Restore {
     return download != null;
   }
 
-  /** The log is open, or no longer wanted. */
+  /** Called when the log has opened, or the replica is closed. */
   void end() {
     if (download != null) {
       download.cancel();

@@ -1,10 +1,12 @@
 package io.barnabas.replication.repair;
 
-/** What a replica asks the controller to take it for. */
+/** The health status that a replica reports to the controller. */
 public enum Standing {
   ONLINE,
-  /** Its log is complete, but its disk takes no writes. It leaves the ISR and stays eligible. */
+  /**
+   * The log is complete, but the disk is unwritable. The replica leaves the ISR but stays eligible.
+   */
   SUSPENDED,
-  /** Its log is corrupt or incomplete. It leaves the ISR and is not eligible. */
+  /** The log is corrupt or incomplete. The replica leaves the ISR and is not eligible. */
   LOST
 }

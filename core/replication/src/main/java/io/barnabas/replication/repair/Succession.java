@@ -20,9 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds the longest log when the last replica in sync is damaged. That replica stays the leader in
- * name and serves nothing; the fetches that it refuses tell how far the others are. It proposes the
- * best of them for the ISR, and can then hand over as usual. For one leader epoch.
+ * Finds the longest log when the last in-sync replica is damaged. That replica stays the nominal
+ * leader and rejects all fetches, but learns the followers' log ends from them. It proposes the
+ * best follower for the ISR, and can then hand over as usual. An instance serves one leader epoch.
  */
 final class Succession {
   private static final Logger LOG = LoggerFactory.getLogger(Succession.class);
@@ -39,8 +39,8 @@ final class Succession {
   /** The leader's own log, and what is wrong with it. */
   record Own(LogEnd end, boolean isOpen, DataLoss loss, @Nullable Corruption corruption) {
     /**
-     * A later epoch may consist of records that were never committed, so a doubt does not yield to
-     * it.
+     * Whether another log is better. After a merely possible loss, a log with a later epoch is not,
+     * because that epoch's records may never have been committed.
      */
     boolean yieldsTo(LogEnd other, boolean isUnclean) {
       if (corruption == null) {
@@ -48,7 +48,8 @@ final class Succession {
             && other.offset() > end.offset()
             && (loss.isLikely() || end.epoch() < 0 || other.epoch() == end.epoch());
       }
-      // As long a log that ends in an earlier epoch has diverged, unless this epoch is the fault.
+      // An equally long log that ends in an earlier epoch has diverged, unless this log's epochs
+      // are corrupt.
       return (corruption instanceof Corruption.EpochMismatch
               ? other.offset() >= end.offset()
               : other.covers(end))
@@ -62,14 +63,15 @@ final class Succession {
     this.beganNs = world.shard().clock().monotonicNs();
   }
 
-  /** Returns whether it is the follower's first. */
+  /** Records a follower's log end. Returns whether this is the follower's first fetch. */
   boolean onFetch(Reader follower, FetchPartition wanted) {
     LogEnd end = new LogEnd(wanted.lastFetchedEpoch(), wanted.fetchOffset());
     return candidates.put(follower.brokerId(), new Candidate(follower, end)) == null;
   }
 
   /**
-   * Nominates the best log, when enough replicas are heard. True if they are, and none is better.
+   * Nominates the best log once enough replicas have fetched. Returns true if enough have, and none
+   * has a better log.
    */
   boolean findsNoneBetter(Own own, Assignment assignment) {
     if (!hasHeardEnough(own, assignment)) {
@@ -86,7 +88,7 @@ final class Succession {
     return best.isEmpty();
   }
 
-  /** Where records are likely gone, the replica that was not heard may be the one that has them. */
+  /** After a likely loss, waits for all replicas, because any of them may have the lost records. */
   private boolean hasHeardEnough(Own own, Assignment assignment) {
     boolean isUnclean = assignment.eligibility().allowsUnclean();
     boolean needsAll = !isUnclean && (own.loss().isLikely() || !own.isOpen());
@@ -97,7 +99,7 @@ final class Succession {
         || (!needsAll && world.shard().clock().monotonicNs() - beganNs > PATIENCE_NS);
   }
 
-  /** The metadata tell whether it has worked; until then it may be repeated. */
+  /** Proposes the candidate for the ISR. May be repeated until the metadata shows the change. */
   private void nominate(Candidate candidate, Assignment assignment) {
     if (isProposing) {
       return;

@@ -2,26 +2,24 @@ package io.barnabas.replication.repair;
 
 import io.barnabas.replication.Assignment;
 
-/**
- * What a replica is to do next, going by the evidence. docs/internals/replication.md has the table.
- */
+/** A replica's next action, given the evidence. See the table in docs/internals/replication.md. */
 enum Verdict {
   /** Lead or follow as the metadata say. */
   SERVE,
-  /** Follow, but stay out of the ISR until the log is as long as it was. */
+  /** Follow, but stay out of the ISR until the log has regained its old length. */
   CATCH_UP,
   /** Serve what is intact, and ask the peers from time to time for a better copy. */
   KEEP,
   /** Neither lead nor fetch. */
   WAIT,
-  /** Stay the leader in name, and hand over to the longest log. */
+  /** Stay the nominal leader, and hand over to the replica with the longest log. */
   COMPARE,
-  /** Go on with the log as it is. */
+  /** Continue with the log as it is. */
   ACCEPT,
   /** Fetch what is damaged from a peer that has it. */
   REPAIR;
 
-  /** What the replica's own disk tells. */
+  /** The condition of the replica's own log. */
   enum Finding {
     NONE,
     INCOMPLETE,
@@ -31,15 +29,17 @@ enum Verdict {
     REPAIRED
   }
 
-  /** What the metadata tell of the other replicas. */
+  /** The state of the other replicas, according to the metadata. */
   enum Peers {
     /** The partition has one replica. */
     NONE,
-    /** This one is the leader, and no other is known to have all committed records. */
+    /** This replica is the leader, and no peer is known to have all committed records. */
     BEHIND,
-    /** The controller has yet to take this replica for lost, or to elect another. */
+    /**
+     * The controller has not yet marked this replica as lost, or not yet elected another leader.
+     */
     UNDECIDED,
-    /** This one counts as lost, and another leads. */
+    /** This replica is marked as lost, and another replica leads. */
     LEADING;
 
     static Peers of(Assignment assignment, int self) {
@@ -47,7 +47,7 @@ enum Verdict {
     }
 
     /**
-     * @param staysEligible whether the replica steps back as suspended, and not as lost
+     * @param staysEligible whether the replica reports itself as suspended rather than lost
      */
     static Peers of(Assignment assignment, int self, boolean staysEligible) {
       if (assignment.replicas().size() == 1) {

@@ -1,6 +1,4 @@
-/**
- * Has a replica step back that can't serve or can't prove its log, and repairs it from its peers.
- */
+/** Takes a failed, corrupt or incomplete replica out of service, and repairs it from its peers. */
 @NullMarked
 package io.barnabas.replication.repair;
 
