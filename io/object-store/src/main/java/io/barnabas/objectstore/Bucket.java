@@ -9,11 +9,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The blocking side of an {@link ObjectStore}, with the same meanings. Many threads call it, with
- * valid keys. The caller adds the request and the URL to a failure's message.
+ * The blocking counterpart of {@link ObjectStore}, with the same semantics. Implementations must be
+ * thread-safe, and may assume valid keys. The caller adds the request and the URL to a failure's
+ * message.
  */
 public interface Bucket {
-  /** False where the key exists and may not be overwritten. */
+  /** Returns false if the key exists and {@code overwrites} is false. */
   boolean put(String key, ByteBuffer content, boolean overwrites) throws IOException;
 
   ByteBuffer get(String key, int maxBytes) throws IOException;
@@ -24,7 +25,7 @@ public interface Bucket {
 
   void delete(String key) throws IOException;
 
-  /** It does not block. */
+  /** Unlike the other methods, must not block. */
   default Optional<String> trouble() {
     return Optional.empty();
   }

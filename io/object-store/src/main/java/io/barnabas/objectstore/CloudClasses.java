@@ -17,15 +17,15 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Loads one store's libraries from the folder {@code stores} beside this module's jar, and with
- * them our package that uses them. Other versions on the class path, such as a plugin's, are not
- * seen.
+ * The isolated class loader of one cloud store. It loads the store's libraries from the {@code
+ * stores} folder beside this module's jar, and our package that uses them. Other library versions
+ * on the class path, such as a plugin's, are invisible to it.
  */
 final class CloudClasses extends URLClassLoader {
   private static final String PACKAGE = "io.barnabas.objectstore.cloud.";
   private static final ClassLoader BROKER = CloudClasses.class.getClassLoader();
 
-  /** By store, for the whole JVM, as the classes are never unloaded. */
+  /** One loader per store for the whole JVM, because the classes are never unloaded. */
   private static final Map<String, CloudClasses> LOADERS = new HashMap<>();
 
   static {
@@ -36,7 +36,7 @@ final class CloudClasses extends URLClassLoader {
     super(store, jars, getPlatformClassLoader());
   }
 
-  /** Changes the thread's context class loader. */
+  /** Opens a cloud bucket. As a side effect, changes the thread's context class loader. */
   static Bucket open(String store, String className, ObjectStoreConfig config) throws IOException {
     Thread.currentThread().setContextClassLoader(loader(store));
     try {
@@ -76,14 +76,16 @@ final class CloudClasses extends URLClassLoader {
     return shared;
   }
 
-  /** The jar or folder on today's class path, wherever the ahead-of-time cache was made. */
+  /** Finds this module on the current class path, even if the AOT cache was built elsewhere. */
   private static Path module() throws IOException {
     String self = CloudClasses.class.getName().replace('.', '/') + ".class";
     String url = Objects.requireNonNull(BROKER.getResource(self)).toString();
     return Path.of(URI.create(url.replaceAll("^jar:|!?/" + self + "$", ""))).toRealPath();
   }
 
-  /** In META-INF/services, our HTTP client would also be found by a plugin's copy of the SDK. */
+  /**
+   * Registers our HTTP client outside META-INF/services, where a plugin's SDK would also find it.
+   */
   @Override
   public Enumeration<URL> findResources(String name) throws IOException {
     return super.findResources(

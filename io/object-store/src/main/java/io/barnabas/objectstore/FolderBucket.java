@@ -29,14 +29,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps each object as a file, in a folder that processes may share. A file is written and synced
- * in {@code ~writing}, and then gets its name by a rename or, if it must be new, a hard link.
+ * Stores each object as a file, in a folder that processes may share. A file is written and synced
+ * in {@code ~writing}, and then published by a rename or, for a conditional write, a hard link.
  *
- * <p>The first write leaves a random id in {@code ~id}. Once that has been seen, an answer counts
- * only if it is still there afterwards, so a bare mount point does not pass for an empty store.
+ * <p>The first write stores a random id in {@code ~id}. Once the id is known, a result is trusted
+ * only if the id is still there afterwards, so that an unmounted folder is not mistaken for an
+ * empty store.
  */
 final class FolderBucket implements Bucket {
-  /** The JDK keeps a direct buffer as large as the largest transfer for each thread. */
+  /** Limits each transfer, as the JDK keeps a per-thread direct buffer the size of the largest. */
   private static final int TRANSFER_BYTES = 64 * 1024;
 
   private static final long ABANDONED_MS = Duration.ofHours(1).toMillis();
@@ -105,7 +106,7 @@ final class FolderBucket implements Bucket {
         }
         return false;
       } catch (NoSuchFileException e) {
-        // A deletion took the folder while it was empty.
+        // A concurrent deletion removed the folder while it was empty.
         checkRoot();
         if (attempt == MAX_ATTEMPTS) {
           throw e;
@@ -114,7 +115,7 @@ final class FolderBucket implements Bucket {
     }
   }
 
-  /** Deletes what killed writers left. The time is the file system's. */
+  /** Deletes the temporary files of killed writers. {@code nowMs} is the file system's time. */
   private void sweep(long nowMs) throws IOException {
     if (nowMs - sweptMs > ABANDONED_MS) {
       sweptMs = nowMs;
@@ -177,8 +178,9 @@ final class FolderBucket implements Bucket {
   }
 
   /**
-   * Opens only the folders that the page reaches, and holds their names. A folder is queued again
-   * with its slash, as {@code a-b} comes after {@code a} but before {@code a/b}.
+   * Reads only the folders that this page needs, and keeps their entry names in memory. A folder is
+   * queued again with a trailing slash, because {@code a-b} sorts after {@code a} but before {@code
+   * a/b}.
    */
   @Override
   public List<ObjectStore.Entry> list(String prefix, String after, int limit) throws IOException {
@@ -224,7 +226,7 @@ final class FolderBucket implements Bucket {
         }
       }
     } catch (DirectoryNotEmptyException _) {
-      // Nor are those above it.
+      // The parent folders are not empty either.
     }
     syncFoldersOf(file);
     checkRoot();
@@ -258,7 +260,7 @@ final class FolderBucket implements Bucket {
     return found != null && found.isDirectory();
   }
 
-  /** Goes name by name, to refuse a symbolic link on the way. Null where nothing is there. */
+  /** Checks each path component, to reject symbolic links. Returns null if the path is absent. */
   private @Nullable BasicFileAttributes find(String key) throws IOException {
     Path file = root.resolve(key);
     for (Path folder : foldersOf(file).reversed()) {
@@ -290,7 +292,10 @@ final class FolderBucket implements Bucket {
     }
   }
 
-  /** From the file's own upwards, without the root, which is never created or deleted. */
+  /**
+   * The file's parent folders, innermost first. Excludes the root, which is never created or
+   * deleted.
+   */
   private List<Path> foldersOf(Path file) {
     return Stream.iterate(file.getParent(), it -> !root.equals(it), Path::getParent).toList();
   }
@@ -301,17 +306,17 @@ final class FolderBucket implements Bucket {
         Files.createDirectory(folder);
       }
     } catch (FileAlreadyExistsException _) {
-      // Another writer was first.
+      // Another writer created the folder first.
     }
   }
 
-  /** All of them, as whoever created one may not have synced it yet. */
+  /** Syncs all parent folders, because the writer that created one may not have synced it yet. */
   private void syncFoldersOf(Path file) throws IOException {
     for (Path folder : Stream.concat(foldersOf(file).stream(), Stream.of(root)).toList()) {
       try {
         FileRules.syncFolder(folder);
       } catch (NoSuchFileException _) {
-        // Deleted, which the sync of its parent makes durable.
+        // The folder was deleted. Syncing its parent makes the deletion durable.
       }
     }
   }

@@ -9,8 +9,8 @@ public final class ObjectStores {
   private ObjectStores() {}
 
   /**
-   * Returns at once, and empty where no store is set. Threads, the SDK, the disk and the network
-   * wait for the first request, so only that shows whether the store works.
+   * Returns at once; empty if no store is configured. Threads, the SDK, the disk and the network
+   * are not touched until the first request, so only a request shows whether the store works.
    */
   public static Optional<ObjectStore> open(BrokerConfig config) {
     return config.objectStore().map(ThreadedStore::new);

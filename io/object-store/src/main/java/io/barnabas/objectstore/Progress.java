@@ -6,13 +6,14 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 
 /**
- * When a request last advanced. The request's thread reports bytes, and the timer asks. It is a
- * scoped value because the SDK stands between a request and its connection.
+ * Tracks when a request last made progress. The request's thread reports transferred bytes, and the
+ * timeout timer polls. Passed as a scoped value, because the SDK sits between a request and its
+ * connection.
  */
 public final class Progress {
   static final ScopedValue<Progress> CURRENT = ScopedValue.newInstance();
 
-  /** An answer that brings less than this in a whole timeout has stalled. */
+  /** A response that delivers fewer bytes than this within the timeout counts as stalled. */
   private static final int STEP_BYTES = 4096;
 
   private final AtomicLong queueAdvancedNs;
@@ -31,7 +32,9 @@ public final class Progress {
     this.checkIntervalNs = checkIntervalNs;
   }
 
-  /** Of this thread's request. On a library's own thread, one that nobody watches. */
+  /**
+   * The progress of this thread's request, or an unmonitored instance on a library's own thread.
+   */
   public static Progress current() {
     return CURRENT.isBound() ? CURRENT.get() : new Progress(new AtomicLong(), 0);
   }
@@ -52,7 +55,9 @@ public final class Progress {
     unacknowledgedBytes = -1;
   }
 
-  /** An upload's first burst does not count: the buffers before a dead store take it too. */
+  /**
+   * Records sent bytes. Ignores the first burst, which buffers accept even if the store is dead.
+   */
   public synchronized void sent() {
     if (isPastFirstBurst()) {
       advance();
@@ -85,7 +90,7 @@ public final class Progress {
     isRunning = true;
   }
 
-  /** A request that waits for its turn advances with those that run. */
+  /** The time without progress. A queued request shares the progress of the running requests. */
   synchronized long stalledNs() {
     long nowNs = System.nanoTime();
     return Math.min(nowNs - advancedNs, isRunning ? Long.MAX_VALUE : nowNs - queueAdvancedNs.get());

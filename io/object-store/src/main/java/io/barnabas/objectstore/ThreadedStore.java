@@ -32,10 +32,15 @@ import org.jspecify.annotations.Nullable;
 final class ThreadedStore implements ObjectStore {
   private static final int CHECKS_PER_TIMEOUT = 10;
 
-  /** For each upload, three to a timeout. After these, its connection counts as hung. */
+  /**
+   * The ping limit per upload, at three pings per timeout. After that, the upload counts as hung.
+   */
   private static final int MAX_PINGS = 30;
 
-  /** Until an upload has measured the link. Downloads need none: no buffer hides their progress. */
+  /**
+   * The upload bytes in flight until the bandwidth is measured. Downloads need no initial limit,
+   * because no buffer hides their progress.
+   */
   private static final int FIRST_WINDOW_BYTES = 16_000_000;
 
   private final ObjectStoreConfig config;
@@ -43,7 +48,7 @@ final class ThreadedStore implements ObjectStore {
   private final TransferQueue readers;
   private final TransferQueue writers;
 
-  /** Never shut down: requests are still taken, and failed, after {@link #close}. */
+  /** Never shut down, because requests after {@link #close} still use it before they fail. */
   private final ScheduledThreadPoolExecutor timer =
       new ScheduledThreadPoolExecutor(1, named("timer"));
 
@@ -161,7 +166,7 @@ final class ThreadedStore implements ObjectStore {
     }
   }
 
-  /** After a failure the next request tries again. */
+  /** Opens the bucket lazily. After a failure, the next request tries again. */
   private synchronized Bucket bucket() throws IOException {
     if (readers.isClosed()) {
       throw new ObjectStoreException(Reason.UNAVAILABLE, "the store is closed");
@@ -252,7 +257,8 @@ final class ThreadedStore implements ObjectStore {
       } catch (AccessDeniedException e) {
         fail(Reason.DENIED, "this user has no permission for " + e.getFile());
       } catch (IOException | RuntimeException | LinkageError e) {
-        // The SDK throws the JDK's exceptions for bad settings, and after it is closed.
+        // JDK exceptions from the SDK are not defects: it throws them for bad settings or after
+        // close.
         if (Arrays.stream(e.getStackTrace())
             .noneMatch(it -> it.getClassName().startsWith("software.amazon."))) {
           Defects.check(e);
@@ -268,7 +274,7 @@ final class ThreadedStore implements ObjectStore {
         fail(
             Reason.UNAVAILABLE,
             "no answer within remote.storage.request.timeout.ms=" + config.timeoutMs());
-        // Closing TLS may wait for a blocked writer.
+        // Abort on another thread, because closing a TLS socket may wait for a blocked writer.
         Thread.startVirtualThread(progress::abort);
       } else if (pingsLeft > 0
           && !isPinging
@@ -280,8 +286,8 @@ final class ThreadedStore implements ObjectStore {
     }
 
     /**
-     * A proxy may take a whole upload at once, and pass it on slowly. Only another request tells
-     * that from a dead store.
+     * Checks that the store is alive. A proxy may buffer a whole upload and forward it slowly, and
+     * only a separate request can distinguish that from a dead store.
      */
     private void ping() {
       pingsLeft--;

@@ -10,18 +10,18 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
- * Gives the reads, or the writes, their turns on threads that end when idle. Large transfers share
- * a window: the bytes that the link was last seen to carry in half a timeout. Small requests pass
- * the window, and have a spare thread.
+ * Schedules a store's reads, or its writes, on threads that exit when idle. Large transfers share a
+ * window of bytes in flight: the measured throughput times half the timeout. Small requests bypass
+ * the window, and have one extra thread.
  */
 final class TransferQueue {
   static final int IDLE_SECONDS = 10;
   private static final int SMALL_BYTES = 256 << 10;
 
-  /** Callers bound their requests; this only catches one that does not. */
+  /** A safety limit only, because callers bound their own requests. */
   private static final int MAX_QUEUED = 10_000;
 
-  /** When any of the requests last advanced. */
+  /** When any request of this queue last made progress. */
   final AtomicLong advancedNs = new AtomicLong(System.nanoTime());
 
   private final Queue<Transfer> small = new ArrayDeque<>();
@@ -37,10 +37,10 @@ final class TransferQueue {
   private int runningLarge;
 
   interface Transfer {
-    /** Zero where it is not known. */
+    /** The size of the transfer, or zero if unknown. */
     int sizeBytes();
 
-    /** Blocks, and tells whether it succeeded. */
+    /** Runs the transfer, and returns whether it succeeded. Blocking. */
     boolean run();
   }
 
@@ -78,7 +78,7 @@ final class TransferQueue {
     return transfer.sizeBytes() > SMALL_BYTES ? large : small;
   }
 
-  /** Where both kinds wait, the one with fewer threads goes first. */
+  /** If both small and large transfers are waiting, the kind with fewer running goes first. */
   private void dispatch() {
     while (!isClosed()) {
       boolean hasThread = runningSmall + runningLarge < threads;
@@ -107,7 +107,7 @@ final class TransferQueue {
           runningBytes -= transfer.sizeBytes();
           deliveredBytes += succeeded ? transfer.sizeBytes() : 0;
           double windows = (double) (System.nanoTime() - startNs) / windowNs;
-          // A quick refusal says nothing about the link.
+          // A quick failure says nothing about the bandwidth.
           if (succeeded || windows > 1) {
             windowBytes = Math.max(1, (long) ((deliveredBytes - deliveredBefore) / windows));
           }
@@ -129,7 +129,7 @@ final class TransferQueue {
         });
   }
 
-  /** Whether it is large, and the link has not proved faster than first assumed. */
+  /** Whether the transfer is large, and the measured window is no larger than the initial one. */
   synchronized boolean mayBeSlow(Transfer transfer) {
     return transfer.sizeBytes() > SMALL_BYTES && windowBytes <= firstWindowBytes;
   }

@@ -1,4 +1,4 @@
-/** The real object stores: a folder, and those of the clouds. */
+/** The real object stores: a folder, and the cloud providers' buckets. */
 @Internal
 @NullMarked
 package io.barnabas.objectstore;

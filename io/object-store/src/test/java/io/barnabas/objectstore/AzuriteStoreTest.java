@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
-/** Against Microsoft's emulator from npm. {@link ScriptedAzureTest} has what it lacks. */
+/** Runs against Microsoft's emulator from npm. {@link ScriptedAzureTest} covers what it lacks. */
 @Tag("slow")
 class AzuriteStoreTest extends CloudStoreContract {
   private final int port = Loopback.freeAddress().getPort();

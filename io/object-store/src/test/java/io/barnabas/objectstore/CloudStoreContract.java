@@ -14,14 +14,14 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What every store over HTTP does. Each test has a prefix of the bucket "barnabas". */
+/** The contract tests of HTTP stores. Each test uses its own prefix in the bucket "barnabas". */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class CloudStoreContract extends ObjectStoreContract {
   private int prefix;
 
   abstract int port();
 
-  /** In a map that may be changed. */
+  /** Returns the store's settings in a mutable map. */
   abstract Map<String, String> settings(String endpoint, String prefix);
 
   abstract Map<String, String> wrongCredentials();

@@ -93,7 +93,7 @@ class IdentityTest extends ProcessFixture {
     assertThat(calls).hasSize(1);
   }
 
-  /** Each vendor's library wants to renew a token that has under a minute left. */
+  /** Every vendor's library tries to renew a token that has less than a minute left. */
   @ParameterizedTest
   @Tag("long")
   @ValueSource(strings = {"Azure machine", "Google machine", "AWS web identity", "Alibaba machine"})
@@ -108,7 +108,7 @@ class IdentityTest extends ProcessFixture {
     } while (calls.stream().filter(it -> !it.endsWith("/a ")).count() < 2);
   }
 
-  /** A new pod's metadata server may take some seconds. */
+  /** A new pod's metadata server may take a few seconds to start. */
   @ParameterizedTest
   @Tag("long")
   @ValueSource(strings = {"Azure machine", "Google machine", "AWS web identity", "Alibaba machine"})

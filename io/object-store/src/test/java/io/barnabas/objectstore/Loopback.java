@@ -22,20 +22,20 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Supplier;
 
-/** Ports, programs and HTTP answers for the servers of tests. */
+/** Helpers for test servers: free ports, child processes and HTTP responses. */
 final class Loopback {
   private static final AtomicLong NEXT = new AtomicLong(ProcessHandle.current().pid() * 97);
 
   private Loopback() {}
 
-  /** Below the ports that connections take. */
+  /** Finds a free port below the ephemeral port range. */
   static InetSocketAddress freeAddress() {
     while (true) {
       int port = (int) (10_000 + NEXT.getAndIncrement() % 20_000);
       try (var socket = new ServerSocket(port, 1, InetAddress.getLoopbackAddress())) {
         return (InetSocketAddress) socket.getLocalSocketAddress();
       } catch (IOException _) {
-        // Taken.
+        // The port is in use.
       }
     }
   }
@@ -48,7 +48,10 @@ final class Loopback {
     assertThat(process.exitValue()).as(output).isZero();
   }
 
-  /** Returns once the URL answers; closing kills it. It inherits no environment. */
+  /**
+   * Starts a server without inheriting the environment, and waits until the URL responds. Closing
+   * the result kills the server.
+   */
   static AutoCloseable serve(
       String url, Path home, Map<String, String> environment, List<String> command)
       throws IOException {

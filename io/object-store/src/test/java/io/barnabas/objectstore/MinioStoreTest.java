@@ -25,7 +25,7 @@ import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.services.s3.S3Client;
 
-/** Against a real MinIO from conda-forge. */
+/** Runs against a real MinIO from conda-forge. */
 @Tag("slow")
 class MinioStoreTest extends CloudStoreContract {
   private final int port = Loopback.freeAddress().getPort();

@@ -11,11 +11,11 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What every store does. */
+/** The contract tests that every object store must pass. */
 abstract class ObjectStoreContract extends StoreFixture {
   ObjectStore store;
 
-  /** Another client of this test's bucket, which begins empty. */
+  /** Opens another client of this test's bucket, which starts empty. */
   abstract ObjectStore connect();
 
   @BeforeEach

@@ -22,9 +22,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Reads an object in a child process, from a server that is the store and every token service. A
- * child has no environment, home or host names but the test's. {@code -Darchive=FOLDER} runs it on
- * an unpacked archive.
+ * Reads an object in a child process, from one server that acts as the store and as every token
+ * service. The child sees only the environment, home folder and host names that the test gives it.
+ * {@code -Darchive=FOLDER} runs the child from an unpacked release archive.
  */
 abstract class ProcessFixture {
   private static final String ALIBABA_GRANT =
@@ -42,7 +42,7 @@ abstract class ProcessFixture {
   volatile int tokenSeconds = 3600;
   volatile int tokenStatus = 200;
 
-  /** Nothing listens there. */
+  /** An address where nothing listens, so that requests succeed only through the proxy. */
   final String behindProxy = "https://127.0.0.1:" + Loopback.freeAddress().getPort();
 
   @AutoClose final WebServer server = new WebServer(this::serve);
@@ -50,7 +50,7 @@ abstract class ProcessFixture {
 
   private final List<Process> children = new ArrayList<>();
 
-  /** The object's content is the headers of its request. */
+  /** Echoes the request's headers as the object's content. */
   private void serve(HttpExchange call) throws IOException {
     String asked =
         call.getRequestURI() + " " + new String(call.getRequestBody().readAllBytes(), UTF_8);
@@ -124,7 +124,7 @@ abstract class ProcessFixture {
     environment.put("ALIBABA_CLOUD_STS_ENDPOINT", url);
   }
 
-  /** Gives the child an identity, and returns the settings of a store that takes it. */
+  /** Gives the child an identity, and returns the settings of a store that uses that identity. */
   Map<String, String> storeFor(String identity, String endpoint) throws IOException {
     Map<String, String> s3 = StoreFixture.s3Settings(endpoint, "");
     switch (identity) {
@@ -179,7 +179,7 @@ abstract class ProcessFixture {
     return readIn(start(settings));
   }
 
-  /** What the child prints for one more read. */
+  /** Makes the child read the object once more, and returns its output. */
   static String readIn(Process child) {
     new PrintStream(child.getOutputStream(), true, UTF_8).println();
     return child
@@ -189,7 +189,7 @@ abstract class ProcessFixture {
         .collect(Collectors.joining("\n"));
   }
 
-  /** Leaves out the keys among the settings. */
+  /** Starts a child, after removing the access keys from the settings. */
   Process start(Map<String, String> settings) throws IOException {
     settings.keySet().removeIf(it -> it.contains(".key"));
     String archive = System.getProperty("archive");

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The proxies that a process's environment and its JVM name. */
+/** Tests proxies that are configured by environment variables and JVM properties. */
 @Tag("slow")
 class ProcessProxyTest extends ProcessFixture {
   @AutoClose private Relay gateway;
@@ -37,7 +37,7 @@ class ProcessProxyTest extends ProcessFixture {
     return StoreFixture.s3Settings(endpoint, "");
   }
 
-  /** The metadata server has plain HTTP, whose proxy is dead. */
+  /** The plain-HTTP proxy is dead, so a metadata request would fail if it used the proxy. */
   @ParameterizedTest
   @Tag("long")
   @CsvSource({
@@ -93,7 +93,7 @@ class ProcessProxyTest extends ProcessFixture {
     assertThat(read(s3At(behindProxy))).contains("GRANTED");
   }
 
-  /** As a firewall does that accepts a connection, and closes it when it sees the host's name. */
+  /** Mimics a firewall that accepts a connection, and closes it on seeing the host name. */
   @Test
   @Tag("long")
   void theProxyForPlainHttpAlsoTakesOverFromAConnectionThatBreaks() throws IOException {

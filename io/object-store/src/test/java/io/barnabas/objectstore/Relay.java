@@ -13,7 +13,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.SSLContext;
 
-/** Passes connections on to one port of loopback: as a slow link, a TLS gateway or a proxy. */
+/** Forwards connections to a loopback port, acting as a slow link, a TLS gateway or a proxy. */
 final class Relay implements AutoCloseable {
   final AtomicLong sentBytes = new AtomicLong();
 
@@ -45,7 +45,9 @@ final class Relay implements AutoCloseable {
         });
   }
 
-  /** All connections share the rate. Like a real link, it acknowledges little ahead. */
+  /**
+   * All connections share the rate. A small receive buffer limits early acks, as on a real link.
+   */
   static Relay throttling(int target, long bytesPerSecond) throws IOException {
     ServerSocket listener = new ServerSocket();
     listener.setReceiveBufferSize(16 << 10);
@@ -57,7 +59,7 @@ final class Relay implements AutoCloseable {
         context.getServerSocketFactory().createServerSocket(), target, Long.MAX_VALUE, "");
   }
 
-  /** Whatever address it is asked for, it goes to the target. */
+  /** A proxy that connects to the target, whatever address the client requests. */
   static Relay proxy(int target, String login) throws IOException {
     return new Relay(new ServerSocket(), target, Long.MAX_VALUE, login);
   }

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Answers of Azure that Azurite does not give. */
+/** Tests Azure responses that Azurite does not produce. */
 class ScriptedAzureTest extends StoreFixture {
   private volatile HttpHandler script;
   @AutoClose private final WebServer server = new WebServer(it -> script.handle(it));

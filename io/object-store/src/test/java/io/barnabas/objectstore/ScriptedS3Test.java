@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The S3 client against answers that a healthy server does not give. */
+/** Tests the S3 client against responses that a healthy server does not send. */
 @Tag("slow")
 class ScriptedS3Test extends StoreFixture {
   private final Set<InetSocketAddress> connections = ConcurrentHashMap.newKeySet();
@@ -104,7 +104,7 @@ class ScriptedS3Test extends StoreFixture {
     assertThat(String.join(" ", sent)).isEqualTo(expected);
   }
 
-  /** The client does not know the second spelling of this server's address as its own machine. */
+  /** The client does not recognize the IPv4-mapped address as loopback, so treats it as remote. */
   @ParameterizedTest
   @CsvSource({"127.0.0.1, UNSIGNED-PAYLOAD", "[::ffff:127.0.0.1], [0-9a-f]{64}"})
   void plainHttpSignsTheBodyExceptForALocalGateway(String host, String hash) {

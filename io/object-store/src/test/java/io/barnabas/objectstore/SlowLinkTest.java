@@ -46,7 +46,7 @@ class SlowLinkTest extends StoreFixture {
     }
   }
 
-  /** With two threads for writes and four for reads, and its classes loaded. */
+  /** Opens a store with two write threads and four read threads, and warms it up. */
   private ObjectStore openAt(int port, int timeoutMs) {
     var settings = s3Settings("http://127.0.0.1:" + port, "");
     settings.put("remote.storage.request.timeout.ms", Integer.toString(timeoutMs));
@@ -72,14 +72,14 @@ class SlowLinkTest extends StoreFixture {
     }
   }
 
-  /** Four pings take longer than the timeout. */
+  /** The server holds the upload for four pings, which is longer than the timeout. */
   @Test
   void anUploadInAProxysBufferLastsWhileTheStoreAnswers() {
     assertThat(await(openAt(server.port(), 1500).putIfAbsent("buffered", ByteBuffer.allocate(MB))))
         .isTrue();
   }
 
-  /** If filling a new connection's buffers were progress, each upload would get its turn. */
+  /** If filling socket buffers counted as progress, each queued upload would run before failing. */
   @Test
   void aDeadStoreFailsWaitingUploadsWithThoseThatRun() {
     ObjectStore store = openAt(server.port(), 1000);

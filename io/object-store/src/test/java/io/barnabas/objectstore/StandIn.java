@@ -20,8 +20,8 @@ import java.util.stream.Collectors;
 import java.util.zip.CRC32C;
 
 /**
- * Google's XML API, or Alibaba's dialect of S3, as their manuals and public bug reports describe
- * them. It checks no signature. Its pages have two keys, and it keeps every generation.
+ * A fake of Google's XML API or Alibaba's S3 dialect, based on their manuals and public bug
+ * reports. It checks no signatures, lists two keys per page, and keeps every generation.
  */
 final class StandIn implements HttpHandler {
   final List<Generation> generations = new CopyOnWriteArrayList<>();
@@ -51,7 +51,7 @@ final class StandIn implements HttpHandler {
     } else if (!path[1].equals("barnabas")) {
       refuse(call, 404, "NoSuchBucket");
     } else if (Loopback.query(call).containsKey("versioning")) {
-      // Not among the S3 operations that OSS lists as compatible.
+      // OSS does not list GetBucketVersioning among its S3-compatible operations.
       versioningRequests.incrementAndGet();
       refuse(call, 403, "AccessDenied");
     } else if (path.length == 2) {

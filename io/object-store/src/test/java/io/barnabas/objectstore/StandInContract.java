@@ -8,7 +8,7 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** For the stores of which no server can be installed. */
+/** The contract tests for stores that have no installable server, run against a fake. */
 abstract class StandInContract extends CloudStoreContract {
   final StandIn bucket;
   @AutoClose private final WebServer server;

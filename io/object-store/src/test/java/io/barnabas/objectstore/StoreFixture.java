@@ -32,7 +32,7 @@ abstract class StoreFixture {
     return BrokerConfig.parse(settings, HostDefaults.of(1, "unused"));
   }
 
-  /** With keys and a region, the SDK asks nobody for them. */
+  /** Includes keys and a region, so that the SDK does not look them up elsewhere. */
   static Map<String, String> s3Settings(String endpoint, String prefix) {
     return new TreeMap<>(
         Map.of(

@@ -83,7 +83,7 @@ class StoreSettingsTest extends StoreFixture {
         .doesNotContain("hunter2");
   }
 
-  /** As the clouds' consoles and manuals print them. */
+  /** Uses values in the forms that the cloud consoles and manuals print. */
   @ParameterizedTest
   @ValueSource(
       strings = {

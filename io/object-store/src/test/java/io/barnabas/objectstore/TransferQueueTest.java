@@ -17,7 +17,7 @@ class TransferQueueTest {
   private final Semaphore started = new Semaphore(0);
   private final Semaphore mayEnd = new Semaphore(0);
 
-  /** Any transfer is slow for a timeout of 2 ns, and quick for one of a year. */
+  /** Every transfer counts as slow with a 2 ns timeout, and as fast with a one-year timeout. */
   @ParameterizedTest
   @CsvSource({"2, 1", "31536000000000000, 8"})
   void theWindowFollowsTheLink(long timeoutNs, int atOnce) throws InterruptedException {

@@ -32,18 +32,18 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.protocols.jsoncore.JsonNode;
 
 /**
- * Finds credentials for OSS: keys where the AWS SDK or Alibaba's library looks for them, else a
- * pod's RAM role (RRSA), else that of the ECS instance.
+ * Finds credentials for Alibaba OSS. Tries the key locations of the AWS SDK and of Alibaba's
+ * library, then a pod's RAM role (RRSA), then the ECS instance's RAM role.
  */
 final class AlibabaCredentials implements AwsCredentialsProvider, AutoCloseable {
   private static final String ROLES = "/latest/meta-data/ram/security-credentials/";
   private static final int MAX_RESPONSE_BYTES = 64 << 10;
   private static final ByteBuffer NO_CONTENT = ByteBuffer.allocate(0);
 
-  /** For credentials without an expiry. They are looked up again after a minute. */
+  /** The assumed lifetime of credentials without an expiry, which reloads them after a minute. */
   private static final int KEY_SECONDS = 300;
 
-  /** Without Amazon's metadata server and token service. */
+  /** The AWS SDK's credential sources, except Amazon's metadata server and token service. */
   private final AwsCredentialsProviderChain awsSources =
       AwsCredentialsProviderChain.of(
           SystemPropertyCredentialsProvider.create(),
@@ -58,7 +58,7 @@ final class AlibabaCredentials implements AwsCredentialsProvider, AutoCloseable 
   private final boolean isPod = variable("OIDC_TOKEN_FILE").isPresent();
   private final Link link;
 
-  /** Once found there, a failed renewal must not switch to another identity. */
+  /** Set once an AWS source has worked, so that a failed renewal cannot switch identities. */
   private volatile boolean usesAwsSources;
 
   AlibabaCredentials(ObjectStoreConfig config) {
@@ -106,7 +106,7 @@ final class AlibabaCredentials implements AwsCredentialsProvider, AutoCloseable 
             .orElse(AwsBasicCredentials.create(id, secret)));
   }
 
-  /** The request needs no signature. The file is read each time, as the kubelet replaces it. */
+  /** Sends an unsigned request. Rereads the token file each time, as the kubelet rotates it. */
   private JsonNode assumeRole() throws IOException {
     String form =
         Map.of(
@@ -138,7 +138,7 @@ final class AlibabaCredentials implements AwsCredentialsProvider, AutoCloseable 
     return endpoint.contains("://") ? endpoint : "https://" + endpoint;
   }
 
-  /** In the metadata server's hardened mode, which every instance accepts. */
+  /** Uses the metadata server's hardened mode, which every instance accepts. */
   private JsonNode instanceRole() throws IOException {
     if (isOn("ECS_METADATA_DISABLED")) {
       throw new IOException("ALIBABA_CLOUD_ECS_METADATA_DISABLED is set");

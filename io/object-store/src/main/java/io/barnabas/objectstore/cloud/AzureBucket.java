@@ -30,7 +30,7 @@ import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
 /** A container of Azure Blob Storage. */
 public final class AzureBucket extends RestBucket {
-  /** The first with {@code startFrom}. A marker is opaque, so no key can stand for one. */
+  /** The first API version with {@code startFrom}. Markers are opaque, so cannot start at a key. */
   private static final String SERVICE_VERSION = "2026-02-06";
 
   private static final DateTimeFormatter HTTP_DATE =
@@ -113,12 +113,15 @@ public final class AzureBucket extends RestBucket {
       request.putHeader("If-None-Match", "*");
     }
     boolean isWritten = upload(request, content, it -> !overwrites && EXISTS.contains(it.code()));
-    // Until a write works, the check may have been refused for a cause that passes.
+    // Repeat the account check until a write succeeds, as it may have been denied temporarily.
     isAccountChecked = true;
     return isWritten;
   }
 
-  /** A role for one container may not be allowed to ask. Then the first listed folder tells. */
+  /**
+   * Rejects an account with a hierarchical namespace. If a container-scoped role may not query
+   * that, the first folder in a listing reveals it.
+   */
   private void checkAccount() throws IOException {
     if (!isAccountChecked) {
       refuseHierarchy(
@@ -142,7 +145,7 @@ public final class AzureBucket extends RestBucket {
   @Override
   Page<ObjectStore.Entry> page(
       String prefix, @Nullable String after, @Nullable String token, int limit) throws IOException {
-    // startFrom includes its own name.
+    // Request one extra entry, because startFrom is inclusive.
     var request = listRequest(prefix, token, limit + 1);
     if (after != null) {
       request.putRawQueryParameter("startFrom", after);
@@ -185,7 +188,7 @@ public final class AzureBucket extends RestBucket {
         HTTP_DATE.parse(blob.text("Last-Modified"), Instant::from).toEpochMilli());
   }
 
-  /** The blob goes first, as Azure refuses to delete the current version by its id. */
+  /** Deletes the blob before its versions, as Azure cannot delete the current version by id. */
   @Override
   public void delete(String key) throws IOException {
     var request = request(SdkHttpMethod.DELETE, base + key);

@@ -25,7 +25,7 @@ import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
-/** Gets and renews Entra ID tokens by Microsoft's library, to which it lends a {@link Link}. */
+/** Gets and renews Entra ID tokens with Microsoft's library, over a {@link Link}. */
 final class AzureTokens implements HttpClient {
   private static final String SECRET = "AZURE_CLIENT_SECRET";
   private static final String TOKEN_FILE = "AZURE_FEDERATED_TOKEN_FILE";
@@ -65,7 +65,7 @@ final class AzureTokens implements HttpClient {
     return identity;
   }
 
-  /** The library's default chain would go on to run developers' tools. */
+  /** Avoids the library's default credential chain, which falls back to running developer tools. */
   private TokenCredential findIdentity(Map<String, String> environment) {
     if (environment.containsKey(SECRET)) {
       return new ClientSecretCredentialBuilder()
@@ -121,7 +121,7 @@ final class AzureTokens implements HttpClient {
     }
 
     @Override
-    @SuppressWarnings("deprecation") // but abstract
+    @SuppressWarnings("deprecation") // deprecated, but abstract, so it must be implemented
     public String getHeaderValue(String name) {
       return getHeaders().getValue(HttpHeaderName.fromString(name));
     }

@@ -3,7 +3,7 @@ package io.barnabas.objectstore.cloud;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 
-/** Reads a buffer of any kind in place. */
+/** An input stream over a heap or direct buffer, without copying the buffer. */
 final class BufferStream extends InputStream {
   private final ByteBuffer rest;
 

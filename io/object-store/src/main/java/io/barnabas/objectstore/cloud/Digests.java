@@ -7,9 +7,9 @@ import java.util.concurrent.Semaphore;
 import java.util.zip.CRC32C;
 import software.amazon.awssdk.utils.Md5Utils;
 
-/** The checksums of uploads, as headers carry them. */
+/** Computes upload checksums, encoded for HTTP headers. */
 final class Digests {
-  /** Unbounded, the MD5 of a backlog would take the cores from producers. */
+  /** Limits concurrent MD5 hashing, so that an upload backlog does not take CPU from producers. */
   private final Semaphore hashing =
       new Semaphore(Math.ceilDiv(Runtime.getRuntime().availableProcessors(), 4), true);
 

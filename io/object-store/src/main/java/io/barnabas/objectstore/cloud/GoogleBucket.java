@@ -10,7 +10,10 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 
-/** A bucket of Google Cloud Storage, by its XML API. Only that has a code for a missing object. */
+/**
+ * A Google Cloud Storage bucket. Uses the XML API, because only that API has a distinct error code
+ * for a missing object.
+ */
 public final class GoogleBucket extends RestBucket {
   private static final String LISTING = "ListBucketResult";
 
@@ -90,7 +93,10 @@ public final class GoogleBucket extends RestBucket {
     }
   }
 
-  /** Tells whether there were any. A name's generations are listed before all longer names. */
+  /**
+   * Deletes an object's generations, and returns whether there were any. In a prefix listing they
+   * come before all longer names.
+   */
   private boolean deleteGenerations(String name) throws IOException {
     for (int pages = 0; pages < MAX_PAGES; pages++) {
       Xml page =

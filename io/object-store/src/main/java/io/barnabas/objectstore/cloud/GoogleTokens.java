@@ -29,9 +29,9 @@ import software.amazon.awssdk.http.HttpExecuteResponse;
 import software.amazon.awssdk.http.SdkHttpMethod;
 import software.amazon.awssdk.http.SdkHttpRequest;
 
-/** Gets and renews OAuth tokens by Google's library, to which it lends a {@link Link}. */
+/** Gets and renews OAuth tokens with Google's library, over a {@link Link}. */
 final class GoogleTokens extends HttpTransport {
-  /** Federated identities need this one to act as a service account. Roles limit the access. */
+  /** Federated identities need this broad scope to act as a service account. Roles limit access. */
   private static final String SCOPE = "https://www.googleapis.com/auth/cloud-platform";
 
   private static final String REMEDY =
@@ -71,8 +71,8 @@ final class GoogleTokens extends HttpTransport {
   }
 
   /**
-   * Looks where the library does. The library remembers for the whole JVM that a metadata server
-   * did not respond, and that of a new pod may take some seconds.
+   * Reimplements the library's default lookup. The library caches an unresponsive metadata server
+   * for the whole JVM, but a new pod's server may take seconds to start.
    */
   private GoogleCredentials applicationDefault() throws IOException {
     Path ofGcloud =
@@ -96,7 +96,7 @@ final class GoogleTokens extends HttpTransport {
     return Optional.ofNullable(System.getenv(name)).filter(it -> !it.isEmpty());
   }
 
-  @SuppressWarnings("deprecation") // for files from strangers; this one is the operator's
+  @SuppressWarnings("deprecation") // deprecated for untrusted files; this is the operator's
   private GoogleCredentials parse(String source, String json) {
     try {
       return GoogleCredentials.fromStream(new BufferStream(UTF_8.encode(json)), () -> this);
@@ -115,7 +115,9 @@ final class GoogleTokens extends HttpTransport {
     link.close();
   }
 
-  /** A token that the library signs itself shows no expiry, and is asked for each time. */
+  /**
+   * A token that the library signs itself reports no expiry, so it is fetched for every request.
+   */
   private RenewedToken.Grant<Map<String, List<String>>> fetch() throws IOException {
     return new RenewedToken.Grant<>(
         credentials.getRequestMetadata(endpoint),
@@ -136,7 +138,7 @@ final class GoogleTokens extends HttpTransport {
       }
 
       @Override
-      @SuppressWarnings("deprecation") // the library's own signature
+      @SuppressWarnings("deprecation") // the library's own method uses a deprecated type
       public LowLevelHttpResponse execute() throws IOException {
         var content = new ByteArrayOutputStream();
         if (getStreamingContent() != null) {
@@ -150,7 +152,7 @@ final class GoogleTokens extends HttpTransport {
     };
   }
 
-  /** The "mock" is the library's only plain holder of a response. */
+  /** Uses the "mock" class because it is the library's only plain response holder. */
   private static LowLevelHttpResponse convert(HttpExecuteResponse answer) throws IOException {
     try (InputStream body = Link.bodyOf(answer)) {
       var response = new MockLowLevelHttpResponse();

@@ -15,10 +15,11 @@ import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.http.SdkHttpResponse;
 
 /**
- * Checks the reads and listings of every store over HTTP. A name is a key with the URL's prefix.
+ * The base class of HTTP stores, which validates their reads and listings. A "name" is a key with
+ * the URL's prefix prepended.
  */
 abstract class HttpBucket implements Bucket {
-  /** A store may cut a page short, even to nothing. One that never ends must not keep a thread. */
+  /** A store may return short or empty pages. This limit stops an endless listing. */
   static final int MAX_PAGES = 2 * ObjectStore.MAX_LISTED;
 
   final String base;
@@ -27,7 +28,7 @@ abstract class HttpBucket implements Bucket {
     T read(SdkHttpResponse answer, InputStream body) throws IOException;
   }
 
-  /** The last page has no token. */
+  /** One page of a listing. The last page has no next token. */
   record Page<T>(List<T> items, @Nullable String nextToken) {}
 
   HttpBucket(String base) {
@@ -37,7 +38,7 @@ abstract class HttpBucket implements Bucket {
   abstract ByteBuffer read(String name, @Nullable String range, BodyReader<ByteBuffer> reader)
       throws IOException;
 
-  /** Takes and gives names. */
+  /** Lists one page. Both arguments and results use full names, including the URL's prefix. */
   abstract Page<ObjectStore.Entry> page(
       String prefix, @Nullable String after, @Nullable String token, int limit) throws IOException;
 
@@ -110,7 +111,7 @@ abstract class HttpBucket implements Bucket {
     throw incompleteListing();
   }
 
-  /** Leaves out what cannot be ours, such as the markers by which some stores show folders. */
+  /** Adds an entry, skipping invalid keys such as the folder markers of some stores. */
   private void add(ObjectStore.Entry named, List<ObjectStore.Entry> entries, String after) {
     if (!named.key().startsWith(base)) {
       throw incompleteListing();

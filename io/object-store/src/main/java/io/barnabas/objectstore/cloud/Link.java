@@ -35,7 +35,7 @@ import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.http.apache5.Apache5HttpClient;
 import software.amazon.awssdk.http.apache5.ProxyConfiguration;
 
-/** The HTTP client of every store: it has the proxy and the trusted CAs, and reports progress. */
+/** The HTTP client of all stores. Applies the proxy and the trusted CAs, and reports progress. */
 final class Link implements SdkHttpClient {
   private static final String PROXY_SETTING = "remote.storage.proxy.url";
   private static final Duration SDK_TIMEOUT = Duration.ofSeconds(30);
@@ -58,17 +58,17 @@ final class Link implements SdkHttpClient {
             .build();
   }
 
-  /** Without a socket timeout: an upload may still be draining while its answer is awaited. */
+  /** Sets no socket timeout, because an upload may still be draining while the client waits. */
   static Link toStore(ObjectStoreConfig config) {
     return new Link(client(config).socketTimeout(Duration.ZERO), routes(config, _ -> true));
   }
 
-  /** A service that gives tokens over plain HTTP is near, so the store's proxy is not for it. */
+  /** A plain-HTTP token service is assumed to be local, so it bypasses the store's proxy. */
   static Link toTokenService(ObjectStoreConfig config) {
     return new Link(client(config), routes(config, it -> it.getSchemeName().equals("https")));
   }
 
-  /** No proxy reaches this machine's metadata server, whatever its address. */
+  /** Never uses a proxy, which could not reach this machine's metadata server. */
   static Link toMetadataServer(ObjectStoreConfig config) {
     return new Link(client(config), Routes.fixed(_ -> Optional.empty()));
   }
@@ -91,7 +91,7 @@ final class Link implements SdkHttpClient {
     return builder;
   }
 
-  /** By the proxy of the settings, else by those of the JVM or the environment. */
+  /** Uses the configured proxy, or else the proxies of the JVM or the environment. */
   private static Routes routes(ObjectStoreConfig config, Predicate<HttpHost> isProxied) {
     var login = config.network().proxyLogin().orElse(new ObjectStoreConfig.Keys("", ""));
     Optional<ForwardProxy> proxy =
@@ -157,7 +157,7 @@ final class Link implements SdkHttpClient {
       attempt = prepare(request);
     }
 
-    /** Nobody repeats a request that is denied, so the fallback is tried here. */
+    /** Tries the fallback proxy here, because callers do not retry a denied request. */
     @Override
     public HttpExecuteResponse call() throws IOException {
       Routes.Choice route = route();
@@ -198,7 +198,7 @@ final class Link implements SdkHttpClient {
           checkProxy(route.proxy().get(), answer);
         }
         int status = answer.httpResponse().statusCode();
-        // A bucket's policy may admit only the proxy's address.
+        // 403 counts as a failed route, as a bucket policy may admit only the proxy's address.
         hasWorked = status != 403 && status < 500;
         return answer.httpResponse().isSuccessful() ? watched(answer) : answer;
       } catch (IOException e) {
@@ -220,7 +220,7 @@ final class Link implements SdkHttpClient {
     return attempt;
   }
 
-  /** Stores and token services report errors in XML or JSON, and proxies in HTML. */
+  /** Detects a proxy's errors, which are HTML. Stores and token services use XML or JSON. */
   private static void checkProxy(ForwardProxy proxy, HttpExecuteResponse answer)
       throws IOException {
     SdkHttpResponse head = answer.httpResponse();

@@ -14,8 +14,9 @@ import software.amazon.awssdk.identity.spi.IdentityProvider;
 import software.amazon.awssdk.identity.spi.IdentityProviders;
 
 /**
- * Signs for a gateway on this machine as the SDK does for HTTPS: the headers with the checksum, but
- * no SHA-256 of the body. That hash guards plain HTTP against changes on the network.
+ * Signs requests to a loopback gateway as the SDK does for HTTPS: the signature covers the checksum
+ * header, but no SHA-256 of the body. That hash only protects plain HTTP against tampering on the
+ * network.
  */
 final class LoopbackSigning implements AwsV4AuthScheme, AwsV4HttpSigner {
   private static final Set<String> HOSTS = Set.of("localhost", "127.0.0.1", "[::1]");

@@ -5,13 +5,15 @@ import io.barnabas.environment.ObjectStoreException.Reason;
 import io.barnabas.objectstore.Bucket;
 import java.util.Set;
 
-/** A store's error answer. */
+/** An error response from a store. */
 record Refusal(int status, String code, String message) {
   private static final Set<Integer> TRANSIENT = Set.of(408, 429, 500, 502, 503, 504);
   private static final Set<String> STALE_TOKEN =
       Set.of("ExpiredToken", "InvalidToken", "TokenRefreshRequired", "SecurityTokenExpired");
 
-  /** Whether the same request may succeed later. Such a refusal says nothing about the store. */
+  /**
+   * Whether a retry may succeed. A transient error says nothing about the store's configuration.
+   */
   boolean isTransient() {
     return TRANSIENT.contains(status)
         || STALE_TOKEN.contains(code)
@@ -19,10 +21,10 @@ record Refusal(int status, String code, String message) {
   }
 
   /**
-   * Gives it a reason, and says what to check. Only the code proves that an object is missing: any
-   * proxy may answer 404.
+   * Converts the error into an exception with a reason and advice. Only the error code proves that
+   * an object is missing, because any proxy may return 404.
    *
-   * @param addressSettings those that say where the store is
+   * @param addressSettings the names of the settings that give the store's address
    */
   ObjectStoreException explain(String addressSettings) {
     return switch (code) {
@@ -51,7 +53,10 @@ record Refusal(int status, String code, String message) {
     };
   }
 
-  /** S3 has no code for a locked version: Amazon says AccessDenied, and MinIO InvalidRequest. */
+  /**
+   * Explains a failed version deletion. S3 has no error code for a locked version: Amazon returns
+   * AccessDenied, and MinIO returns InvalidRequest.
+   */
   ObjectStoreException explainForVersions(String permissions, String addressSettings) {
     return status == 403 || code.equals("InvalidRequest") || code.startsWith("BlobImmutable")
         ? failure(

@@ -11,25 +11,25 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A credential that expires. It is renewed in the background, so a token service that fails or
- * hangs holds up no request while the credential is valid. Any thread.
+ * A credential that expires. It is renewed in the background, so a failing or hung token service
+ * delays no request while the credential is valid. Thread-safe.
  */
 final class RenewedToken<T> {
   private static final Logger LOG = LoggerFactory.getLogger(RenewedToken.class);
 
-  /** The vendors' libraries return their cached token until about then. */
+  /** The vendors' libraries return their cached token until about this long before its expiry. */
   private static final Duration RENEWAL_MARGIN = Duration.ofMinutes(4);
 
-  /** A request needs time to reach the store. */
+  /** A token counts as expired this early, because a request needs time to reach the store. */
   private static final Duration EXPIRY_MARGIN = Duration.ofSeconds(5);
 
-  /** Between attempts, and for a service that returns the same token again. */
+  /** The pause between renewals, whether they fail or return the same token again. */
   private static final Duration PAUSE = Duration.ofSeconds(5);
 
   private final Source<T> source;
   private final String remedy;
 
-  /** Far ahead while a renewal runs. */
+  /** The earliest time of the next renewal. Set far into the future while a renewal runs. */
   private final AtomicLong pausedUntilNs = new AtomicLong(System.nanoTime());
 
   private volatile @Nullable Grant<T> held;
@@ -51,7 +51,7 @@ final class RenewedToken<T> {
   }
 
   /**
-   * @param remedy what to do if there never was a token
+   * @param remedy the advice for the operator if no token was ever obtained
    */
   RenewedToken(Source<T> source, String remedy) {
     this.source = source;

@@ -20,7 +20,7 @@ import software.amazon.awssdk.http.SdkHttpRequest;
 import software.amazon.awssdk.http.SdkHttpResponse;
 import software.amazon.awssdk.utils.http.SdkHttpUtils;
 
-/** A store that is called without an SDK: sends its requests, retries them, and reads errors. */
+/** The base class of stores that use no SDK. Sends and retries requests, and parses errors. */
 abstract class RestBucket extends HttpBucket {
   private static final int ATTEMPTS = 3;
   private static final ByteBuffer NO_CONTENT = ByteBuffer.allocate(0);
@@ -37,10 +37,10 @@ abstract class RestBucket extends HttpBucket {
     link = Link.toStore(config);
   }
 
-  /** Called for each attempt. */
+  /** Adds credentials to a request. Called for each attempt. */
   abstract void authorize(SdkHttpRequest.Builder request, int contentBytes) throws IOException;
 
-  /** The empty name is the bucket itself. */
+  /** Builds a request for an object, or for the bucket itself if the name is empty. */
   SdkHttpRequest.Builder request(SdkHttpMethod method, String name) {
     String path = name.isEmpty() ? "" : "/" + SdkHttpUtils.urlEncodeIgnoreSlashes(name);
     return SdkHttpRequest.builder()
@@ -56,7 +56,7 @@ abstract class RestBucket extends HttpBucket {
     return call(range == null ? request : request.putHeader("Range", range), reader, this::fail);
   }
 
-  /** False if the refusal says that the object exists. */
+  /** Returns false if the error response says that the object already exists. */
   boolean upload(SdkHttpRequest.Builder request, ByteBuffer content, Predicate<Refusal> exists)
       throws IOException {
     request.putHeader("Content-Type", "application/octet-stream");
@@ -74,7 +74,7 @@ abstract class RestBucket extends HttpBucket {
     }
   }
 
-  /** Sends a DELETE. That of a version names the permission that it needs. */
+  /** Sends a DELETE. For a version, pass the required permission for use in the error message. */
   void remove(SdkHttpRequest.Builder request, @Nullable String permission) throws IOException {
     call(
         request,
@@ -91,7 +91,7 @@ abstract class RestBucket extends HttpBucket {
         });
   }
 
-  @SuppressWarnings("TypeParameterUnusedInFormals") // it never returns
+  @SuppressWarnings("TypeParameterUnusedInFormals") // this method always throws
   <T> T fail(Refusal refusal) {
     throw refusal.explain(addressSettings);
   }
@@ -123,7 +123,7 @@ abstract class RestBucket extends HttpBucket {
           throw e;
         }
       }
-      // Together over a second: Google takes one write a second for each name.
+      // The pauses total over a second, because Google allows one write per second to an object.
       LockSupport.parkNanos(attempt * ThreadLocalRandom.current().nextLong(350, 500) * 1_000_000);
     }
   }

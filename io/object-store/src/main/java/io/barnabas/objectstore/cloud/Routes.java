@@ -29,11 +29,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Sends requests through the proxy, if there is one. It also wraps uploads, as the route planner is
- * the SDK's only hook that sees the HTTP client's request.
+ * Sends requests through the proxy, if there is one. Also wraps upload bodies, because the route
+ * planner is the SDK's only hook that sees the HTTP client's request.
  *
- * <p>0.4.0 used the proxy for plain HTTP for HTTPS too. That proxy remains the fallback for an
- * HTTPS server until a direct request to the server has succeeded.
+ * <p>Release 0.4.0 also sent HTTPS requests through the plain-HTTP proxy. That proxy remains the
+ * fallback for an HTTPS server until a direct request to the server has succeeded.
  */
 final class Routes implements HttpRoutePlanner, CredentialsProvider {
   private static final Logger LOG = LoggerFactory.getLogger(Routes.class);
@@ -42,7 +42,7 @@ final class Routes implements HttpRoutePlanner, CredentialsProvider {
   private final Function<HttpHost, Optional<ForwardProxy>> proxies;
   private final Function<HttpHost, Optional<ForwardProxy>> fallbacks;
 
-  /** Only of the servers that have a fallback. */
+  /** The routing state of each server that has a fallback proxy. */
   private final Map<HttpHost, Way> ways = new ConcurrentHashMap<>();
 
   private final Map<HttpHost, ForwardProxy> logins = new ConcurrentHashMap<>();
@@ -92,7 +92,9 @@ final class Routes implements HttpRoutePlanner, CredentialsProvider {
     return new Choice(target, fallback.filter(_ -> way == Way.FALLBACK), way);
   }
 
-  /** A request would wait out the connect timeout for each of the server's addresses. */
+  /**
+   * Probes with a short timeout. A real request would time out on each of the server's addresses.
+   */
   private static Way probe(HttpHost target) {
     try (Socket socket = new Socket(Proxy.NO_PROXY)) {
       socket.connect(
@@ -103,7 +105,7 @@ final class Routes implements HttpRoutePlanner, CredentialsProvider {
     }
   }
 
-  /** Learns from a request whether its way leads to the server. */
+  /** Updates a server's routing state with the outcome of a request. */
   void note(Choice choice, boolean hasWorked) {
     if (choice.way() == Way.TRYING_DIRECT) {
       ways.replace(choice.target(), Way.TRYING_DIRECT, hasWorked ? Way.SETTLED : Way.FALLBACK);
@@ -137,7 +139,7 @@ final class Routes implements HttpRoutePlanner, CredentialsProvider {
     }
     HttpRoute route = determineRoute(target, context);
     if (route.getProxyHost() != null && !route.isTunnelled()) {
-      // Waiting for the challenge would send each upload twice.
+      // Authenticate up front, because waiting for the challenge would send each upload twice.
       Optional.ofNullable(logins.get(route.getProxyHost()))
           .ifPresent(it -> request.setHeader("Proxy-Authorization", it.authorization()));
     }

@@ -29,7 +29,7 @@ public final class S3Bucket extends HttpBucket {
   private static final int NOT_IMPLEMENTED = 501;
   private static final String ADDRESS = "remote.storage.s3.region and remote.storage.s3.endpoint";
 
-  /** Not a valid key, so listings leave it out. */
+  /** The object that tests conditional writes. It is not a valid key, so listings omit it. */
   private static final String PROBE = "~conditional-write";
 
   private final Link link;
@@ -38,15 +38,20 @@ public final class S3Bucket extends HttpBucket {
   private final boolean isAlibaba;
   private final boolean deletesVersions;
 
-  /** Otherwise the permissions that were enough for 0.3.0 still delete, and leave the versions. */
+  /**
+   * Whether a denied version deletion is an error. If not, the versions stay, so that deletions
+   * keep working with the permissions that 0.3.0 needed.
+   */
   private final boolean mustDeleteVersions;
 
-  /** Of the last attempt to erase versions. */
+  /** The error of the last attempt to delete versions. */
   private volatile Optional<String> trouble = Optional.empty();
 
   private final UploadChecksums checksums = new UploadChecksums();
 
-  /** Learnt from answers too, as asking takes a permission and versioning may begin later. */
+  /**
+   * Also inferred from responses, as the query needs a permission and versioning may start later.
+   */
   private volatile boolean isVersioned;
 
   private volatile boolean hasAskedForVersioning;
@@ -101,9 +106,9 @@ public final class S3Bucket extends HttpBucket {
   }
 
   /**
-   * Asks OSS to overwrite an empty object against the condition. It does so before each conditional
-   * write, as versioning may be switched on under a running broker. GetBucketVersioning is not
-   * among the S3 operations that OSS supports.
+   * Checks that OSS honours conditional writes, by trying to overwrite an empty probe object. Runs
+   * before each conditional write, because versioning (which disables conditions) may be enabled at
+   * any time, and OSS does not support S3's GetBucketVersioning.
    */
   private void requireConditions() throws IOException {
     ByteBuffer empty = ByteBuffer.allocate(0);
@@ -210,15 +215,16 @@ public final class S3Bucket extends HttpBucket {
         deleteVersions(base + key);
       }
     } catch (NoSuchKeyException _) {
-      // S3 answers 204, but not every compatible store does.
+      // S3 returns 204 for a missing key, but not every compatible store does.
     } catch (SdkException e) {
       throw translate(e);
     }
   }
 
   /**
-   * The latest goes last: no older one comes back, and after a failure the key is still listed.
-   * False where none is listed, as by a store that gives version ids but keeps no versions.
+   * Deletes the latest version last, so that no older version reappears and the key is still listed
+   * after a failure. Returns false if no version is listed, as with a store that returns version
+   * ids but keeps no versions.
    */
   private boolean deleteVersions(String name) {
     try {
@@ -257,7 +263,7 @@ public final class S3Bucket extends HttpBucket {
     }
   }
 
-  /** With the delete markers. They are listed before all longer names. */
+  /** Lists an object's versions and delete markers, which come before all longer names. */
   private List<Version> versionsOf(String name) {
     List<Version> found = new ArrayList<>();
     var pages =

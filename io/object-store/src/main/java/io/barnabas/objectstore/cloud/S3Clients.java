@@ -40,7 +40,7 @@ final class S3Clients {
             .region(region)
             .credentialsProvider(credentials(config, s3, region))
             .forcePathStyle(s3.pathStyle())
-            // UploadChecksums chooses one that the store knows.
+            // UploadChecksums chooses a checksum that the store supports.
             .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
             .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
             .serviceConfiguration(it -> it.chunkedEncodingEnabled(false))
@@ -50,7 +50,7 @@ final class S3Clients {
                     it.addExecutionInterceptor(new DropAfterLostRace())
                         .retryStrategy(RetryMode.STANDARD));
     s3.endpoint().ifPresent(builder::endpointOverride);
-    // A proxy is reached over the network.
+    // With a proxy, even requests to a loopback endpoint cross the network.
     if (s3.endpoint().filter(it -> LoopbackSigning.suits(it) && !link.hasProxy(it)).isPresent()) {
       builder.putAuthScheme(new LoopbackSigning());
     }
@@ -85,7 +85,7 @@ final class S3Clients {
     return StaticCredentialsProvider.create(AwsBasicCredentials.create(keys.id(), keys.secret()));
   }
 
-  /** MinIO closes a connection after a 412. Left in the pool, it would fail other requests. */
+  /** Drops the connection after a 412. MinIO closes it, so reusing it would fail other requests. */
   private static final class DropAfterLostRace implements ExecutionInterceptor {
     @Override
     public Optional<InputStream> modifyHttpResponseContent(
@@ -99,12 +99,18 @@ final class S3Clients {
     }
   }
 
-  /** The SDK's chain, with a failure that can be told from an outage. The client closes it. */
+  /**
+   * Wraps the SDK's credential chain, to distinguish missing credentials from an outage. Closed by
+   * the S3 client.
+   */
   private static final class Chain implements AwsCredentialsProvider, AutoCloseable {
     private final AwsCredentialsProvider chain;
     private final List<SdkAutoCloseable> parts;
 
-    /** The SDK's own client for a web identity would not know the settings' proxy and CA. */
+    /**
+     * Builds its own STS client for a web identity, as the SDK's ignores the configured proxy and
+     * CA.
+     */
     Chain(ObjectStoreConfig config, Region region) {
       if ((config.network().proxy().isPresent() || config.network().truststore().isPresent())
           && SdkSystemSetting.AWS_WEB_IDENTITY_TOKEN_FILE.getStringValue().isPresent()

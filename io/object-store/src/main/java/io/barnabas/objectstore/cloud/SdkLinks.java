@@ -5,8 +5,8 @@ import software.amazon.awssdk.http.SdkHttpService;
 import software.amazon.awssdk.utils.AttributeMap;
 
 /**
- * Gives a {@link Link} to the clients that the AWS SDK makes for itself to assume a role. The SDK's
- * default client would ignore the proxy for HTTPS. The stores' class loader names this service.
+ * Supplies a {@link Link} to the internal clients with which the AWS SDK assumes a role. The SDK's
+ * default client would ignore the HTTPS proxy. The stores' class loader registers this service.
  */
 public final class SdkLinks implements SdkHttpService, SdkHttpClient.Builder<SdkLinks> {
   @Override

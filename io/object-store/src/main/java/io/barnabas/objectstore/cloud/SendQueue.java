@@ -10,9 +10,9 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * The bytes of a connection that its peer has not acknowledged, or -1 without Linux's tables. The
- * kernel buffers up to 4 MB, half a minute at 1 Mbit/s, and no write shows them leave. A smaller
- * SO_SNDBUF would cap a fast link.
+ * Reads a connection's unacknowledged bytes from Linux's {@code /proc/net}, or returns -1. Writes
+ * alone do not show an upload's progress, because the kernel buffers up to 4 MB: half a minute at 1
+ * Mbit/s. A smaller SO_SNDBUF would slow down a fast link.
  */
 record SendQueue(int localPort, int remotePort) implements LongSupplier {
   @Override

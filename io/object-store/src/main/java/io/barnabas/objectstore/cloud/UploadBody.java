@@ -12,7 +12,7 @@ import org.apache.hc.core5.http.io.entity.HttpEntityWrapper;
 import org.apache.hc.core5.http.protocol.HttpContext;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 
-/** Reports an upload's progress, and spares it a system call and a packet for each 4 KB. */
+/** Reports an upload's progress, and buffers it to avoid a system call and packet per 4 KB. */
 final class UploadBody extends HttpEntityWrapper {
   /** The most that the JDK's sockets write at once. */
   private static final int WRITE_BYTES = 128 << 10;

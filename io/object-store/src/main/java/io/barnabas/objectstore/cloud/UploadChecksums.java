@@ -10,12 +10,12 @@ import software.amazon.awssdk.services.s3.model.PutObjectRequest;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 
 /**
- * Gives each upload a checksum that the store verifies. All stores know MD5. CRC-32C is far
- * cheaper, but some refuse or ignore it, so it is used only after the store has rejected a wrong
- * one.
+ * Gives each upload a checksum that the store verifies. All stores support MD5. CRC-32C is far
+ * cheaper, but some stores reject or ignore it, so it is used only after the store has detected a
+ * deliberately wrong CRC.
  */
 final class UploadChecksums {
-  /** Below this, the request costs more than MD5. */
+  /** Smaller uploads use MD5, which at that size costs less than the request itself. */
   private static final int MIN_CRC_BYTES = 256 << 10;
 
   private static final long PROBE_INTERVAL_NS = TimeUnit.HOURS.toNanos(1);
@@ -31,7 +31,7 @@ final class UploadChecksums {
   }
 
   /**
-   * @param isRepeatable whether it may be sent again after a success
+   * @param isRepeatable whether the upload may be sent again after it has succeeded
    */
   void send(ByteBuffer content, boolean isRepeatable, Upload upload) throws IOException {
     if (isRepeatable && content.remaining() >= MIN_CRC_BYTES) {
@@ -54,7 +54,9 @@ final class UploadChecksums {
     return isDue;
   }
 
-  /** The MD5 is right, so a store that accepts this has the right bytes, however late. */
+  /**
+   * Probes with a wrong CRC but a correct MD5, so even an accepted probe stores the right bytes.
+   */
   private boolean rejectsWrongCrc(ByteBuffer content, Upload upload) throws IOException {
     String md5 = digests.md5(content);
     try {
@@ -71,7 +73,7 @@ final class UploadChecksums {
       upload.send(it -> it.checksumCRC32C(Digests.base64(Digests.crc(content))));
       return true;
     } catch (S3Exception e) {
-      // A gateway that drops the signed header answers 403.
+      // A gateway that drops the signed header returns 403.
       if (!REFUSALS.contains(e.statusCode())) {
         throw e;
       }

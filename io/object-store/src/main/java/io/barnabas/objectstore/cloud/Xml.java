@@ -12,17 +12,17 @@ import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/** An element of a store's answer. */
+/** An XML element of a store's response. */
 record Xml(Element element) {
   private static final int MAX_BYTES = 8 << 20;
 
-  /** Empty for anything but a document with this root, such as a proxy's web page. */
+  /** Returns empty if the body is not XML with this root, for example a proxy's error page. */
   static Optional<Xml> parse(InputStream body, String root) throws IOException {
     try {
       var factory = DocumentBuilderFactory.newDefaultInstance();
       factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
       var parser = factory.newDocumentBuilder();
-      parser.setErrorHandler(new DefaultHandler()); // the JDK's prints
+      parser.setErrorHandler(new DefaultHandler()); // the JDK's default prints to stderr
       Element found =
           parser.parse(new ByteArrayInputStream(body.readNBytes(MAX_BYTES))).getDocumentElement();
       return found.getTagName().equals(root) ? Optional.of(new Xml(found)) : Optional.empty();
@@ -31,13 +31,13 @@ record Xml(Element element) {
     }
   }
 
-  /** The descendants of this name. */
+  /** The descendant elements with this name. */
   Stream<Xml> all(String name) {
     var found = element.getElementsByTagName(name);
     return IntStream.range(0, found.getLength()).mapToObj(i -> new Xml((Element) found.item(i)));
   }
 
-  /** Of the first descendant of this name; empty without one. */
+  /** The text of the first descendant with this name, or empty if there is none. */
   String text(String name) {
     return all(name).findFirst().map(it -> it.element.getTextContent()).orElse("");
   }

@@ -1,6 +1,7 @@
 /**
- * The stores over HTTP. Each loads this package with its own libraries, so no other package may
- * refer to it, and shared classes use only the HTTP client.
+ * The HTTP object stores. Each store loads this package in its own class loader with its own
+ * libraries. No other package may therefore refer to this one, and classes that the stores share
+ * may depend only on the HTTP client.
  */
 @Internal
 @NullMarked
