@@ -29,7 +29,7 @@ class AssemblyTest {
             RemoteStorageFactory.class, MirrorFeature.Factory.class, ScheduleFeature.Factory.class);
   }
 
-  /** Such a node would accept writes to mirror topics. */
+  /** A node without the mirroring feature would accept writes to mirror topics. */
   @Test
   void aNodeWithoutMirroringDoesNotStartOnMetadataThatHasALink() {
     machine.start();
