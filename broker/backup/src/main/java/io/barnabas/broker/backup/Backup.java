@@ -40,13 +40,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A broker's work on the bucket beyond its partitions. Of those with backup, the one with the
- * lowest id in service makes the restore points and lets them expire; two at once do no harm.
- * Without backup it only looks after deleted topics. Home shard.
+ * Does a broker's cluster-wide work on the bucket. The lowest-id broker in service that has backup
+ * enabled creates and expires restore points; it is safe if two brokers do so at once. Without
+ * backup, the only work is to purge deleted topics. Confined to the home shard.
  */
 @Internal
 public final class Backup {
-  /** Brokers that take part in restore points register with it. */
+  /** Brokers that take part in restore points include this feature in their registration. */
   public static final FeatureRange FEATURE =
       new FeatureRange("barnabas.backup", (short) 0, (short) 1);
 
@@ -83,7 +83,10 @@ public final class Backup {
   private boolean hasListed;
   private boolean hasStalePoints;
 
-  /** The first complete point ends a backup of 0.3.0, by an expiry out of turn. */
+  /**
+   * Whether the extra expiry after the first complete restore point has been started. That expiry
+   * removes a backup written by 0.3.0.
+   */
   private boolean hasReplacedReleased;
 
   private volatile String misconfiguration = "";
@@ -104,12 +107,15 @@ public final class Backup {
     intervalMs = config.checkIntervalMs(broker.remoteLog().taskIntervalMs());
   }
 
-  /** A restore ends all open transactions, so it needs no coordinator's state. */
+  /**
+   * Whether the topic is backed up. Transaction state is not, because a restore ends all open
+   * transactions.
+   */
   public static boolean covers(String topic) {
     return !topic.equals(InternalTopics.TRANSACTIONS);
   }
 
-  /** The brokers in service that have backup, ascending. */
+  /** Returns the ids of the brokers in service that have backup enabled, in ascending order. */
   public static List<Integer> members(ClusterImage image) {
     return inService(image, true);
   }
@@ -121,7 +127,7 @@ public final class Backup {
         .toList();
   }
 
-  /** Fails if a new cluster is about to take the place of one that can be restored. */
+  /** Fails if a new, empty cluster is about to start on a bucket that holds a backup. */
   public CompletionStage<Void> checkStart() {
     return config.isEnabled() ? new NewClusterCheck(current).run() : Stages.done();
   }
@@ -153,7 +159,10 @@ public final class Backup {
     tasks.close();
   }
 
-  /** Empty unless the request is a step of a restore point. Any shard may ask. */
+  /**
+   * Handles a restore point step, or returns empty for any other request. May be called from any
+   * shard.
+   */
   public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
       Shard asker, WriteTxnMarkersRequest request) {
     return CutWire.Request.in(request)
@@ -176,7 +185,7 @@ public final class Backup {
             .thenApply(CutWire.Response::in);
   }
 
-  /** The newest that the bucket has of a partition. Any shard may ask. */
+  /** Finds the partition's newest backup in the bucket. May be called from any shard. */
   public CompletionStage<SavedBatches> saved(ShardStore asker, SavedLog.Key key) {
     return Stages.ask(asker.shard(), home, () -> newest.find(key, generation()))
         .thenCompose(
@@ -187,7 +196,7 @@ public final class Backup {
     return BucketClaim.of(current.controller().image()).generation();
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   public void writeMetrics(MetricWriter out, MetricType type) {
     if (config.isEnabled()) {
       out.gauge(type, "BackupLagMs", lag.ms());
@@ -195,7 +204,9 @@ public final class Backup {
     }
   }
 
-  /** What is wrong with the backup as a whole. Any thread. */
+  /**
+   * Returns the current problem of the backup as a whole, if any. May be called from any thread.
+   */
   public Optional<String> trouble() {
     if (config.isEnabled() && lag.ms() > config.maxLagMs()) {
       return Optional.of(
@@ -245,7 +256,10 @@ public final class Backup {
                     : intervalMs);
   }
 
-  /** Without backup it lists until the operator has deleted the points. */
+  /**
+   * With backup disabled, the listing is repeated until the operator has deleted the restore
+   * points.
+   */
   private void onListed(RestorePoints all) {
     hasListed = config.isEnabled() || all.names().isEmpty();
     hasStalePoints = !hasListed;
@@ -284,7 +298,8 @@ public final class Backup {
               String trouble = troubles.getOrDefault(POINT, "");
               cut.end(lag.completeMs(), trouble);
               differing = cut.differingFrom(config.digest());
-              // An election or a start makes a point partial, and is over soon.
+              // Retry soon after a partial restore point: causes such as an election or a broker
+              // start are brief.
               partialPoints = trouble.isEmpty() ? 0 : Math.min(partialPoints + 1, 30);
               long pauseMs =
                   Math.min(
@@ -305,7 +320,7 @@ public final class Backup {
                     .thenCompose(
                         _ ->
                             makePoint(cut, generation, newest.nextNumber(), newest.in(generation))))
-        // The upload may take long enough for a restore to take the bucket.
+        // Check ownership again: a restore may have taken over the bucket during the upload.
         .thenCompose(
             point ->
                 current

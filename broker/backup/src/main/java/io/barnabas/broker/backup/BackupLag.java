@@ -4,8 +4,9 @@ import io.barnabas.environment.Clock;
 import java.util.List;
 
 /**
- * Measures the age of the newest complete restore point. It uses the monotonic clock wherever this
- * broker has seen the cut, so a wrong wall clock neither hides a lag nor invents one. Home shard.
+ * Measures the age of the newest complete restore point. If this broker took part in that point,
+ * the monotonic clock is used, so a wrong wall clock does not distort the lag. Confined to the home
+ * shard.
  */
 final class BackupLag {
   private final Clock clock;
@@ -13,7 +14,10 @@ final class BackupLag {
   private long heldCutId;
   private long heldMs;
 
-  /** By the monotonic clock. Until there is a complete point, the backup's beginning. */
+  /**
+   * The monotonic time of the newest complete restore point, or of the start of the backup if there
+   * is none yet.
+   */
   private volatile long sinceMs;
 
   BackupLag(Clock clock) {
@@ -21,7 +25,7 @@ final class BackupLag {
     sinceMs = monotonicMs();
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   long ms() {
     return monotonicMs() - sinceMs;
   }
@@ -31,7 +35,10 @@ final class BackupLag {
     return completeMs;
   }
 
-  /** Takes the points that the cluster had before this broker started, the oldest first. */
+  /**
+   * Initializes the lag from the restore points that existed before this broker started, given
+   * oldest first.
+   */
   void onListed(List<RestorePoint.Name> names) {
     if (completeMs == 0 && !names.isEmpty()) {
       sinceMs = Math.min(sinceMs, monotonicAt(names.getFirst().timeMs(), clock.wallMs()));

@@ -22,14 +22,17 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Reads what a restore needs beyond the partitions. The cluster may be running. One shard.
+ * Verifies the cluster-wide objects that a restore needs. The cluster may be running. Confined to
+ * one shard.
  *
- * @param notes takes lines for the operator
+ * @param notes receives output lines for the operator
  */
 @Internal
 public record BackupVerification(
     ShardStore store, BackupConfig config, Consumer<String> notes, Consumer<String> problems) {
-  /** Fails where the store does. */
+  /**
+   * Reports lost or corrupt objects to {@code problems}, and fails on other object store errors.
+   */
   public CompletionStage<Void> run() {
     MetadataCopies copies = new MetadataCopies(store, config);
     return copies
@@ -58,7 +61,7 @@ public record BackupVerification(
                 Stages.each(store.shard(), keys, 8, key -> reported(Deletion.read(store, key))));
   }
 
-  /** Completes with whether a restore point has the topic. */
+  /** Verifies one topic, and completes with whether a restore point contains it. */
   public CompletionStage<Boolean> run(String topic) {
     return RestorePoints.list(store)
         .thenCompose(
@@ -68,7 +71,10 @@ public record BackupVerification(
                     : verify(new MetadataCopies(store, config), all, topic::equals));
   }
 
-  /** The point that a restore would take. The partitions' own objects are read afterwards. */
+  /**
+   * Verifies the restore point that a restore would choose. The partitions' own objects are read in
+   * a later pass.
+   */
   private CompletionStage<Boolean> verify(
       MetadataCopies copies, RestorePoints all, Predicate<String> isWanted) {
     return all.choose(RestorePoints.Choice.NEWEST, config.maxLagMs(), problems)
@@ -127,7 +133,7 @@ public record BackupVerification(
                             what + " can't be restored whole: " + failure.getMessage())));
   }
 
-  /** Only the latest is decrypted: the others may have an earlier key. */
+  /** Decrypts only the latest metadata copy, because older copies may use an earlier key. */
   private CompletionStage<Void> verify(MetadataCopies copies, List<MetadataCopies.Name> names) {
     Optional<MetadataCopies.Name> latest = names.stream().filter(it -> it.number() > 0).findFirst();
     if (config.isEnabled() && latest.isEmpty()) {
@@ -153,7 +159,10 @@ public record BackupVerification(
                     : copies.verifyChecksum(name)));
   }
 
-  /** An object that is gone since the listing was deleted by the cluster. */
+  /**
+   * Reports an unreadable object as a problem. An object that has disappeared since the listing is
+   * ignored, because the cluster deleted it.
+   */
   private CompletionStage<?> reported(CompletionStage<?> read) {
     return read.exceptionally(
         recovery(

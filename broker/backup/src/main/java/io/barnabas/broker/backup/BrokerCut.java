@@ -35,9 +35,12 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** This broker's part in restore points, one cut at a time. Home shard. */
+/**
+ * Runs this broker's steps of a restore point, for one consistent cut at a time. Confined to the
+ * home shard.
+ */
 final class BrokerCut {
-  /** Within the time-out of a request between brokers. */
+  /** The longest wait before responding to SAVE. Must be below the inter-broker request timeout. */
   private static final long POLL_MS = 2_000;
 
   private static final long MIN_SAVE_MS = 10_000;
@@ -52,7 +55,7 @@ final class BrokerCut {
   private long cutId;
   private Step lastStep = Step.END;
 
-  /** Each is set and used on the shard of its index. */
+  /** Indexed by shard. Each element is confined to its shard. */
   private final @Nullable ShardCut[] shards;
 
   private CompletionStage<Response> saving = new CompletableFuture<>();
@@ -232,7 +235,7 @@ final class BrokerCut {
                   Optional.empty(),
                   "its pack is missing. " + packs.trouble()));
     }
-    // A partition that was given up has not named its packs.
+    // The packs in use are known only if every partition was saved.
     if (!outcomes.isEmpty() && outcomes.stream().allMatch(it -> it.saved().isPresent())) {
       packs.retain(used);
     }

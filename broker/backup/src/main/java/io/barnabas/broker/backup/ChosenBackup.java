@@ -17,12 +17,16 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * What a restore takes from the bucket.
+ * The backup that a restore uses.
  *
- * @param point empty for a backup of 0.3.0, which is the latest catalog of each partition
+ * @param point empty for a backup written by 0.3.0, which consists of the latest catalog of each
+ *     partition
  */
 record ChosenBackup(Optional<RestorePoint> point, MetadataCopies.Copy metadata) {
-  /** A copy of 0.3.0 that is newer than all points was written after a rollback. */
+  /**
+   * Chooses the backup. A 0.3.0 metadata copy that is newer than all restore points was written
+   * after a rollback, and counts as the newest backup.
+   */
   static CompletionStage<ChosenBackup> find(
       MetadataCopies copies,
       RestorePoints points,
@@ -78,7 +82,10 @@ record ChosenBackup(Optional<RestorePoint> point, MetadataCopies.Copy metadata) 
     point.ifPresent(it -> it.gaps().forEach(gap -> out.accept("Gap: the point lacks " + gap)));
   }
 
-  /** With those that only the point has, as its own metadata may be lost. */
+  /**
+   * Returns the topics to restore. Includes topics that only the restore point lists, because the
+   * point's own metadata copy may be lost.
+   */
   Map<Uuid, SavedTopic> topics() {
     ClusterImage image = metadata.image();
     Map<Uuid, SavedTopic> topics = new LinkedHashMap<>();

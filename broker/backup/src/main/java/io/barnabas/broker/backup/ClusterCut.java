@@ -33,15 +33,18 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes all brokers through the steps of one cut, and gathers what they have saved. A broker that
- * fails a step is left out. To be used once, on the home shard.
+ * Coordinates one restore point: leads all brokers through the steps of a consistent cut, and
+ * collects their results. A broker that fails a step is excluded. Single-use, and confined to the
+ * home shard.
  */
 final class ClusterCut {
   private static final long STEP_TIMEOUT_MS = 4_000;
   private static final long SAVE_TIMEOUT_MS = 30_000;
   private static final int ATTEMPTS = 3;
 
-  /** Commits that have waited get through before the next hold. */
+  /**
+   * Long enough for held transaction commits to finish before the next attempt holds them again.
+   */
   private static final long RETRY_MS = 2 * CommitHold.MAX_MS;
 
   private static final int MAX_CAUSES = 20;
@@ -51,10 +54,10 @@ final class ClusterCut {
   private final Shard home;
   private final BiFunction<Integer, Request, CompletionStage<Response>> brokers;
 
-  /** The last response of each that takes part. */
+  /** The last response of each participating broker. */
   private final Map<Integer, Response> members = new TreeMap<>();
 
-  /** Why the others do not. */
+  /** The reason why each excluded broker does not participate. */
   private final Map<Integer, String> absent = new TreeMap<>();
 
   private final Map<SavedLog.Key, Outcome> outcomes = new HashMap<>();
@@ -77,9 +80,9 @@ final class ClusterCut {
   }
 
   /**
-   * Completes with the metadata as of the cut's end, when the brokers have saved what they can.
+   * Completes with the metadata as of the end of the cut, once the brokers have finished uploading.
    *
-   * @param clock dates the cut
+   * @param clock supplies the timestamp of the cut
    */
   CompletionStage<ClusterImage> run(long number, LongSupplier clock) {
     return take(Step.PREPARE, 0)
@@ -147,8 +150,9 @@ final class ClusterCut {
   }
 
   /**
-   * An image with every leader that may have acted during the cut. If all brokers have answered,
-   * theirs tell; so points go on without a quorum.
+   * Waits for an image that includes every leader that may have acted during the cut. If all
+   * brokers responded, their highest image offset is enough, so restore points continue without a
+   * controller quorum.
    */
   private CompletionStage<ClusterImage> image() {
     long offset = members.values().stream().mapToLong(Response::imageOffset).max().orElse(0);
@@ -159,7 +163,10 @@ final class ClusterCut {
             .thenApply(_ -> current.controller().image());
   }
 
-  /** A partition that was not saved keeps its entry of the point before. */
+  /**
+   * Builds the restore point. A partition that was not saved keeps its entry from the previous
+   * point.
+   */
   RestorePoint point(
       ClusterImage image,
       long generation,
@@ -194,7 +201,10 @@ final class ClusterCut {
         .after(before);
   }
 
-  /** A leader counts only if it still led after the cut: a deposed one knows an old end. */
+  /**
+   * Accepts a leader's result only if it still led after the cut, because a deposed leader has a
+   * stale end offset.
+   */
   private Outcome outcomeOf(SavedLog.Key key, PartitionImage partition) {
     Outcome told = outcomes.get(key);
     if (told != null && (told.leaderEpoch() == partition.leaderEpoch() || told.leaderEpoch() < 0)) {
@@ -210,7 +220,7 @@ final class ClusterCut {
     return new Outcome(key, -1, Optional.empty(), why);
   }
 
-  /** Users' topics come first. */
+  /** Lists user topics before internal topics. */
   private static String describe(List<SavedLog.Key> keys, String cause) {
     return keys.stream()
             .sorted(Comparator.comparing(it -> InternalTopics.contains(it.topic())))
@@ -223,7 +233,7 @@ final class ClusterCut {
         + ")";
   }
 
-  /** The brokers whose digest of the settings is another. */
+  /** Returns the brokers whose settings digest differs from the given digest. */
   List<Integer> differingFrom(int settings) {
     return members.entrySet().stream()
         .filter(it -> it.getValue().imageOffset() >= 0 && it.getValue().settings() != settings)
@@ -231,7 +241,7 @@ final class ClusterCut {
         .toList();
   }
 
-  /** Tells all brokers in service, also those that were left out. */
+  /** Sends END to all brokers in service that have backup enabled, including excluded brokers. */
   void end(long completeMs, String trouble) {
     Backup.members(current.controller().image())
         .forEach(

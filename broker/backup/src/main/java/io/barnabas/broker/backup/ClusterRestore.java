@@ -28,9 +28,9 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 
 /**
- * Gives the bucket to a new cluster, and makes the metadata that it begins with. The brokers
- * download the records. Each step finds what an earlier run with the same cluster id has done, so
- * every node gets the same result. One shard.
+ * Transfers the bucket to a new cluster and builds that cluster's initial metadata; the brokers
+ * download the records later. Each step reuses the work of an earlier run with the same cluster id,
+ * so every node gets the same result. Confined to one shard.
  */
 @Internal
 public final class ClusterRestore {
@@ -43,7 +43,8 @@ public final class ClusterRestore {
   /**
    * The new cluster.
    *
-   * @param brokers empty in a run that writes nothing, for as many as the topics need
+   * @param brokers may be empty in a run that writes nothing, which then assumes as many brokers as
+   *     the topics need
    * @param without topics to leave out
    */
   public record Target(
@@ -68,9 +69,7 @@ public final class ClusterRestore {
     }
   }
 
-  /**
-   * @param out takes lines for the operator
-   */
+  /** Creates a restore that passes its output lines for the operator to {@code out}. */
   public ClusterRestore(Shard shard, ObjectStore store, BrokerConfig config, Consumer<String> out) {
     this.store = new ShardStore(store, shard);
     this.config = config;
@@ -78,9 +77,11 @@ public final class ClusterRestore {
     copies = new MetadataCopies(this.store, config.backup());
   }
 
-  /** Whether the bucket has a backup, whole or not, of this release or of 0.3.0. */
+  /**
+   * Whether the bucket holds a complete or partial backup, in the current format or that of 0.3.0.
+   */
   public static CompletionStage<Boolean> hasBackup(ObjectStore store) {
-    // Other programs use such a folder too, but no generation of twenty digits.
+    // Other programs use this folder name too, so match the leading zeros of a 20-digit generation.
     return store.list(MetadataCopies.FOLDER + "0".repeat(10), "", 1).thenApply(it -> !it.isEmpty());
   }
 
@@ -90,7 +91,7 @@ public final class ClusterRestore {
     DRY_RUN,
     /** Also builds each log and reads all its records, and writes nothing. */
     REHEARSAL,
-    /** Takes the bucket, unless its owner is alive. */
+    /** Takes over the bucket, unless the cluster that owns it is still running. */
     RESTORE,
     TAKE_OVER;
 
@@ -99,7 +100,7 @@ public final class ClusterRestore {
     }
   }
 
-  /** Fails with a message for the operator. */
+  /** Runs the restore. A failure has a message meant for the operator. */
   public CompletionStage<ClusterImage> run(Target target, Mode mode) {
     return BucketOwner.latest(store)
         .thenCompose(
@@ -165,7 +166,10 @@ public final class ClusterRestore {
             });
   }
 
-  /** The owner's id fixes the point, so that no later run seals some partitions at another. */
+  /**
+   * The owner id includes the restore point's time, so that a repeated run cannot seal some
+   * partitions at a different point.
+   */
   private static BucketOwner ownerOf(ChosenBackup backup, Target target, long generation) {
     return new BucketOwner(
         generation,
@@ -173,7 +177,10 @@ public final class ClusterRestore {
         target.clusterId());
   }
 
-  /** The old owner may have written one more point since the first run. */
+  /**
+   * A repeated run keeps the first run's restore point, even if the old cluster has written a newer
+   * point since.
+   */
   private CompletionStage<ChosenBackup> choose(Target target, Optional<BucketOwner> begun) {
     return RestorePoints.list(store)
         .thenCompose(
@@ -298,7 +305,10 @@ public final class ClusterRestore {
         : asListed(topics);
   }
 
-  /** In a backup of 0.3.0, the partitions may be newer than the metadata. */
+  /**
+   * Reconciles the topics with a listing of the bucket, because in a 0.3.0 backup the partitions
+   * may be newer than the metadata.
+   */
   private CompletionStage<List<SavedTopic>> asListed(Map<Uuid, SavedTopic> topics) {
     Listing listing = new Listing(store);
     return Deletion.list(store)

@@ -15,7 +15,8 @@ import io.barnabas.replication.remote.ShardStore;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Proves that this node's metadata is current, and that its cluster owns the bucket. Home shard.
+ * Verifies that this node's metadata is up to date and that its cluster owns the bucket. Confined
+ * to the home shard.
  */
 @Internal
 public record CurrentImage(Shard home, ControllerLink controller, Bucket bucket, int nodeId) {
@@ -26,8 +27,8 @@ public record CurrentImage(Shard home, ControllerLink controller, Bucket bucket,
   }
 
   /**
-   * Completes with an image that has all that was committed before the call. Only a write proves
-   * that, and a block of producer ids is the one that changes nothing else.
+   * Completes with an image that includes everything committed before the call. Proving this takes
+   * a metadata write, so the method allocates a block of producer ids, which has no other effect.
    */
   public CompletionStage<ClusterImage> catchUp() {
     BrokerRegistration self = controller.image().brokers().get(nodeId);

@@ -23,9 +23,9 @@ import java.util.function.Function;
 import java.util.regex.Pattern;
 
 /**
- * What brokers tell each other to make a restore point. It is a tagged field of a WriteTxnMarkers
- * without markers, and so needs ClusterAction. The field holds a {@link CutRequest} or a {@link
- * CutResponse}. A {@link RewindRequest} travels in the same way, under a tag of its own.
+ * The inter-broker messages that create a restore point. A {@link CutRequest} or {@link
+ * CutResponse} is sent as a tagged field of a WriteTxnMarkers message without markers, and
+ * therefore needs ClusterAction. A {@link RewindRequest} is sent the same way, under its own tag.
  */
 final class CutWire {
   private static final int TAG = 10_000;
@@ -33,31 +33,39 @@ final class CutWire {
   private static final short VERSION = 0;
   private static final int MAX_TEXT_CHARS = 2_000;
 
-  /** 0.4.0 reads modified UTF-8, and refuses the four bytes that UTF-8 has for these. */
+  /**
+   * 0.4.0 reads modified UTF-8, and rejects the four-byte UTF-8 encoding of supplementary
+   * characters.
+   */
   private static final Pattern SUPPLEMENTARY = Pattern.compile("[\\x{10000}-\\x{10FFFF}]");
 
   private CutWire() {}
 
-  /** In their order. All brokers have taken a step before any takes the next. */
+  /**
+   * The steps of a restore point, in order. All brokers finish a step before any starts the next.
+   */
   enum Step {
-    /** Finds those that answer, before any commit waits. */
+    /** Finds the brokers that respond, before any transaction commit is held. */
     PREPARE,
-    /** Holds commits, and notes the logs' starts. */
+    /** Holds transaction commits, and records the log start offsets. */
     HOLD,
-    /** Notes the ends of the logs of groups and share groups. */
+    /** Records the end offsets of the group and share coordinators' logs. */
     GROUPS,
-    /** Notes the ends of the topics. */
+    /** Records the end offsets of ordinary topics. */
     RECORDS,
-    /** Notes the end of the schemas, and lets commits go on. */
+    /** Records the end offset of the schemas topic, and releases the held commits. */
     RELEASE,
-    /** Uploads. It is asked again until it is done. */
+    /** Uploads the records. The request is repeated until the upload is done. */
     SAVE,
-    /** Tells the outcome, and gives up what is still open. */
+    /** Announces the outcome, and abandons unfinished work. */
     END
   }
 
   /**
-   * @param value for SAVE the point's number; for END the time of the newest complete point
+   * Asks a broker to run one step.
+   *
+   * @param value for SAVE, the restore point's number; for END, the time of the newest complete
+   *     point
    * @param text for END, why this point is not complete
    */
   record Request(Step step, long cutId, long value, String text) {
@@ -76,7 +84,9 @@ final class CutWire {
   }
 
   /**
-   * @param trouble why the partition is not as at the cut; empty if it is
+   * The result of saving one partition.
+   *
+   * @param trouble why the partition was not saved as of the cut; empty on success
    */
   record Outcome(SavedLog.Key key, int leaderEpoch, Optional<SavedLog> saved, String trouble) {
     private OutcomeData toData() {
@@ -98,7 +108,10 @@ final class CutWire {
     }
   }
 
-  /** A decided commit, whose marker may lie beyond the cut. */
+  /**
+   * A transaction that its coordinator has decided to commit, but whose marker may lie beyond the
+   * cut.
+   */
   record Commit(TopicPartition partition, long producerId) {
     private CommitData toData() {
       return new CommitData()
@@ -113,9 +126,12 @@ final class CutWire {
   }
 
   /**
-   * @param refusal why the broker takes no part; empty if it does
-   * @param isDone false if SAVE goes on, or a commit has moved before RELEASE
-   * @param settings a digest of those that all brokers must share
+   * A broker's response to a step.
+   *
+   * @param refusal why the broker does not participate; empty if it does
+   * @param isDone false if SAVE is still running, or if a transaction commit progressed before
+   *     RELEASE
+   * @param settings a digest of the settings that must be equal on all brokers
    */
   record Response(
       String refusal,

@@ -27,9 +27,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Removes the objects of deleted topics after the grace time. All it needs is in the bucket, so any
- * broker can go on. A topic counts as deleted if its objects were listed first, and a {@link
- * CurrentImage} lacks it afterwards. Home shard.
+ * Removes the objects of deleted topics after the grace period. The state is kept in the bucket, so
+ * any broker can continue the work. A topic counts as deleted if it is missing from a {@link
+ * CurrentImage} obtained after its objects were listed. Confined to the home shard.
  */
 final class DeletedTopics {
   private static final Logger LOG = LoggerFactory.getLogger(DeletedTopics.class);
@@ -39,7 +39,7 @@ final class DeletedTopics {
   private final ShardStore store;
   private final BackupConfig config;
 
-  /** The configs of the latest deleted topics, which the metadata has no more. */
+  /** The configs of recently deleted topics, which are no longer in the metadata. */
   private final SequencedMap<Uuid, SavedTopic> remembered = new LinkedHashMap<>();
 
   private Map<Uuid, Deletion> known = new TreeMap<>();
@@ -52,7 +52,10 @@ final class DeletedTopics {
     store = current.store();
   }
 
-  /** The second scan finds a first upload that was under way. */
+  /**
+   * Schedules two scans, because the topic's first upload may still be in progress during the first
+   * scan.
+   */
   void onDeleted(SavedTopic topic) {
     scansDue = 2;
     remembered.putLast(topic.id(), topic);
@@ -61,12 +64,14 @@ final class DeletedTopics {
     }
   }
 
-  /** Another broker does the work, or a scan has failed. */
+  /** Forces a new scan. Called when another broker is in charge, or when a scan has failed. */
   void invalidate() {
     scansDue = Math.max(1, scansDue);
   }
 
-  /** Notes deletions and restores in the bucket. Without any it makes no request. */
+  /**
+   * Records topic deletions and restores in the bucket. Makes no request if there have been none.
+   */
   CompletionStage<Void> scan() {
     TopicsImage live = current.controller().image().topics();
     if (scansDue == 0 && known.keySet().stream().allMatch(id -> live.find(id) == null)) {
@@ -116,7 +121,10 @@ final class DeletedTopics {
     return deletion.forget(store).thenRun(() -> known.remove(deletion.topic().id()));
   }
 
-  /** The topics that the bucket may have. Those whose records are all in packs have no folder. */
+  /**
+   * Returns the topics that the bucket may hold. The listing alone misses topics whose records are
+   * all in packs, because they have no folder.
+   */
   private List<SavedTopic> described(List<SavedTopic> listed, ClusterImage copy) {
     Map<Uuid, SavedTopic> all = new TreeMap<>();
     listed.forEach(it -> all.put(it.id(), it));
@@ -144,7 +152,8 @@ final class DeletedTopics {
   }
 
   /**
-   * It has a topic that was deleted just before this broker started, or that a restore left out.
+   * Reads the latest metadata copy, which still describes topics that were deleted just before this
+   * broker started, or that a restore left out.
    */
   private CompletionStage<ClusterImage> lastCopy() {
     CompletionStage<ClusterImage> none = CompletableFuture.completedStage(ClusterImage.empty(""));
@@ -179,7 +188,8 @@ final class DeletedTopics {
   }
 
   /**
-   * A topic whose grace time outlasts its last restore point gets catalogs with all its records.
+   * Writes complete catalogs for each deleted topic whose last restore point expires before its
+   * grace period ends.
    */
   CompletionStage<Void> outlive(RestorePoints expiring, Set<Uuid> inKeptPoints) {
     if (!hasScanned) {
@@ -203,7 +213,10 @@ final class DeletedTopics {
                 name.read(store).thenCompose(it -> seal(it, topics)), _ -> Stages.done()));
   }
 
-  /** A later point's seal stays as it is. */
+  /**
+   * Seals the topics at the restore point. A partition already sealed at a later point is left
+   * unchanged.
+   */
   private CompletionStage<Void> seal(RestorePoint point, List<SavedTopic> topics) {
     Set<Uuid> ids = point.topicIds();
     List<SavedTopic> own = topics.stream().filter(it -> ids.contains(it.id())).toList();
@@ -218,7 +231,7 @@ final class DeletedTopics {
         .thenCompose(it -> logs.seal(own, it, LOG::info));
   }
 
-  /** Purges the topics whose time is up. */
+  /** Purges the topics whose grace period has ended. */
   CompletionStage<Void> purge(Predicate<Deletion> isUnused) {
     return Stages.each(
         store.shard(),
@@ -229,7 +242,10 @@ final class DeletedTopics {
         this::purge);
   }
 
-  /** The image is taken after the claim, for a restore may have come and gone since the scan. */
+  /**
+   * Checks the metadata again after claiming the purge, because the topic may have been restored
+   * since the scan.
+   */
   private CompletionStage<Void> purge(Deletion due) {
     SavedTopic topic = due.topic();
     return current

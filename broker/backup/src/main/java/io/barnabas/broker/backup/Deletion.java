@@ -13,14 +13,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.LongStream;
 
 /**
- * The object {@code deleted/TOPIC_ID/NUMBER}: a deleted topic that the bucket still has. The
- * highest number counts. A restore and a purge both write the next one first, so only one of them
- * begins.
+ * The object {@code deleted/TOPIC_ID/NUMBER}, which describes a deleted topic that is still in the
+ * bucket. The object with the highest number is current. A restore and a purge must each write the
+ * next number first, so only one of them can start.
  *
- * @param timeMs when it came into this state
+ * @param timeMs when the topic entered this state
  */
 record Deletion(long number, State state, long timeMs, SavedTopic topic) {
-  /** How long a restore keeps a purge away at least. */
+  /** The minimum time for which a restore postpones the purge. */
   static final long HOLD_MS = 3_600_000;
 
   private static final String FOLDER = "deleted/";
@@ -86,7 +86,10 @@ record Deletion(long number, State state, long timeMs, SavedTopic topic) {
     };
   }
 
-  /** Completes with what the bucket has under this number, which may be another's. */
+  /**
+   * Writes this object if absent. Completes with the stored object, which may come from a competing
+   * writer.
+   */
   CompletionStage<Deletion> write(ObjectStore store) {
     byte[] body =
         Fields.write(
@@ -101,7 +104,7 @@ record Deletion(long number, State state, long timeMs, SavedTopic topic) {
         .thenCompose(_ -> read(store, key(number)));
   }
 
-  /** The one that counts goes last. */
+  /** Deletes the topic's deletion objects, with the current (highest) number last. */
   CompletionStage<Void> forget(ShardStore store) {
     return Stages.each(
         store.shard(),

@@ -22,8 +22,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the restore points that have left the window, and then the objects that no other needs.
- * While a bucket has points, nothing else deletes records there. Home shard.
+ * Deletes restore points older than the retention window, and then the objects that no remaining
+ * point needs. While a bucket has restore points, only this class deletes records from it. Confined
+ * to the home shard.
  */
 final class History {
   private static final int PARALLEL = 4;
@@ -33,7 +34,7 @@ final class History {
   private final BackupConfig config;
   private final DeletedTopics deleted;
 
-  /** How far each partition was swept, so that an unchanged one costs no request. */
+  /** How far each partition has been swept, so that an unchanged partition costs no request. */
   private final Map<SavedLog.Key, List<Floor>> swept = new HashMap<>();
 
   private record Floor(long catalog, long expiredNumber) {
@@ -51,14 +52,17 @@ final class History {
     }
   }
 
-  /** The oldest objects that the kept points need. A partition that one of them lacks keeps all. */
+  /**
+   * The oldest objects that the retained restore points need. A partition that is missing from any
+   * of these points keeps all its objects.
+   */
   private static final class Needs {
     final Map<SavedLog.Key, Floor> floors = new LinkedHashMap<>();
     final Set<Uuid> topics = new HashSet<>();
     final Set<String> keys = new HashSet<>();
     long pack = Long.MAX_VALUE;
 
-    /** Of the last complete point, if the window begins later. */
+    /** The floors of the complete restore point that is retained from before the window, if any. */
     final Map<SavedLog.Key, Floor> spared = new HashMap<>();
 
     long metadata = Long.MAX_VALUE;
@@ -107,7 +111,8 @@ final class History {
   private CompletionStage<Void> expire(RestorePoints all) {
     List<RestorePoint.Name> names = all.names();
     int first = firstKept(all, store.shard().clock().wallMs(), config.windowMs());
-    // It stays for a restore to the window's start, and if no later one is complete.
+    // Keep the last complete point before the window. A restore needs it to reach the start of the
+    // window, or if no later point is complete.
     List<RestorePoint.Name> spared =
         new RestorePoints(store, names.subList(0, first + 1))
             .last(RestorePoint.Name::isComplete).filter(it -> !it.equals(names.get(first))).stream()
@@ -134,12 +139,13 @@ final class History {
   }
 
   /**
-   * The last point before the window. All points stay for a window after a restore, which may have
-   * chosen the wrong one.
+   * Returns the index of the last restore point before the retention window. After a restore, all
+   * points are kept for a full window, in case the operator chose the wrong point.
    */
   static int firstKept(RestorePoints all, long nowMs, long windowMs) {
     RestorePoint.Name newest = all.names().getLast();
-    // By both clocks, as either may be wrong. A time in the future is no evidence.
+    // A point must be old by both the broker's clock and the store's, since either may be wrong.
+    // Timestamps far in the future are ignored.
     Predicate<RestorePoint.Name> isOld =
         it ->
             (nowMs - it.timeMs() >= windowMs || newest.timeMs() > nowMs + windowMs)
@@ -150,7 +156,9 @@ final class History {
         .orElse(0);
   }
 
-  /** A restore may take the bucket at any time. */
+  /**
+   * Checks ownership before each deletion, because a restore may take over the bucket at any time.
+   */
   private CompletionStage<Void> delete(List<String> keys) {
     return Stages.each(
         store.shard(),
@@ -167,7 +175,10 @@ final class History {
         .thenCompose(_ -> delete(keys.stream().filter(it -> !needs.keys.contains(it)).toList()));
   }
 
-  /** A backup of 0.3.0 ends with the first complete point: its catalogs are no longer kept up. */
+  /**
+   * Deletes unused metadata copies. Copies written by 0.3.0 are deleted once there is a complete
+   * restore point, because that backup's catalogs are no longer updated.
+   */
   private CompletionStage<Void> deleteMetadata(Needs needs, RestorePoints kept) {
     boolean isReplaced = kept.names().getLast().isComplete();
     Predicate<MetadataCopies.Name> isUnused =
@@ -182,7 +193,8 @@ final class History {
         .thenCompose(
             names -> {
               List<MetadataCopies.Name> unused = names.stream().filter(isUnused).toList();
-              // An earlier owner's last copy goes last, so an interrupted clean-up is repeated.
+              // A previous owner's last metadata copy is deleted last, so that an interrupted
+              // cleanup is repeated.
               long generation = kept.names().getLast().generation();
               boolean endsOwner =
                   needs.generation == generation
@@ -193,7 +205,7 @@ final class History {
             });
   }
 
-  /** The records and partitions that a restore to an earlier time has left behind. */
+  /** Deletes the records and partitions that a restore to an earlier time has left unused. */
   private CompletionStage<Void> deleteDropped(Needs needs) {
     return current
         .get()
@@ -213,7 +225,10 @@ final class History {
                     it -> unlessDamaged(deleteDropped(it, needs.oldestCatalog(it)))));
   }
 
-  /** Its empty catalog stays: the topic may just be growing again. */
+  /**
+   * Deletes an abandoned partition's objects but keeps its empty catalog, because the partition may
+   * be being added again.
+   */
   private CompletionStage<Void> deleteAbandoned(SavedLog.Key key) {
     return current
         .generation()
@@ -235,7 +250,9 @@ final class History {
             .thenCompose(it -> new CatalogScan(store.shard(), key.in(store), it).deleteDropped());
   }
 
-  /** A damaged partition keeps its objects, and holds up no other. */
+  /**
+   * Skips a partition with lost or corrupt objects, so that it does not block the other partitions.
+   */
   private static CompletionStage<Void> unlessDamaged(CompletionStage<Void> deletion) {
     return ObjectStoreException.ifLost(deletion, _ -> Stages.done());
   }
@@ -254,7 +271,10 @@ final class History {
                     it.getValue())));
   }
 
-  /** Below the spared catalog, and between it and the window. */
+  /**
+   * Deletes the history before the spared restore point's catalog, and between that catalog and the
+   * retention window.
+   */
   private CompletionStage<Void> sweep(SavedLog.Key key, Floor spared, Floor floor) {
     List<Floor> state = List.of(spared, floor);
     return state.equals(swept.get(key))

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Lists more than one request gives. The store's stages complete on the shard. */
+/** Lists the bucket across as many requests as needed. Stages complete on the store's shard. */
 record Listing(ShardStore store) {
-  /** Sorts behind the names that we put into a folder. */
+  /** A suffix that sorts after every name that we write into a folder. */
   private static final String LAST = "/~";
 
   /** The names of the folders below a prefix, with at most one request for each. */
@@ -30,7 +30,7 @@ record Listing(ShardStore store) {
                     .toList());
   }
 
-  /** The keys below a prefix, without it. */
+  /** Lists the keys under a prefix, with the prefix removed. */
   CompletionStage<List<String>> names(String prefix) {
     return list(prefix, name -> name);
   }
@@ -55,14 +55,14 @@ record Listing(ShardStore store) {
         .thenApply(_ -> List.copyOf(found));
   }
 
-  /** The topics that have objects, with what their keys tell. */
+  /** Lists the topics that have objects. Only their names and ids are known from the keys. */
   CompletionStage<List<SavedTopic>> topics() {
     return folders(RemotePartition.TOPICS)
         .thenApply(
             names -> names.stream().flatMap(it -> SavedTopic.ofFolder(it).stream()).toList());
   }
 
-  /** The topic with the partitions that were added since it was saved. */
+  /** Returns the topic, extended by the partitions that were added since it was saved. */
   CompletionStage<SavedTopic> grown(SavedTopic topic) {
     return folders(topic.prefix())
         .thenApply(
@@ -74,7 +74,7 @@ record Listing(ShardStore store) {
                         .reduce(topic.partitions(), Math::max)));
   }
 
-  /** The partitions that the bucket has beyond those of some topics. */
+  /** Lists the partitions in the bucket that lie beyond the given topics' partition counts. */
   CompletionStage<List<SavedLog.Key>> surplus(List<SavedTopic> topics) {
     List<SavedLog.Key> keys = new ArrayList<>();
     Function<SavedTopic, CompletionStage<?>> look =

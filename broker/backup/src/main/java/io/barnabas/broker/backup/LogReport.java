@@ -11,7 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
-/** Follows the batches of one restored partition, for the operator and for a {@link Rewinding}. */
+/**
+ * Observes the batches of one restored partition, to report on them and to feed a {@link
+ * Rewinding}.
+ */
 final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
   private final String partition;
   private final Optional<Rewinding> rewinding;
@@ -85,7 +88,7 @@ final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
     return records;
   }
 
-  /** The sums of a catalog, and of the batches read behind it. */
+  /** Returns the catalog's totals plus those of the batches read after the catalog's end. */
   Catalog.Summary behind(Catalog catalog) {
     Catalog.Summary sums = catalog.summary();
     return new Catalog.Summary(

@@ -14,12 +14,17 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Gives each restore point its copy of the metadata. Points share one while nothing changes. */
+/**
+ * Saves a metadata copy for each restore point. Points share a copy while the metadata is
+ * unchanged.
+ */
 final class MetadataBackup {
-  /** So that a corrupt copy costs only some points. */
+  /** Limits the number of restore points that one corrupt copy can make unusable. */
   private static final int MAX_POINTS_PER_COPY = 30;
 
-  /** Far fewer than a restore skips. */
+  /**
+   * The next producer id is compared in steps of this size. A restore skips far more ids than this.
+   */
   private static final long PRODUCER_IDS = 1_000_000;
 
   private final BrokerConfig broker;
@@ -63,7 +68,7 @@ final class MetadataBackup {
             });
   }
 
-  /** Without what changes in an idle cluster too. */
+  /** Returns the image without the values that change even in an idle cluster. */
   private static ClusterImage essence(ClusterImage image) {
     ImageDelta delta = new ImageDelta(image);
     BucketClaim claim = BucketClaim.of(image);

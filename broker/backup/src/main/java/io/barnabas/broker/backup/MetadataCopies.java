@@ -31,8 +31,9 @@ import javax.crypto.spec.SecretKeySpec;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The objects {@code metadata/GENERATION-NUMBER}. They hold secrets, so all of each is encrypted
- * with AES-GCM, which also authenticates its name. Number 0 is what a restored cluster begins with.
+ * Reads and writes the objects {@code metadata/GENERATION-NUMBER}. They hold secrets, so each is
+ * fully encrypted with AES-GCM, which also authenticates its name. Number 0 is the initial metadata
+ * of a restored cluster.
  */
 record MetadataCopies(ShardStore store, BackupConfig config) {
   static final String FOLDER = "metadata/";
@@ -41,14 +42,17 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
   private static final int TAG_BITS = 128;
 
   /**
-   * @param id random for a restore point's copy, which the restore of 0.3.0 so does not see; else 0
+   * Identifies a metadata copy.
+   *
+   * @param id random for a restore point's copy, which hides the copy from the 0.3.0 restore tool;
+   *     otherwise 0
    */
   record Name(long generation, long number, long id) {
     Name(long generation, long number) {
       this(generation, number, 0);
     }
 
-    /** Whether it belongs to a backup of 0.3.0, which has no points. */
+    /** Whether the copy belongs to a 0.3.0 backup, which has no restore points. */
     boolean isReleased() {
       return id == 0 && number > 0;
     }
@@ -63,7 +67,10 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
   }
 
   /**
-   * @param settings {@link BackupConfig#retentionDefaults}; in number 0, the operator's choices
+   * The content of a metadata copy.
+   *
+   * @param settings {@link BackupConfig#retentionDefaults}, or in copy number 0 the operator's
+   *     restore options
    */
   record Copy(long timeMs, Map<String, String> settings, ClusterImage image) {
     private void write(DataOutput out) throws IOException {
@@ -93,7 +100,7 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
     }
   }
 
-  /** The latest first. */
+  /** Lists the copies, newest first. */
   CompletionStage<List<Name>> list() {
     return new Listing(store)
         .names(FOLDER)
@@ -117,7 +124,10 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
         .thenCompose(bytes -> lane().submit(_ -> Fields.read(decrypt(name, bytes), Copy::read)));
   }
 
-  /** A point's own copy; if that is lost and gaps are allowed, the nearest other. */
+  /**
+   * Reads the restore point's metadata copy. If the copy is lost and gaps are allowed, reads the
+   * nearest other copy.
+   */
   CompletionStage<Copy> of(RestorePoint point, boolean allowsGaps, Consumer<String> out) {
     Name own = point.metadataName();
     return ObjectStoreException.ifLost(
@@ -156,7 +166,7 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
     return store.get(name.key(), MAX_BYTES).thenAccept(bytes -> Frame.read(name.key(), bytes));
   }
 
-  /** False if the name is taken. */
+  /** Completes with false if an object with this name already exists. */
   CompletionStage<Boolean> write(Name name, Copy copy) {
     return lane()
         .submit(_ -> encrypt(name, Fields.write(copy::write)))
@@ -167,7 +177,9 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
     return store.shard().disk().coldLane(FOLDER.hashCode());
   }
 
-  /** The JDK draws the nonce: a shard's randomness is not made for secrets. */
+  /**
+   * The JDK generates the nonce, because a shard's random source is not cryptographically secure.
+   */
   private ByteBuffer encrypt(Name name, byte[] plain) {
     try {
       Cipher cipher = cipher(Cipher.ENCRYPT_MODE, name, null);
@@ -179,7 +191,7 @@ record MetadataCopies(ShardStore store, BackupConfig config) {
     }
   }
 
-  /** The frame's checksum tells corruption from a wrong key. */
+  /** The frame's checksum distinguishes corruption from a wrong key. */
   private byte[] decrypt(Name name, ByteBuffer frame) {
     byte[] body = Fields.bytesOf(Frame.read(name.key(), frame));
     try {

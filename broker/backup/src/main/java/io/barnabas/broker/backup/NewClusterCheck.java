@@ -13,20 +13,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a cluster that has lost all its disks from starting empty beside its backup. It would serve
- * empty topics, and acknowledge records that no backup has. Home shard.
+ * Prevents a cluster that has lost all its disks from starting with no data while its backup
+ * exists. Such a cluster would serve empty topics, and acknowledge records that are not backed up.
+ * Confined to the home shard.
  */
 record NewClusterCheck(CurrentImage current) {
   private static final Logger LOG = LoggerFactory.getLogger(NewClusterCheck.class);
   private static final long RETRY_MS = 1_000;
 
-  /** How long the store may fail, as when it starts together with this node. */
+  /**
+   * How long object store failures are retried. The store may be starting together with this node.
+   */
   private static final long PATIENCE_MS = 30_000;
 
-  /** Another broker of a new cluster may have begun the backup since this node's last image. */
+  /**
+   * How long to wait for newer metadata, in case another broker of this new cluster has just
+   * started the backup.
+   */
   private static final long CATCH_UP_MS = 5_000;
 
-  /** A cluster that has topics or a bucket makes no request, and so starts during an outage. */
+  /**
+   * Skips the check if the cluster has topics or has claimed a bucket, so that it can start during
+   * an object store outage.
+   */
   CompletionStage<Void> run() {
     return run(nowMs() + PATIENCE_MS, false);
   }

@@ -11,9 +11,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Finds the bucket's newest restore point, and reads it only if it is news. Home shard. */
+/** Finds and caches the bucket's newest restore point. Confined to the home shard. */
 final class NewestPoint {
-  /** The replicas of a wiped disk ask by the thousand. */
+  /**
+   * How long callers share one lookup. After a disk is wiped, thousands of replicas call at once.
+   */
   private static final long SHARED_NS = 1_000_000_000;
 
   private final ShardStore store;
@@ -30,12 +32,18 @@ final class NewestPoint {
     return name == null ? 1 : name.number() + 1;
   }
 
-  /** Of any owner, readable or not; null if the bucket has no point. */
+  /**
+   * Returns the name of the newest restore point, even if it is unreadable or from a previous
+   * owner; null if there is none.
+   */
   RestorePoint.@Nullable Name name() {
     return name;
   }
 
-  /** The newest that is readable, or null. That of an earlier owner is of another history. */
+  /**
+   * Returns the newest readable restore point if it is from this generation, otherwise null. A
+   * previous owner's point belongs to a different log history.
+   */
   @Nullable RestorePoint in(long generation) {
     return point != null && point.name().generation() == generation ? point : null;
   }

@@ -15,10 +15,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Tells the bucket's owner from old copies of its disks. The cluster raises a number in its
- * metadata, and then writes it as {@code sequence/GENERATION-NUMBER}. So the bucket is ahead only
- * of a copy. That never catches up, as the number rises only from the one that the bucket has.
- * Brokers that race write the same number. Home shard.
+ * Distinguishes the bucket's owner from clusters that run on stale copies of its disks. The cluster
+ * increments a number in its metadata, and then writes it to the bucket as {@code
+ * sequence/GENERATION-NUMBER}. Only a stale copy can therefore be behind the bucket, and a cluster
+ * that is behind never increments its number. Racing brokers write the same number. Confined to the
+ * home shard.
  */
 @Internal
 public final class OwnerSequence {
@@ -34,12 +35,10 @@ public final class OwnerSequence {
   private boolean isRenewing;
   private boolean hasWarned;
 
-  /** What current metadata had when it was found to be behind. */
+  /** The claim that was still behind the bucket after the metadata had caught up. */
   private @Nullable BucketClaim outdated;
 
-  /**
-   * @param remember commits a number to the metadata
-   */
+  /** Creates a sequence that commits its numbers to the metadata through {@code remember}. */
   public OwnerSequence(
       CurrentImage current, long checkIntervalMs, LongFunction<CompletionStage<Void>> remember) {
     this.current = current;
@@ -48,13 +47,15 @@ public final class OwnerSequence {
     intervalMs = intervalMs(checkIntervalMs);
   }
 
-  /** The least time between two rises. */
+  /** Returns the minimum time between two increments. */
   public static long intervalMs(long checkIntervalMs) {
     return Math.clamp(checkIntervalMs, 1_000, 30_000);
   }
 
-  /** From now on another broker's renewal counts for this one. */
-  @SuppressWarnings("ReferenceEquality") // images share what has not changed
+  /**
+   * Starts watching the metadata, so that a renewal by any broker resets this broker's interval.
+   */
+  @SuppressWarnings("ReferenceEquality") // images share unchanged parts
   public void start() {
     current
         .controller()
@@ -67,25 +68,25 @@ public final class OwnerSequence {
             });
   }
 
-  /** Closing the store fails a renewal that is under way, which deserves no warning. */
+  /** Suppresses the warning for an in-flight renewal, which fails when the store is closed. */
   public void close() {
     hasWarned = true;
   }
 
-  /** Whether the number is to rise. */
+  /** Whether it is time to increment the number. */
   public boolean isDue(boolean isIdle) {
     return !isRenewing
         && nowNs() >= renewedNs + (isIdle ? IDLE_INTERVAL_MS : intervalMs) * 1_000_000;
   }
 
-  /** Fails for an old copy. Else it begins a renewal, if one is due. */
+  /** Fails if this cluster runs on a stale copy of its disks. Otherwise starts a renewal if due. */
   public CompletionStage<Void> check(long generation) {
     return new Listing(store)
         .names(FOLDER)
         .thenApply(names -> names.stream().filter(it -> it.matches("\\d{20}-\\d{20}")).toList())
         .thenCompose(
             names -> {
-              // This broker may not have heard of another's renewal yet.
+              // This broker may not have seen another broker's renewal yet.
               boolean isInDoubt = isBehind(generation, names) && !own().equals(outdated);
               return (isInDoubt ? current.catchUp() : Stages.done())
                   .thenRun(() -> judge(generation, names));
@@ -107,13 +108,13 @@ public final class OwnerSequence {
               .formatted(BucketClaim.GENERATION, generation + 1));
     }
     if (isDue(false)) {
-      // Nothing waits for it: uploads must go on without a quorum, and on a full disk.
+      // Renew in the background: uploads must continue without a quorum or with a full disk.
       isRenewing = true;
       Stages.whenDone(renew(generation, own(), names), (_, failure) -> onRenewed(failure));
     }
   }
 
-  /** The last object stays, or a listing that runs meanwhile could miss all. */
+  /** Keeps the previous sequence object, because a concurrent listing could otherwise find none. */
   private CompletionStage<Void> renew(long generation, BucketClaim own, List<String> names) {
     String last = nameOf(generation, own.sequence());
     return (names.contains(last) ? Stages.done() : put(last))
@@ -136,7 +137,7 @@ public final class OwnerSequence {
           Stages.causeOf(failure).getMessage());
     }
     hasWarned = failure != null;
-    // A store that denies deletions would get one more object with each check.
+    // Do not retry early if the store denies deletions: each attempt would leave another object.
     boolean isDenied =
         failure instanceof ObjectStoreException it
             && it.reason() == ObjectStoreException.Reason.DENIED;

@@ -11,15 +11,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * Finds out whether the bucket's owner is alive. A cluster with backup raises its {@link
- * OwnerSequence} all the time, and writes restore points even without a quorum.
+ * Detects whether the cluster that owns the bucket is running. A cluster with backup regularly
+ * increments its {@link OwnerSequence}, and writes restore points even without a quorum.
  *
- * @param intervalMs of the owner's checks, if it has this node's settings
+ * @param intervalMs the owner's check interval, assuming that it has this node's settings
  */
 record OwnerWatch(ShardStore store, long intervalMs, Consumer<String> out) {
   private static final long POLL_MS = 500;
 
-  /** By the store's clock, as that of a new machine may be wrong. */
+  /**
+   * An owner that has not written for this long counts as stopped. Measured by the store's clock,
+   * because a new machine's clock may be wrong.
+   */
   private static final long LONG_AGO_MS = 1_200_000;
 
   /** Completes with true as soon as the owner has written. */

@@ -25,15 +25,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Writes this broker's packs, two at a time. Home shard, but for the methods of {@link Packs}. */
+/**
+ * Uploads this broker's packs, two at a time. Confined to the home shard, except for the methods of
+ * {@link Packs}.
+ */
 final class PackWriter implements Packs {
   private static final Logger LOG = LoggerFactory.getLogger(PackWriter.class);
   private static final int MAX_PACK_BYTES = 8 << 20;
 
-  /** A pack ends with a whole batch. */
+  /** A pack can exceed {@link #MAX_PACK_BYTES}, because batches are never split. */
   private static final int MAX_READ_BYTES = 1 << 30;
 
-  // What is read back for each point, on average.
+  // The average number of bytes read back for verification per restore point.
   private static final int READ_BYTES = 1 << 20;
   private static final int READ_PACKS = 2;
 
@@ -43,7 +46,7 @@ final class PackWriter implements Packs {
   private final Set<Attempt> intact = ConcurrentHashMap.newKeySet();
   private final Map<Attempt, CompletionStage<?>> uploading = new LinkedHashMap<>();
 
-  /** Of the stored packs, in the order in which they are read back. */
+  /** The checksums of the stored packs, in the order in which the packs are read back. */
   private final SequencedMap<Attempt, Integer> checksums = new LinkedHashMap<>();
 
   private CompletableFuture<Void> reading = CompletableFuture.completedFuture(null);
@@ -55,7 +58,7 @@ final class PackWriter implements Packs {
   private long checks;
   private String trouble = "";
 
-  /** Completes when the last full pack is being sent. */
+  /** Completes when the upload of the last full pack starts. */
   private CompletableFuture<Void> room = CompletableFuture.completedFuture(null);
 
   PackWriter(ShardStore store) {
@@ -65,8 +68,8 @@ final class PackWriter implements Packs {
   }
 
   /**
-   * Begins the packs of a point, and looks whether the earlier ones are still there. That takes one
-   * listing for each point, on average.
+   * Starts the packs of a restore point, and checks that earlier packs still exist. The check costs
+   * one listing per point on average.
    */
   CompletionStage<Void> begin(long pointNumber) {
     number = pointNumber;
@@ -89,7 +92,7 @@ final class PackWriter implements Packs {
     }
   }
 
-  /** No point waits for it. */
+  /** Verifies some stored packs in the background, without delaying the restore point. */
   private void readBack() {
     checksums.keySet().retainAll(intact);
     if (reading.isDone()) {
@@ -171,7 +174,7 @@ final class PackWriter implements Packs {
                 })));
   }
 
-  /** Completes when each pack so far is stored, or has failed. */
+  /** Completes when every pack so far has been uploaded or has failed. */
   CompletionStage<Void> flush() {
     if (!filling.isEmpty()) {
       send();
@@ -190,12 +193,15 @@ final class PackWriter implements Packs {
         && (filling.isEmpty() || !pack.equals(sought));
   }
 
-  /** Why the last upload failed that did. */
+  /** Returns the cause of the most recent upload failure. */
   String trouble() {
     return trouble;
   }
 
-  /** A tail that still has a piece of another pack is packed again. */
+  /**
+   * Forgets old packs that are not in use. If a log's tail still refers to such a pack, the tail is
+   * packed again.
+   */
   void retain(Set<Attempt> used) {
     intact.removeIf(it -> !used.contains(it) && it.number() < number - 1);
   }

@@ -14,28 +14,30 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Dates restore points. It follows the wall clock, but through a step of that it runs on the
- * monotonic clock, unless the object store's clock confirms the step. Home shard.
+ * Supplies the timestamps of restore points. Follows the wall clock, but if that jumps, continues
+ * on the monotonic clock unless the object store's clock confirms the jump. Confined to the home
+ * shard.
  */
 final class PointClock {
   private static final Logger LOG = LoggerFactory.getLogger(PointClock.class);
 
-  /** A smaller difference is drift. */
+  /** A smaller difference counts as drift, not as a jump. */
   private static final long STEP_MS = 500;
 
-  /** The store's clock may differ by so much from a correct one. */
+  /** The tolerated error of the object store's clock. */
   private static final long SKEW_MS = 60_000;
 
   /**
-   * A step back must last so long. A folder's clock may be this machine's, and a point that is
-   * dated too early would pass for one from before an accident.
+   * How long a backward jump must last before it is followed. A store in a local folder may share
+   * this machine's clock, and a restore point dated too early could be mistaken for one from before
+   * an incident.
    */
   private static final long PROBATION_MS = 600_000;
 
   private final ShardStore store;
   private final Clock clock;
 
-  /** From the monotonic clock to the time of points. */
+  /** Added to the monotonic clock to get a restore point's timestamp. */
   private long offsetMs;
 
   private boolean isSet;
@@ -56,7 +58,10 @@ final class PointClock {
     return monotonicMs() + offsetMs;
   }
 
-  /** The time of a point, which must not go back. To be called after {@link #synchronize}. */
+  /**
+   * Returns a restore point's timestamp, which is at least {@code leastMs}. To be called after
+   * {@link #synchronize}.
+   */
   long nowMs(long leastMs) {
     long aheadMs = leastMs - nowMs();
     if (aheadMs > SKEW_MS && !isBehindPoints) {
@@ -69,9 +74,9 @@ final class PointClock {
   }
 
   /**
-   * Asks the store only at the first call, and while the wall clock is in doubt.
+   * Reads the store's clock only on the first call, and while the wall clock is suspect.
    *
-   * @param newest the bucket's newest point, as it was listed
+   * @param newest the bucket's newest restore point, as listed
    */
   CompletionStage<Void> synchronize(RestorePoint.@Nullable Name newest) {
     if (isSet ? Math.abs(clock.wallMs() - nowMs()) <= STEP_MS : newest == null) {
@@ -90,7 +95,7 @@ final class PointClock {
         .exceptionallyCompose(recovery(this::withoutStoreTime));
   }
 
-  /** A store that never tells its time must not stop the backup. */
+  /** Trusts the wall clock if the store denies the time probe, so that the backup continues. */
   private CompletionStage<Void> withoutStoreTime(Throwable failure) {
     if (failure instanceof ObjectStoreException it
         && it.reason() == ObjectStoreException.Reason.DENIED) {
@@ -109,7 +114,10 @@ final class PointClock {
     }
   }
 
-  /** The store serves as a stopwatch since the newest point, so its clock need not be right. */
+  /**
+   * Uses the store's clock only for the time elapsed since the newest restore point, so its
+   * absolute time may be wrong.
+   */
   private void judgeStart(long storeMs, RestorePoint.Name newest) {
     offsetMs = newest.timeMs() + storeMs - newest.storedMs() - monotonicMs();
     isSet = true;

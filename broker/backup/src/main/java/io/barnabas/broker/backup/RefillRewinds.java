@@ -31,15 +31,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Takes all coordinators back to the end of a partition that is refilled from the bucket. Groups
- * and share groups would skip its next records, and a transaction would commit without its lost
- * ones. Home shard.
+ * Rewinds all coordinators to the end offset of a partition that is refilled from the bucket.
+ * Otherwise groups and share groups would skip the partition's next records, and a transaction
+ * could commit although some of its records are lost. Confined to the home shard.
  */
 @Internal
 public final class RefillRewinds {
   private static final Logger LOG = LoggerFactory.getLogger(RefillRewinds.class);
 
-  /** The replicas of a wiped disk ask by the thousand, and a round reads all committed offsets. */
+  /**
+   * Rewinds are batched, because a wiped disk causes thousands of them and each round scans all
+   * committed offsets.
+   */
   private static final long BATCH_MS = 100;
 
   private final CurrentImage current;
@@ -56,7 +59,7 @@ public final class RefillRewinds {
     home = current.home();
   }
 
-  /** Fails with the cause while a coordinator is not available. Any shard may ask. */
+  /** Fails with the cause if a coordinator is unavailable. May be called from any shard. */
   public CompletionStage<Void> rewind(
       Shard asker, LogIdentity log, int leaderEpoch, long endOffset) {
     var end =
@@ -96,7 +99,10 @@ public final class RefillRewinds {
         });
   }
 
-  /** A broker that does not know the request would keep the partitions offline for good. */
+  /**
+   * Only logs an error if the broker does not support the request. Failing would keep the
+   * partitions offline forever.
+   */
   private CompletionStage<Void> ask(int other, RewindRequest request) {
     return others
         .ask(home, other, CutWire.encode(request), WriteTxnMarkersResponse.class)
@@ -114,7 +120,10 @@ public final class RefillRewinds {
             });
   }
 
-  /** Empty unless the request is another broker's rewind. Any shard may ask. */
+  /**
+   * Handles another broker's rewind request, or returns empty for any other request. May be called
+   * from any shard.
+   */
   public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
       Shard asker, WriteTxnMarkersRequest request) {
     return CutWire.rewindIn(request)
@@ -144,7 +153,7 @@ public final class RefillRewinds {
     return Stages.repeat(home, () -> step(ends, request.coordinators()));
   }
 
-  /** Completes with whether it is to be repeated. */
+  /** Completes with true if another step is needed. */
   private CompletionStage<Boolean> step(Ends ends, int coordinators) {
     return Stages.gather(
             List.of(
@@ -167,12 +176,17 @@ public final class RefillRewinds {
     return offsets.rewind(ends::ofName);
   }
 
-  /** Filled before any coordinator's shard reads it. */
+  /**
+   * The end offsets of the refilled partitions. Fully populated before any coordinator's shard
+   * reads it.
+   */
   private static final class Ends {
     private final Map<Uuid, String> names = new HashMap<>();
     private final Map<Participant, Long> offsets = new HashMap<>();
 
-    /** A partition of which the bucket has nothing may never have had a record. */
+    /**
+     * Excludes partitions with no records in the bucket, because they may always have been empty.
+     */
     private final Set<Participant> truncated = new HashSet<>();
 
     void add(TopicImage topic, RefilledEnd end) {

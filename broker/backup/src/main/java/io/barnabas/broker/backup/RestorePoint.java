@@ -25,10 +25,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The whole cluster at one cut. Its object is written after all that it names, and never changes.
+ * The state of the whole cluster at one consistent cut. The point's object is immutable, and is
+ * written after all objects that it references.
  *
- * @param metadata names its {@link MetadataCopies.Copy}, of the same generation
- * @param gaps for the operator: the partitions that are missing or of an earlier cut, and why
+ * @param metadata identifies the point's {@link MetadataCopies.Copy}, in the same generation
+ * @param gaps tells the operator which partitions are missing or date from an earlier cut, and why
  */
 @Internal
 public record RestorePoint(
@@ -37,10 +38,11 @@ public record RestorePoint(
   private static final int MAX_BYTES = 1 << 30;
 
   /**
-   * What a listing tells.
+   * The properties of a restore point that a bucket listing shows.
    *
-   * @param isBreak whether it lacks a partition of the point before, or needs older objects
-   * @param storedMs by the store's clock; 0 unless listed
+   * @param isBreak whether the point lacks a partition of the previous point, or needs older
+   *     objects than that point
+   * @param storedMs the upload time by the store's clock; 0 unless the name comes from a listing
    */
   public record Name(
       long generation,
@@ -77,7 +79,10 @@ public record RestorePoint(
           + (isBreak ? "-break" : "");
     }
 
-    /** For the operator. The last part tells apart two brokers' points of one number. */
+    /**
+     * Returns the id shown to operators. Its last part distinguishes points that two brokers wrote
+     * with the same number.
+     */
     public String id() {
       return generation + "-" + number + "-" + HexFormat.of().toHexDigits((short) key().hashCode());
     }
@@ -109,7 +114,10 @@ public record RestorePoint(
         .collect(Collectors.toSet());
   }
 
-  /** Whether it has a later record, or a partition that the other lacks. */
+  /**
+   * Whether this point has a later record than {@code other}, or a partition that {@code other}
+   * lacks.
+   */
   boolean hasMoreThan(RestorePoint other) {
     return logs.entrySet().stream()
         .anyMatch(
@@ -124,7 +132,10 @@ public record RestorePoint(
     return logs.keySet().stream().map(SavedLog.Key::topicId).collect(Collectors.toSet());
   }
 
-  /** This point, marked as a break unless it only goes forward from the one before. */
+  /**
+   * Returns this point, marked as a break if it lacks a partition of the previous point or needs
+   * older objects.
+   */
   RestorePoint after(@Nullable RestorePoint before) {
     boolean isBreak =
         before == null
@@ -151,7 +162,10 @@ public record RestorePoint(
     return lane(store).submit(_ -> encode()).thenCompose(bytes -> writeOnce(store, bytes));
   }
 
-  /** Two brokers that wait for the same third one begin their cuts in the same millisecond. */
+  /**
+   * Fails if another broker wrote a different point under this key. Two brokers that both wait for
+   * a third can start their cuts in the same millisecond.
+   */
   private CompletionStage<Void> writeOnce(ShardStore store, ByteBuffer bytes) {
     return store
         .putIfAbsent(name.key(), bytes.duplicate())

@@ -21,16 +21,16 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** The restore points of a bucket, the oldest first. One shard. */
+/** The restore points of a bucket, oldest first. Confined to one shard. */
 @Internal
 public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   /** Stores give times in whole seconds, and their clocks differ a little from the brokers'. */
   private static final long STORE_PRECISION_MS = 2_000;
 
   /**
-   * What the operator asks for: the point with an id, that at a time, or else the newest.
+   * The operator's choice of restore point: by id, by time, or else the newest.
    *
-   * @param allowsGaps whether a partial point and a damaged bucket will do
+   * @param allowsGaps whether a partial point and lost or corrupt objects are acceptable
    */
   public record Choice(Optional<Instant> at, Optional<String> id, boolean allowsGaps) {
     public static final Choice NEWEST = new Choice(Optional.empty(), false);
@@ -47,7 +47,7 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
       return new Choice(at, id, true);
     }
 
-    /** Whether it has the point's id, or exactly its time. */
+    /** Whether this choice specifies the point's id or its exact time. */
     public boolean names(RestorePoint.Name name) {
       return id.equals(Optional.of(name.id())) || at.equals(Optional.of(name.time()));
     }
@@ -75,9 +75,9 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   }
 
   /**
-   * The point that the choice names, or else the newest complete one up to its time.
+   * Reads the point that the choice names, or else the newest complete point up to the chosen time.
    *
-   * @param gaps hears of later partial points that have no more records
+   * @param gaps receives a notice if later points are partial but contain no additional records
    */
   CompletionStage<RestorePoint> choose(Choice choice, long maxLagMs, Consumer<String> gaps) {
     Optional<RestorePoint.Name> named =
@@ -118,9 +118,10 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   }
 
   /**
-   * The points that were cut up to a time; at least one. Some may be misdated: 0.4.0 followed every
-   * jump of the clock, and times stay ahead once they have followed one forward. The store's times
-   * decide on those, if they agree with the last point that is in order.
+   * Returns the points taken up to the given time, and throws if there are none. Timestamps can be
+   * wrong: 0.4.0 followed every clock jump, and timestamps stay ahead after a forward jump. Such
+   * points are selected by their upload time instead, provided that the store's clock agrees with
+   * the last correctly ordered point.
    */
   private RestorePoints upTo(Instant time, long maxLagMs) {
     long timeMs = time.toEpochMilli();
@@ -146,7 +147,10 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
     return new RestorePoints(store, sure);
   }
 
-  /** Up to the last point that is dated after all earlier ones, and not after a time. */
+  /**
+   * Counts the points up to and including the last one whose timestamp is in ascending order and
+   * not after {@code timeMs}.
+   */
   private int countInOrderUpTo(long timeMs) {
     int count = 0;
     for (int next = 0; next < names.size() && names.get(next).timeMs() <= timeMs; next++) {
@@ -157,7 +161,7 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
     return count;
   }
 
-  /** Whether the store had the point by then, whatever its date. */
+  /** Whether the point was uploaded by {@code timeMs}, regardless of its own timestamp. */
   private static boolean isStoredEarlier(RestorePoint.Name name, long timeMs) {
     return name.storedMs() + STORE_PRECISION_MS <= timeMs;
   }
@@ -168,14 +172,16 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   }
 
   /**
-   * The newest complete point. A cluster that fails may write partial ones last. If those reach
-   * over the lag beyond it, and have more records, the operator has to choose.
+   * Reads the newest complete point. A failing cluster may have written partial points after it. If
+   * those are more than {@code maxLagMs} newer and contain more records, the operator has to
+   * choose.
    */
   private CompletionStage<RestorePoint> newest(
       Choice choice, long maxLagMs, Consumer<String> gaps) {
     RestorePoint.Name newest = names.getLast();
     Optional<RestorePoint.Name> complete = last(RestorePoint.Name::isComplete);
-    // Times that wait for a clock that was set back are only a millisecond apart.
+    // Compare upload times too: after a clock is set back, timestamps advance by only 1 ms per
+    // point.
     if (complete.isPresent()
         && newest.timeMs() - complete.get().timeMs() <= maxLagMs
         && newest.storedMs() - complete.get().storedMs() <= 2 * maxLagMs) {
@@ -212,8 +218,8 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   }
 
   /**
-   * The ends of each run of points between two breaks. Within a run no partition goes away, and no
-   * point needs an object that is older than those of the one before.
+   * Returns the first and last point of each run between two breaks. Within a run no partition
+   * disappears, and no point needs older objects than its predecessor.
    */
   List<RestorePoint.Name> landmarks() {
     return IntStream.range(0, names.size())
@@ -223,8 +229,9 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   }
 
   /**
-   * Two brokers may have written the same number, and only one was compared with the next. The
-   * first point may be the other of two, whose twin has expired.
+   * Whether a run starts at this index. If two brokers wrote points with the same number, the next
+   * point was compared with only one of them, so it starts a run. So does the second point in the
+   * list, because the first may have had a duplicate that has expired.
    */
   private boolean beginsRun(int index) {
     if (index <= 1 || index == names.size() || names.get(index).isBreak()) {
@@ -234,7 +241,9 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
     return names.get(index).number() != before + 1 || names.get(index - 2).number() == before;
   }
 
-  /** The last point that has a topic. One may expire since the listing. */
+  /**
+   * Finds the last point that contains the topic. Skips points that have expired since the listing.
+   */
   CompletionStage<Optional<RestorePoint>> lastWith(Uuid topicId) {
     return Stages.first(
         landmarks().reversed().iterator(),

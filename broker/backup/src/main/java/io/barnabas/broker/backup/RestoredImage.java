@@ -26,10 +26,11 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Builds the metadata of a restored cluster: that of the old one, without all that names a node.
+ * Builds a restored cluster's metadata from the old cluster's, omitting everything that refers to a
+ * specific node.
  */
 final class RestoredImage {
-  /** More producer ids than a cluster is taken to have given since its last copy. */
+  /** Assumed to exceed the number of producer ids allocated since the last metadata copy. */
   private static final long PRODUCER_ID_GAP = 100_000_000;
 
   private final ImageDelta delta;
@@ -119,7 +120,9 @@ final class RestoredImage {
     return delta.apply();
   }
 
-  /** As many as the topics had replicas on, and at least one. */
+  /**
+   * Returns as many placeholder brokers as hosted replicas in the old cluster, and at least one.
+   */
   private static List<ReplicaSpread.Place> brokersOf(ClusterImage old) {
     long count =
         old.topics().all().stream()

@@ -31,14 +31,17 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * The partitions of a restore: checks them, seals them, and reports and remembers where they end.
- * {@link #inspect} comes first. One shard.
+ * Checks and seals the partitions of a restore, and reports and remembers their end offsets. Call
+ * {@link #inspect} first. Confined to one shard.
  */
 final class RestoredLogs {
   private static final int PARALLEL = 16;
   private static final int MAX_NAMED = 50;
 
-  /** Beyond so many bytes an inspection only lists the objects, as the brokers read them next. */
+  /**
+   * After reading this many bytes, an inspection only checks that objects exist, since the brokers
+   * will read them next.
+   */
   private static final long READ_BYTES = 1L << 30;
 
   private final ShardStore store;
@@ -60,9 +63,7 @@ final class RestoredLogs {
     }
   }
 
-  /**
-   * @param point empty for a bucket that has only catalogs
-   */
+  /** The {@code point} is empty for a bucket that has only catalogs. */
   RestoredLogs(
       ShardStore store,
       Optional<RestorePoint> point,
@@ -74,7 +75,10 @@ final class RestoredLogs {
     this.choice = choice;
   }
 
-  /** Only reads. Fails with the damage that it finds, unless gaps are allowed. */
+  /**
+   * Checks the partitions without writing. Fails on lost or corrupt objects, unless gaps are
+   * allowed.
+   */
   CompletionStage<Void> inspect(List<SavedTopic> topics, Consumer<String> out) {
     return visit(topics, out, part -> orSalvaged(part, Damage.ANY, inspect(part, out), out));
   }
@@ -125,12 +129,12 @@ final class RestoredLogs {
             });
   }
 
-  /** What the inspection has not read. */
+  /** Returns the size of the objects that the inspection listed but did not read. */
   long listedBytes() {
     return listedBytes;
   }
 
-  /** Does all that a seal does but write, and reads every record. Completes with their number. */
+  /** Simulates sealing without writing, and reads every record. Completes with the record count. */
   CompletionStage<Long> rehearse(List<SavedTopic> topics, Consumer<String> out) {
     records = 0;
     return visit(topics, out, part -> rehearse(part, out)).thenApply(_ -> records);
@@ -154,8 +158,8 @@ final class RestoredLogs {
   }
 
   /**
-   * Empties the partitions that were added after the point. A topic that grows again would get
-   * their records back.
+   * Empties the partitions that were added after the restore point. Otherwise their old records
+   * would reappear if the partitions were added again.
    */
   CompletionStage<Void> abandonLater(List<SavedTopic> topics, long generation) {
     return new Listing(store)
@@ -169,7 +173,7 @@ final class RestoredLogs {
                     it -> CatalogSeal.abandon(store.shard(), it.in(store), generation)));
   }
 
-  /** Seals a topic's records as those of another. */
+  /** Seals the records of {@code source} as the content of {@code target}. */
   CompletionStage<Void> seal(
       SavedTopic source, SavedTopic target, long generation, Consumer<String> out) {
     return visit(
@@ -218,7 +222,10 @@ final class RestoredLogs {
     return saved.timeMs() == point.orElseThrow().name().timeMs();
   }
 
-  /** A leader of 0.3.0 takes no part in points, and keeps its catalog up. */
+  /**
+   * Opens the partition's backup. Falls back to the catalog, because a 0.3.0 leader updates its
+   * catalog but takes no part in restore points.
+   */
   private CompletionStage<SavedBatches> open(Part part) {
     RemotePartition objects = part.key().in(store);
     Optional<SavedLog> saved = savedOf(part);
@@ -257,17 +264,20 @@ final class RestoredLogs {
         out);
   }
 
-  /** The highest that is known of a topic. */
+  /** Returns the topic's highest known epoch. */
   int epochOf(SavedTopic topic) {
     return Math.max(topic.epoch(), epochs.getOrDefault(topic.id(), 0));
   }
 
-  /** Of its largest partition. */
+  /** Returns the size of the topic's largest partition. */
   long sizeOf(SavedTopic topic) {
     return sizes.getOrDefault(topic.id(), 0L);
   }
 
-  /** Groups' progress comes last, when the ends that it is cut to are fixed. */
+  /**
+   * Visits internal topics last, because group offsets are rewound to the final end offsets of the
+   * other topics.
+   */
   private CompletionStage<Void> visit(
       List<SavedTopic> topics, Consumer<String> out, Function<Part, CompletionStage<String>> work) {
     List<Part> parts =
@@ -291,7 +301,7 @@ final class RestoredLogs {
                         .thenRun(() -> losses.add(part.key() + ": " + failure.getMessage())));
     return Stages.each(
             store.shard(), parts.stream().filter(hasProgress.negate()).toList(), PARALLEL, step)
-        // Groups would be sealed at the offset 0 of a partition that has failed.
+        // Stop on a failed partition, or its groups would be rewound to offset 0.
         .thenRun(() -> requireNone(losses))
         .thenCompose(
             _ ->
@@ -310,7 +320,10 @@ final class RestoredLogs {
     }
   }
 
-  /** Without a point, an interrupted first upload looks the same as one whose catalog was lost. */
+  /**
+   * Reports data that no catalog lists. Without a restore point, an interrupted first upload cannot
+   * be distinguished from a lost catalog.
+   */
   private CompletionStage<Void> nameUnlisted(Part part, Consumer<String> out) {
     String prefix = part.key().in(store).dataPrefix();
     return savedOf(part).isPresent() || endOf(part.topic().id(), part.number()) > 0

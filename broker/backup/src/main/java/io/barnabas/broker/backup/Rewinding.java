@@ -10,7 +10,10 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads a restored coordinator's log, and takes back progress beyond the partitions' ends. */
+/**
+ * Replays a restored coordinator's log, and rewinds offsets that lie beyond the partitions' end
+ * offsets.
+ */
 record Rewinding(Rewind rewind, long nowMs) {
   private static final int MAX_EXPANDED_BYTES = 1 << 30;
 
@@ -27,7 +30,7 @@ record Rewinding(Rewind rewind, long nowMs) {
             codec.decode(record.key(), record.value()),
             batch.isTransactional() ? batch.producerId() : -1);
       } catch (MalformedMessageException e) {
-        // It is restored as it is, and its coordinator judges it.
+        // The record is restored unchanged, and left for its coordinator to handle.
       }
     }
   }

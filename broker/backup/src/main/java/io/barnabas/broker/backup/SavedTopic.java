@@ -27,7 +27,7 @@ record SavedTopic(
     String name, Uuid id, int partitions, int replicas, int epoch, Map<String, String> configs) {
   private static final int ID_CHARS = 22;
 
-  /** Throttles name brokers, and are left out. */
+  /** Omits the throttled-replicas configs, because they refer to broker ids. */
   static SavedTopic of(ClusterImage image, TopicImage topic) {
     Map<String, String> configs =
         new TreeMap<>(image.configs(ConfigResource.ofTopic(topic.name())));
@@ -49,7 +49,7 @@ record SavedTopic(
         configs);
   }
 
-  /** Empty for a folder that is not ours. */
+  /** Parses a topic's folder name. Returns empty if the name has another format. */
   static Optional<SavedTopic> ofFolder(String folder) {
     int idAt = folder.length() - ID_CHARS;
     return !folder.matches("[\\w.-]+-[\\w-]{21}[AQgw]")
@@ -57,7 +57,10 @@ record SavedTopic(
         : Optional.of(unknown(folder.substring(0, idAt - 1), Uuid.parse(folder.substring(idAt))));
   }
 
-  /** Its configs are unknown, so it is to keep all records. */
+  /**
+   * Describes a topic whose configs are unknown, with unlimited retention so that no record is
+   * lost.
+   */
   static SavedTopic unknown(String name, Uuid id) {
     return new SavedTopic(
         name,
@@ -69,7 +72,10 @@ record SavedTopic(
             Map.of("cleanup.policy", "delete", "retention.ms", "-1", "retention.bytes", "-1")));
   }
 
-  /** A promoted one counts too: its backup may end before the promotion's markers. */
+  /**
+   * Also true for a promoted mirror topic, because its backup may end before the promotion's
+   * markers.
+   */
   boolean mayHaveBeenMirror() {
     return replicas < 0
         || configs.keySet().stream().anyMatch(it -> it.startsWith(LinkSettings.STORED));

@@ -16,12 +16,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** The leaders of one shard in a cut. To be used on that shard. */
+/** Saves the partitions that one shard leads for a restore point. Confined to that shard. */
 final class ShardCut {
-  /** It leaves turns for tiering, and for a log whose deletion waits. */
+  /** Leaves some of the shard's upload slots for tiering, and for logs with a pending deletion. */
   private static final int PARALLEL = 12;
 
-  /** Each partition's objects are looked for within so many points. */
+  /**
+   * Each partition's objects are checked for existence at least once in this many restore points.
+   */
   private static final int POINTS_PER_CHECK = 720;
 
   private final Shard shard;
@@ -32,7 +34,10 @@ final class ShardCut {
     cuts = hosted.leaders().stream().flatMap(it -> LogCut.begin(it).stream()).toList();
   }
 
-  /** What refers to something is noted before it: offsets, then records, then their schemas. */
+  /**
+   * Records end offsets so that no reference dangles: group offsets first, then records, then
+   * schemas.
+   */
   void note(Step step) {
     for (LogCut cut : cuts) {
       String topic = cut.key().topic();
@@ -45,7 +50,10 @@ final class ShardCut {
     }
   }
 
-  /** Small ones go first, so that a backlog keeps no other partition out of the point. */
+  /**
+   * Saves the partitions with the least unsaved data first, so that a backlog does not keep other
+   * partitions out of the restore point.
+   */
   CompletionStage<List<Outcome>> save(LogCut.Order order, long pointNumber) {
     List<LogCut> stored = cuts.stream().filter(LogCut::hasObjects).toList();
     int period = Math.clamp(stored.size(), 1, POINTS_PER_CHECK);

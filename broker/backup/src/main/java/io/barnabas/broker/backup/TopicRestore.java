@@ -32,12 +32,16 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /**
- * Makes a topic from the bucket ready to be created: a deleted one with its id, or any as a copy
- * under another name. The brokers download the records. To be used once, on one shard.
+ * Prepares a topic in the bucket for creation: either a deleted topic with its old id, or a copy of
+ * any topic under a new name. The brokers download the records later. Single-use, and confined to
+ * one shard.
  */
 @Internal
 public final class TopicRestore {
-  /** In a {@link Deletion}: the point that its seals are of. */
+  /**
+   * The config in a {@link Deletion} that holds the time of the restore point at which the topic
+   * was sealed.
+   */
   private static final String SEALED_AT = ClusterState.PREFIX + "restore.point";
 
   private final ShardStore store;
@@ -49,22 +53,23 @@ public final class TopicRestore {
 
   /** A restore whose objects are checked. Nothing is written yet. */
   public interface Plan {
-    /** It must pass the controller's validation: a seal would fence the leaders of a live topic. */
+    /**
+     * Returns the topic to create. Validate it with the controller before sealing, because a seal
+     * would fence the leaders of a live topic.
+     */
     CreatableTopic topic();
 
     /** Where a partition's restored records end. */
     long endOffset(int partition);
 
-    /** Of the largest partition. */
+    /** Returns the size of the largest partition. */
     long sizeBytes();
 
-    /** Completes with what to send in CreateTopics. */
+    /** Seals the partitions, and completes with the topic to send in CreateTopics. */
     CompletionStage<CreatableTopic> seal();
   }
 
-  /**
-   * @param out takes lines for the operator
-   */
+  /** Creates a restore that passes its output lines for the operator to {@code out}. */
   public TopicRestore(
       Shard shard,
       ObjectStore store,
@@ -167,7 +172,7 @@ public final class TopicRestore {
     return logs.inspect(List.of(topic), out).thenApply(_ -> plan);
   }
 
-  /** What other topics lack does not matter here. */
+  /** Finds the topic in the chosen restore point. Gaps in other topics are ignored. */
   private CompletionStage<Source> saved(RestorePoints points, String nameOrId) {
     return points
         .choose(choice.withGaps(), config.maxLagMs(), out)
@@ -197,7 +202,10 @@ public final class TopicRestore {
                         }));
   }
 
-  /** Producers create a deleted topic again, and the operator may mean the old one. */
+  /**
+   * Fails if a deleted topic had the same name. Producers may have auto-created the topic again,
+   * while the operator means the deleted topic.
+   */
   private CompletionStage<Void> requireUnique(SavedTopic found, String nameOrId) {
     return !choice.isNewest()
         ? Stages.done()
@@ -235,7 +243,10 @@ public final class TopicRestore {
     return new Source(topic, Optional.of(point));
   }
 
-  /** The deletion itself may have made the topic's last point partial. */
+  /**
+   * Finds a deleted topic. Tolerates slightly older partitions in its last restore point, because
+   * the deletion itself may have made that point partial.
+   */
   private CompletionStage<Source> deleted(RestorePoints points, String nameOrId) {
     return Deletion.list(store)
         .thenCompose(all -> new Listing(store).grown(choose(all.values(), nameOrId).topic()))
@@ -280,7 +291,9 @@ public final class TopicRestore {
         .toList();
   }
 
-  /** Keeps the purge away, and fixes the epoch by which a repeated run knows the seals. */
+  /**
+   * Postpones the purge, and stores the epoch by which a repeated run recognizes its earlier seals.
+   */
   private CompletionStage<SavedTopic> hold(Source source, SavedTopic target) {
     long nowMs = store.shard().clock().wallMs();
     return Deletion.list(store)
@@ -311,7 +324,8 @@ public final class TopicRestore {
                     .list(source.topic().prefix(), "", 1)
                     .thenApply(
                         left -> {
-                          // A purge that has ended meanwhile has made the number free again.
+                          // The write also succeeds if a purge has finished meanwhile, so check
+                          // that objects remain.
                           if ((left.isEmpty() && source.point().isEmpty())
                               || stored.state() != Deletion.State.RESTORING) {
                             throw refusal(

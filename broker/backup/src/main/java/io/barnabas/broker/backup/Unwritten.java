@@ -8,7 +8,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** A bucket for a rehearsal: it is read, and what is written goes nowhere. */
+/** An object store for rehearsals that passes reads through and discards writes. */
 record Unwritten(ObjectStore store) implements ObjectStore {
   @Override
   public CompletionStage<Void> put(String key, ByteBuffer content) {

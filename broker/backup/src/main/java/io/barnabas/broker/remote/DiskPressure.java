@@ -34,23 +34,29 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Resumes the retention that a restore has suspended, in a log directory that is about to fill. It
- * runs only while a suspension may last. Home shard.
+ * Resumes retention that a restore has suspended, when a log directory is about to fill up. Polls
+ * only while a suspension may be in effect. Confined to the home shard.
  */
 final class DiskPressure {
   private static final Logger LOG = LoggerFactory.getLogger(DiskPressure.class);
   private static final long POLL_MS = 250;
 
-  /** {@link LogDirWatch} measures every second, and writes see freed space at its next look. */
+  /**
+   * How many measurements ahead disk usage is projected. {@link LogDirWatch} measures every second,
+   * and writes see freed space only after its next measurement.
+   */
   private static final int LOOKS_AHEAD = 4;
 
-  /** From a tenth on, {@code barnabas doctor} warns too. */
+  /** Space is scarce below a tenth of the disk, where {@code barnabas doctor} also warns. */
   private static final int SCARCE_DIVISOR = 10;
 
-  /** The smallest logs keep their records, up to this part of the disk: they would free little. */
+  /**
+   * The smallest logs, up to a hundredth of the disk in total, keep their records, because deleting
+   * them would free little.
+   */
   private static final int SPARED_DIVISOR = 100;
 
-  /** Until a download's last write has been measured. */
+  /** How long a download counts as active, so that its last write has been measured. */
   private static final long DOWNLOAD_NS = 3_000_000_000L;
 
   private static final long ALERT_NS = 86_400_000_000_000L;
@@ -65,7 +71,7 @@ final class DiskPressure {
   /** The directories in which retention is being resumed. */
   private final Set<Path> busy = new HashSet<>();
 
-  /** By topic. */
+  /** Keyed by topic name. */
   private final Map<String, Alert> alerts = new ConcurrentSkipListMap<>();
 
   private volatile long downloadingUntilNs = Long.MIN_VALUE;
@@ -73,10 +79,10 @@ final class DiskPressure {
   private @Nullable Task looks;
 
   /**
-   * What producers may still write.
+   * The disk space that is still available to producers.
    *
-   * @param peakBytes the most since the last download
-   * @param usedBytes since the look before
+   * @param peakBytes the most space available since the last download
+   * @param usedBytes the space consumed since the previous measurement
    */
   private record Room(long bytes, long peakBytes, long usedBytes) {}
 
@@ -112,12 +118,15 @@ final class DiskPressure {
     }
   }
 
-  /** A download takes space fast, but ends by itself. Any thread. */
+  /**
+   * Ignores disk growth for a while, because a download uses space quickly but ends by itself. May
+   * be called from any thread.
+   */
   void onDownload() {
     downloadingUntilNs = home.clock().monotonicNs() + DOWNLOAD_NS;
   }
 
-  /** By topic, for a day. Any thread. */
+  /** Returns the alerts of the last day, by topic. May be called from any thread. */
   Stream<Map.Entry<String, String>> alerts() {
     alerts.values().removeIf(it -> it.untilNs() < home.clock().monotonicNs());
     return alerts.entrySet().stream().map(it -> Map.entry(it.getKey(), it.getValue().text()));
@@ -133,7 +142,7 @@ final class DiskPressure {
       DiskSpace space = state.room();
       if (space != null && isFilling(path, space) && busy.add(path)) {
         long sparedBytes = reserve.isReachedBy(space) ? 0 : space.totalBytes() / SPARED_DIVISOR;
-        // A disk that hangs must not end the watch over the others.
+        // Do not wait: a hung disk must not stop the checks of the other disks.
         Stages.runAfter(
             smallest(path, sparedBytes)
                 .thenCompose(spared -> partitions.askAll(home, it -> resume(it, path, spared)))
@@ -144,7 +153,10 @@ final class DiskPressure {
     return completedStage(POLL_MS);
   }
 
-  /** A disk that the restore itself has left nearly full counts once half of the rest is used. */
+  /**
+   * A disk that the restore itself left nearly full counts as filling once half of the remaining
+   * space is used.
+   */
   private boolean isFilling(Path directory, DiskSpace space) {
     long bytes = reserve.allowed(space);
     Room before = home.clock().monotonicNs() < downloadingUntilNs ? null : rooms.get(directory);
@@ -155,7 +167,7 @@ final class DiskPressure {
     long usedBytes = before.bytes() - bytes;
 
     rooms.put(directory, new Room(bytes, Math.max(bytes, before.peakBytes()), usedBytes));
-    // A mean, so that a burst counts the same whether or not a look falls into it.
+    // Average two intervals, so that a burst counts the same even if a measurement splits it.
     long bytesPerLook = (usedBytes + Math.max(0, before.usedBytes())) / 2;
     long scarceBytes = Math.min(space.totalBytes() / SCARCE_DIVISOR, before.peakBytes() / 2);
     return reserve.isReachedBy(space)

@@ -33,10 +33,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Holds the bucket's owner against the cluster's metadata. The first use claims an empty bucket in
- * three steps, each of which any broker can repeat: the cluster stores an owner id, the bucket gets
- * it, and the cluster stores the generation. After that no other bucket is claimed. {@link
- * OwnerSequence} keeps old copies of the cluster out. Its state belongs to the home shard.
+ * Checks the bucket's owner against the cluster's metadata. The first use claims an empty bucket in
+ * three steps, which any broker can repeat: store an owner id in the metadata, write the id to the
+ * bucket, and store the generation in the metadata. The cluster then never claims another bucket.
+ * {@link OwnerSequence} fences stale copies of the cluster. The state is confined to the home
+ * shard.
  */
 final class OwnedBucket implements Bucket {
   private static final Logger LOG = LoggerFactory.getLogger(OwnedBucket.class);
@@ -76,7 +77,7 @@ final class OwnedBucket implements Bucket {
     return store.store();
   }
 
-  /** Why the last check failed. Any thread. */
+  /** Returns why the last check failed. May be called from any thread. */
   Optional<String> trouble() {
     return Optional.ofNullable(trouble);
   }
@@ -96,7 +97,10 @@ final class OwnedBucket implements Bucket {
     return hasBackup || !Backup.members(controller.image()).isEmpty();
   }
 
-  /** Restore points stay whole also where backup is switched off, or forgotten on this broker. */
+  /**
+   * Looks for restore points, whose objects must be kept even if backup has been disabled or is not
+   * configured on this broker.
+   */
   private CompletionStage<Void> lookForPoints() {
     keepsHistory |= isBackedUp();
     return !keepsHistory || isBackedUp()
@@ -106,14 +110,20 @@ final class OwnedBucket implements Bucket {
             .thenAccept(it -> keepsHistory = !it.isEmpty() || isBackedUp());
   }
 
-  /** With backup even an idle cluster renews, which shows a restore that it is alive. */
+  /**
+   * With backup, even an idle cluster renews its sequence number, so that a restore can see that
+   * the cluster is running.
+   */
   private void tick() {
     if (trouble != null || isRenewalDue(!hasBackup)) {
       inspect();
     }
   }
 
-  /** New records make copies of the disks old, also before they are uploaded. Any thread. */
+  /**
+   * Renews the sequence number if due, because new records make disk copies stale even before they
+   * are uploaded. May be called from any thread.
+   */
   void onAppends() {
     home.execute(
         () -> {
@@ -176,7 +186,7 @@ final class OwnedBucket implements Bucket {
     return BucketClaim.of(controller.image());
   }
 
-  /** 0 for a bucket that is free to be claimed. */
+  /** Completes with this cluster's generation, or 0 if the bucket is unclaimed. */
   private CompletionStage<Long> ownGeneration() {
     long claimed = remembered().generation();
     return lookForPoints()
@@ -195,7 +205,10 @@ final class OwnedBucket implements Bucket {
     return sequence.check(generation).thenApply(_ -> generation);
   }
 
-  /** The operator has raised the generation. That fences all other copies of this cluster. */
+  /**
+   * Takes over the bucket after the operator has raised the generation, which fences all other
+   * copies of this cluster.
+   */
   private CompletionStage<Long> takeOver(BucketOwner last, long generation) {
     if (generation > last.generation() + 1) {
       throw refusal(
@@ -237,7 +250,7 @@ final class OwnedBucket implements Bucket {
           "this is not the bucket that the cluster has claimed, as %s is missing: check remote.storage.url, and that a folder is mounted"
               .formatted(BucketOwner.keyOf(claimed)));
     }
-    // Another broker may have claimed it and uploaded since the first look.
+    // Another broker may have claimed the bucket and uploaded objects since the owner was read.
     return store
         .list(RemotePartition.TOPICS, "", 1)
         .thenCompose(
@@ -271,7 +284,10 @@ final class OwnedBucket implements Bucket {
             });
   }
 
-  /** The controller takes the first id that a broker proposes. */
+  /**
+   * Proposes an owner id if there is none. The controller accepts the first proposal from any
+   * broker.
+   */
   private CompletionStage<String> ownerId() {
     String known = remembered().ownerId();
     if (!known.isEmpty()) {

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Lists the restore points when somebody asks. A listing is billed, so those who ask within a
- * moment share one. Its state belongs to the store's shard.
+ * Lists the restore points on request. Listings are billed, so requests within a few seconds share
+ * one. The state is confined to the store's shard.
  */
 final class PointListing {
   private static final int MAX_POINTS = 20;
@@ -32,7 +32,7 @@ final class PointListing {
     this.store = store;
   }
 
-  /** A failure of the store takes the place of the given troubles. */
+  /** If the listing fails, the result reports that failure instead of {@code troubles}. */
   CompletionStage<BackupStatus> page(Shard asker, long untilMs, List<String> troubles) {
     return Stages.ask(
         asker,

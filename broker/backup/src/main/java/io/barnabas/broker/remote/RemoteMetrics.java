@@ -27,7 +27,10 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 
-/** The metrics and troubles of remote storage. Only topics that use it have series. Any thread. */
+/**
+ * The metrics and problems of remote storage. Only topics that use remote storage have their own
+ * series. Thread-safe.
+ */
 final class RemoteMetrics implements FeatureMetrics {
   private static final MetricType TOPICS = new MetricType("kafka.server", "BrokerTopicMetrics");
   private static final MetricType OWN = new MetricType("barnabas", "RemoteStorage");
@@ -57,7 +60,9 @@ final class RemoteMetrics implements FeatureMetrics {
     points = new PointListing(new ShardStore(bucket.store(), bucket.currentImage().home()));
   }
 
-  /** A replica. As in Kafka, the lag is of the sealed segments that await their upload. */
+  /**
+   * The metrics of one replica. As in Kafka, the lag covers the rolled segments that await upload.
+   */
   private record Sample(
       TopicPartition partition,
       boolean leadsTiered,
@@ -86,7 +91,7 @@ final class RemoteMetrics implements FeatureMetrics {
     }
   }
 
-  /** Counts are kept by topic only while it is tiered. */
+  /** Per-topic counts are kept only while the topic is tiered. */
   void track(String topic, boolean isTiered) {
     if (isTiered) {
       byTopic.computeIfAbsent(topic, _ -> new AtomicLongArray(EVENTS.size()));
@@ -113,7 +118,10 @@ final class RemoteMetrics implements FeatureMetrics {
         .thenApply(byShard -> byShard.stream().flatMap(List::stream).toList());
   }
 
-  /** With the sizes of the wanted partitions that this broker leads. */
+  /**
+   * Collects the current problems, and the remote sizes of the wanted partitions that this broker
+   * leads.
+   */
   CompletionStage<RemoteStatus> status(Shard asker, Predicate<TopicPartition> wanted) {
     return sample(asker)
         .thenApply(
@@ -134,7 +142,7 @@ final class RemoteMetrics implements FeatureMetrics {
               }
               backup.trouble().ifPresent(cause -> troubles.put("", cause));
               if (bucket.trouble().isPresent()) {
-                troubles.clear(); // they all have this cause
+                troubles.clear(); // the bucket's problem causes all the others
                 bucket.trouble().ifPresent(cause -> troubles.put("", cause));
               }
               pressure
@@ -145,7 +153,7 @@ final class RemoteMetrics implements FeatureMetrics {
             });
   }
 
-  /** The last restore points up to a time. It lists the bucket. */
+  /** Lists the bucket to find the latest restore points up to the given time. */
   CompletionStage<BackupStatus> points(Shard asker, long untilMs) {
     return points.page(asker, untilMs, bucket.trouble().or(backup::trouble).stream().toList());
   }

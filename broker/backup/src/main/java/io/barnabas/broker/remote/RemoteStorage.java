@@ -52,8 +52,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tiered storage and backup as a feature of the node. It gives the shards' partitions the bucket
- * and the settings of their topics, which any thread may read.
+ * Plugs tiered storage and backup into the node. Provides partitions with the bucket and their
+ * topics' settings, both of which any thread may read.
  */
 final class RemoteStorage implements NodeFeature, RemoteShard.Host {
 
@@ -150,7 +150,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
     if (!delta.configs().changed().isEmpty()) {
       configure(EffectiveConfig.of(started, after));
     }
-    // Before a new topic of the same name is announced.
+    // Drop a deleted topic's counts before a new topic with the same name is announced.
     delta.topics().deleted().forEach(gone -> metrics.track(gone.name(), false));
     if (others != null) {
       others.onImage(before, after);
@@ -170,7 +170,7 @@ final class RemoteStorage implements NodeFeature, RemoteShard.Host {
             fetches);
   }
 
-  /** Leaves out a topic that Apache Kafka tiers. */
+  /** Ignores a topic that is tiered by Apache Kafka. */
   @Override
   public void onTopic(ClusterImage image, TopicImage topic, TopicTerms current) {
     TieringConfig config = current.tiering();

@@ -111,12 +111,12 @@ final class BackedUpNode {
     broker.runForMs(LAG_MS);
   }
 
-  /** Until the records have left the packs for their partitions' own objects. */
+  /** Waits until the records have moved from packs into their partitions' own objects. */
   void awaitMerge() {
     broker.runForMs(WINDOW_MS + LAG_MS);
   }
 
-  /** Later restores go back to now. */
+  /** Makes later restores target the current time. */
   void chooseNow() {
     choice =
         new RestorePoints.Choice(Optional.of(Instant.ofEpochMilli(broker.world().wallMs())), false);
@@ -127,7 +127,10 @@ final class BackedUpNode {
     return this;
   }
 
-  /** Of a topic; of all brokers if the name is empty. A null value deletes the config. */
+  /**
+   * Sets a topic config, or a cluster-wide broker config if {@code topic} is empty. A null value
+   * deletes the config.
+   */
   void configure(String topic, String name, String value) {
     var change =
         new IncrementalAlterConfigsRequest.AlterConfigsResource()
@@ -154,7 +157,10 @@ final class BackedUpNode {
     assertThat(response.topics().getFirst().partitions().getFirst().errorCode()).isZero();
   }
 
-  /** With a segment for every two records; a tiered one keeps about one of them locally. */
+  /**
+   * Creates a topic that rolls a segment every two records. A tiered topic keeps about one segment
+   * locally.
+   */
   void createTopic(String name, boolean isTiered) {
     topics.create(
         name,
@@ -170,7 +176,7 @@ final class BackedUpNode {
             "24"));
   }
 
-  /** The objects that show a text. */
+  /** Returns the keys of the objects that contain the text. */
   List<String> keysWith(String text) {
     return bucket.content().entrySet().stream()
         .filter(it -> StandardCharsets.ISO_8859_1.decode(it.getValue()).toString().contains(text))
@@ -182,7 +188,7 @@ final class BackedUpNode {
     return new ShardStore(bucket.connect(), operator);
   }
 
-  /** What {@code verify --bucket} finds in the point. */
+  /** Returns the problems that {@code verify --bucket} finds in the restore point. */
   List<String> problems() {
     List<String> found = new ArrayList<>();
     await(new BackupVerification(store(), broker.config().backup(), _ -> {}, found::add).run());
@@ -219,7 +225,8 @@ final class BackedUpNode {
   }
 
   /**
-   * What a consumer with read_committed gets, by offset, as key=value. No transaction may be open.
+   * Returns the records that a read_committed consumer sees, as key=value by offset. No transaction
+   * may be open.
    */
   Map<Long, String> read(String topic, long from) {
     Map<Long, String> records = new TreeMap<>();
@@ -251,7 +258,7 @@ final class BackedUpNode {
     return bytes == null ? "" : StandardCharsets.UTF_8.decode(bytes).toString();
   }
 
-  /** Those of groups and of share groups. */
+  /** Starts the group and share coordinators. */
   void startCoordinators(Uuid topic) {
     client.ask(3, new FindCoordinatorRequest().key("g"));
     client.ask(
@@ -262,7 +269,7 @@ final class BackedUpNode {
     broker.runForMs(1_000);
   }
 
-  /** For the partition t-0. */
+  /** Commits an offset for partition t-0. */
   void commit(String group, long offset) {
     var topic =
         new OffsetCommitRequest.OffsetCommitRequestTopic()

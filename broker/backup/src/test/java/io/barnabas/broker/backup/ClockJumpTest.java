@@ -14,7 +14,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The broker's wall clock is wrong for a while, and the operator restores afterwards. */
+/** Tests restores after the broker's wall clock has been wrong for a while. */
 @Tag("slow")
 class ClockJumpTest {
   private static final long HOUR_MS = 3_600_000;

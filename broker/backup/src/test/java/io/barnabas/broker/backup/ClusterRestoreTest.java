@@ -197,7 +197,10 @@ class ClusterRestoreTest {
         .isEqualTo(Map.of("retention.ms", "-1"));
   }
 
-  /** Ends the node, and leaves a bucket as 0.3.0 has it: catalogs and metadata, but no point. */
+  /**
+   * Kills the node, and leaves the bucket as 0.3.0 would: catalogs and metadata, but no restore
+   * point.
+   */
   private void asReleased() {
     node.broker.crash();
     node.broker.runForMs(1_000);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node starts from an old copy of its disk, with the original's bucket. */
+/** Tests a node that starts from a stale copy of its disk and uses the original node's bucket. */
 @Tag("slow")
 class CopiedDisksTest {
   private final BackedUpNode node = new BackedUpNode();
@@ -82,9 +82,9 @@ class CopiedDisksTest {
 
   private void assertRefused(Map<Path, byte[]> copy) throws IOException {
     node.broker.crash();
-    node.broker.runForMs(100); // its last requests arrive
+    node.broker.runForMs(100); // lets in-flight requests reach the bucket
     var before = node.bucket.content();
-    // Neither an outage, nor time, nor restarts let it catch up.
+    // The copy must stay fenced through a store outage, the passing of time, and restarts.
     node.bucket.refuse(ObjectStoreException.Reason.UNAVAILABLE, 3_000_000_000L);
     startFrom(copy);
     for (int run = 0; run < 2; run++) {
@@ -166,7 +166,10 @@ class CopiedDisksTest {
     assertRefused(copy);
   }
 
-  /** Both have written other records at the same offsets, in the same leader epoch. */
+  /**
+   * The original and the copy have written different records at the same offsets, in the same
+   * leader epoch.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void anOperatorCanGiveTheBucketToTheCopy(boolean isTiered) throws IOException {
@@ -195,7 +198,7 @@ class CopiedDisksTest {
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
   }
 
-  /** The original has run longer than its successor. */
+  /** The original has run longer than the copy that took over the bucket. */
   @ParameterizedTest
   @ValueSource(strings = {"0", "2"})
   void onlyANewGenerationTakesTheBucketBack(String generation) throws IOException {

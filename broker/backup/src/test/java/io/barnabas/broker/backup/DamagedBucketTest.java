@@ -30,7 +30,9 @@ import org.junit.jupiter.params.provider.ValueSource;
 class DamagedBucketTest {
   private final BackedUpNode node = new BackedUpNode().start();
 
-  /** The offsets 0, 1 and 2 have a remote segment each, and 3 and 4 a pack each. */
+  /**
+   * Backs up five records: offsets 0 to 2 in one remote segment each, and 3 and 4 in one pack each.
+   */
   private Map<Long, String> backUp() {
     node.topics.create("t", 1);
     for (int i = 0; i < 5; i++) {
@@ -220,14 +222,14 @@ class DamagedBucketTest {
     assertThat(node.report).anyMatch(it -> it.startsWith("Unproven: t-0"));
   }
 
-  /** Two records, which get a remote segment at once. */
+  /** Writes two records that are large enough to go straight into a remote segment. */
   private void putLarge(String text) {
     node.put("t", "k", text + "x".repeat(600_000));
     node.put("t", "k", text + "x".repeat(600_000));
     node.awaitBackup();
   }
 
-  /** No batch's checksum covers the first 16 bytes: its offset, length and leader epoch. */
+  /** A batch's checksum does not cover its first 16 bytes: offset, length and leader epoch. */
   @ParameterizedTest
   @CsvSource({
     "0,7,1", "0,0,128", "1,7,1", "2,7,1", "2,7,2", "2,3,64", "2,12,64", "4,7,1", "4,12,64", "4,15,1"
@@ -274,7 +276,10 @@ class DamagedBucketTest {
     assertThat(node.allowGaps().restore().start().read("t", 0)).containsOnlyKeys(2L);
   }
 
-  /** Each record and marker has a pack of its own. Returns the offsets that a restore shows. */
+  /**
+   * Backs up each record and marker in its own pack, deletes one pack, and returns the offsets
+   * visible after a restore.
+   */
   private Set<Long> committedWithout(int lost) throws IOException {
     node.broker.set("remote.backup.retention.ms", "3600000").crash();
     node.start().topics.create("t", 1);

@@ -10,7 +10,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One record of a tiered topic is dated ahead (KAFKA-20609). */
+/** Tests a tiered topic in which one record has a future timestamp (KAFKA-20609). */
 class FutureTimestampTest {
   private static final long AHEAD_MS = 50 * 60_000;
 

@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 class HistoryTest {
   private final BackedUpNode node = new BackedUpNode().start();
 
-  /** Some are in the partition's own objects, and some in packs. */
+  /** Backs up some records in the partition's own objects, and some in packs. */
   private Map<Long, String> backUp(boolean isTiered) {
     node.createTopic("t", isTiered);
     node.put("t", "k", "first secret");
@@ -162,7 +162,7 @@ class HistoryTest {
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
   }
 
-  /** The second partition is newer than the restored point. */
+  /** Restores to a point before the topic's second partition was added. */
   private Map<Long, String> restoreBeforeGrowth(boolean isTiered) throws IOException {
     var records = backUp(isTiered);
     node.chooseNow();
@@ -269,7 +269,7 @@ class HistoryTest {
     assertThat(node.allowGaps().restore().start().read("t", 0)).hasSize(4);
   }
 
-  /** As Kafka Streams purges its repartition topics after each commit. */
+  /** Kafka Streams does this: it purges its repartition topics after each commit. */
   @Test
   void recordsThatAreDeletedRightAfterTheCutAreInItsPoint() throws IOException {
     node.topics.create("t", 1);

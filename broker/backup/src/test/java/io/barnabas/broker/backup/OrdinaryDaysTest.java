@@ -17,7 +17,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The guards of backup and tiering, in the nearest situations in which Kafka just works. */
+/**
+ * Checks that the safeguards of backup and tiering do not get in the way in ordinary situations
+ * that work on Kafka.
+ */
 @Tag("slow")
 class OrdinaryDaysTest {
   private final BackedUpNode node = new BackedUpNode();
@@ -26,7 +29,7 @@ class OrdinaryDaysTest {
     node.bucket.refuse(ObjectStoreException.Reason.UNAVAILABLE, Long.MAX_VALUE);
   }
 
-  /** A replica that may have lost its folder waits for the bucket. */
+  /** Safeguard under test: a replica that may have lost its folder waits for the bucket. */
   @ParameterizedTest
   @CsvSource({"false,false,0", "false,true,5000", "true,true,5000"})
   void partitionsWithoutRecordsServeAfterARestartWhileTheStoreIsDown(
@@ -47,7 +50,7 @@ class OrdinaryDaysTest {
     assertThat(node.read("t", 0)).hasSize(1);
   }
 
-  /** A folder that was not durable yet can't be told from one that was deleted with records. */
+  /** A folder that was not yet durable looks the same as a deleted folder that held records. */
   @Test
   void aTopicThatWasCreatedAtThePowerCutServesAsSoonAsTheStoreAnswers() {
     node.start().awaitBackup();
@@ -59,7 +62,7 @@ class OrdinaryDaysTest {
     assertThat(node.read("t", 0)).hasSize(1);
   }
 
-  /** Commits and deletions wait for the cut of a restore point. */
+  /** Safeguard under test: commits and deletions wait while a restore point is taken. */
   @Test
   void aSlowStoreHoldsUpNoCommitAndNoDeletionForLong() {
     node.start().topics.create("t", 1);
@@ -103,7 +106,7 @@ class OrdinaryDaysTest {
     assertThat(node.read("keyed", 0)).hasSizeLessThan(30);
   }
 
-  /** A restore refuses a wrong key. */
+  /** Safeguard under test: a restore rejects a wrong key. */
   @Test
   void aNewKeyGoesOnWithTheSameBucket() throws IOException {
     node.start().topics.create("t", 1);
@@ -117,7 +120,7 @@ class OrdinaryDaysTest {
     assertThat(node.restore().start().read("t", 0)).hasSize(2);
   }
 
-  /** A new cluster refuses to start beside a backup. */
+  /** Safeguard under test: a new cluster refuses to start on a bucket that holds a backup. */
   @Test
   void otherProgramsObjectsDoNotPassForABackup() {
     for (String key : List.of("metadata/00000-table.metadata.json", "backup/dump.sql")) {
@@ -130,7 +133,7 @@ class OrdinaryDaysTest {
     assertThat(node.points()).isNotEmpty();
   }
 
-  /** A restore refuses while the bucket's owner writes. */
+  /** Safeguard under test: a restore is refused while the bucket's owner is writing. */
   @ParameterizedTest
   @ValueSource(longs = {-3_600_000, 0, 3_600_000})
   void aRestoreTellsALiveOwnerFromADeadOneWhateverItsOwnClockSays(long skewMs) throws IOException {
@@ -143,7 +146,10 @@ class OrdinaryDaysTest {
     assertThat(node.restore().start().read("t", 0)).hasSize(1);
   }
 
-  /** A restore refuses a partial point, and an open transaction stops uploads of segments. */
+  /**
+   * Safeguards under test: a restore rejects a partial point, and an open transaction stops segment
+   * uploads.
+   */
   @Test
   void aLongTransactionAndAnIdleTopicLeaveThePointsComplete() {
     node.start().createTopic("t", true);

@@ -23,7 +23,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** An only replica loses its folder, and is filled from a bucket that lacks its last records. */
+/**
+ * Tests a partition whose only replica loses its folder, and is refilled from a bucket that lacks
+ * the last records.
+ */
 @Tag("slow")
 class RefilledReplicaTest {
   private static final Path FOLDER = SimulatedBroker.LOG_DIR.resolve("t-0");
@@ -104,7 +107,7 @@ class RefilledReplicaTest {
     assertThat(node.read("t", node.committed("g"))).hasSize(90);
   }
 
-  /** By the leader epoch it finds where its position has become void (KIP-320). */
+  /** The consumer finds the truncation offset by its leader epoch (KIP-320). */
   @Test
   void aRunningConsumerDetectsTheTruncation() throws IOException {
     backUp(100);
@@ -197,7 +200,10 @@ class RefilledReplicaTest {
     assertThat(node.read("t", node.committed("g"))).hasSize(80);
   }
 
-  /** As after an unclean election on Kafka. The Java producer then raises its epoch (KIP-360). */
+  /**
+   * Kafka behaves the same after an unclean election. The Java producer then bumps its epoch
+   * (KIP-360).
+   */
   @Test
   void anIdempotentProducerHearsOfTheGapAndGoesOnInANewEpoch() throws IOException {
     backUp(0);

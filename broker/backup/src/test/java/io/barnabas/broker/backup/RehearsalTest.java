@@ -62,7 +62,7 @@ class RehearsalTest {
     assertThatThrownBy(() -> node.prepare("t")).hasMessageContaining("--allow-gaps");
   }
 
-  /** The restore has set the catalog back to before records that are remote only by now. */
+  /** The restore rolls the catalog back past records that by now exist only in remote storage. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void theOwnerUndoesATakeOver(boolean isTiered) throws IOException {
@@ -73,7 +73,7 @@ class RehearsalTest {
     node.fill("t", 20);
     node.awaitBackup();
     node.plan(Mode.TAKE_OVER);
-    // As if the other cluster had added a partition.
+    // Pretend that the other cluster has added a partition.
     for (String key : node.keys("topics/t-")) {
       node.await(
           node.store().put(key.replace("/0/", "/1/"), node.bucket.content(key).orElseThrow()));

@@ -21,7 +21,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The bytes are those of 0.3.0, or of 0.4.0 where they belong to restore points, and never change.
+ * Pins the stored formats of 0.3.0, and of 0.4.0 for restore points. The bytes must never change.
  * No two fields have the same value.
  */
 class ReleasedBackupFormatsTest {
@@ -157,7 +157,10 @@ class ReleasedBackupFormatsTest {
     assertThat(ClusterState.SCHEMA_DELETIONS.get(copy.image())).isEqualTo(6);
   }
 
-  /** A pack is its pieces without a header. Each piece has its CRC-32C in the point. */
+  /**
+   * A pack is the concatenation of its pieces, without a header. The restore point holds each
+   * piece's CRC-32C.
+   */
   @Test
   void aPack() {
     ShardStore bucket = connect();
@@ -174,7 +177,7 @@ class ReleasedBackupFormatsTest {
         .isEqualTo("backup/packs/00000000000000000001-fffffffffffffffe-pack");
   }
 
-  /** Brokers compare it for each restore point, and raise an alert if it differs. */
+  /** Brokers compare this digest at each restore point, and raise an alert if it differs. */
   @Test
   void theDigestOfTheSettings() {
     assertThat(node.broker.config().backup().digest()).isEqualTo(0x6668348d);

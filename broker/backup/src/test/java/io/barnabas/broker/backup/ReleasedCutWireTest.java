@@ -25,8 +25,8 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the brokers of 0.4.0 send each other for a restore point. These bytes never change. No two
- * fields have the same value, so that a swap shows.
+ * Pins the restore point messages of 0.4.0. The bytes must never change. No two fields have the
+ * same value, so that swapped fields are detected.
  */
 class ReleasedCutWireTest {
   private static final Map<Step, String> STEPS =
@@ -100,7 +100,7 @@ class ReleasedCutWireTest {
         .hasValueSatisfying(it -> assertThat(it.text()).startsWith("a").endsWith("b"));
   }
 
-  /** 0.4.0 reads strings with readUTF, which fails at UTF-8's sequences of four bytes. */
+  /** 0.4.0 reads strings with readUTF, which fails on four-byte UTF-8 sequences. */
   @Test
   void aReleasedBrokerCanReadEveryText() throws IOException {
     String text = "a\0" + Character.toString(0x1F600) + "b" + "€".repeat(40_000);

@@ -53,7 +53,9 @@ class RestorePointsTest {
         .timeMs();
   }
 
-  /** Point 3 may build on another point 2, which has expired, and so need older objects. */
+  /**
+   * Point 3 may be based on an expired duplicate of point 2, and may therefore need older objects.
+   */
   @Test
   void expiryReadsTheSuccessorOfTheFirstKeptPoint() {
     var names = Stream.of(2, 3, 4, 5).map(it -> point(it, 6).name()).toList();
@@ -102,7 +104,7 @@ class RestorePointsTest {
     assertThat(choose(31L, false)).isEqualTo(20);
   }
 
-  /** Each is its time and the store's time in seconds. They are numbered from 1. */
+  /** Writes points given as {@code timestamp:uploadTime} in seconds, and numbers them from 1. */
   private RestorePoints listing(String points) {
     List<RestorePoint.Name> names = new ArrayList<>();
     for (String it : points.split(" ", -1)) {
@@ -129,7 +131,10 @@ class RestorePointsTest {
     return new RestorePoints.Choice(Optional.empty(), Optional.of(id), false);
   }
 
-  /** As 0.4.0 wrote them, and as a folder has them whose clock jumped with the broker's. */
+  /**
+   * Covers timestamps as 0.4.0 wrote them, and a store in a local folder whose clock jumped with
+   * the broker's.
+   */
   @ParameterizedTest
   @CsvSource({
     "5000:5000 5010:5010 1420:5020 5030:5030, 5015, 2",
@@ -166,7 +171,7 @@ class RestorePointsTest {
     assertThat(notes).singleElement().asString().contains("t-3");
   }
 
-  /** Each point is its generation, its time, the store's time, and c if it is complete. */
+  /** Each point is {@code generation:timestamp:uploadTime:state}, where state c means complete. */
   @ParameterizedTest
   @CsvSource({
     "1:0:0:c 1:50:50:c 1:150:150:c 1:200:200:c, 1",

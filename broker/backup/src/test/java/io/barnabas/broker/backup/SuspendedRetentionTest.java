@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A restore has brought back records that are older than the topic's retention. */
+/** Tests restored records that are older than the topic's retention. */
 @Tag("slow")
 class SuspendedRetentionTest {
   private static final long DAY_MS = 86_400_000;
@@ -19,7 +19,10 @@ class SuspendedRetentionTest {
 
   private final BackedUpNode node = new BackedUpNode(15);
 
-  /** Each config is name=value; a name that begins with log. is a default of all brokers. */
+  /**
+   * Sets configs given as name=value. Names that start with {@code log.} are cluster-wide broker
+   * defaults.
+   */
   private void configure(String configs) {
     for (String config : configs.split(" ", -1)) {
       String[] parts = config.split("=", 2);
@@ -142,7 +145,10 @@ class SuspendedRetentionTest {
     assertThat(node.fetch("t", 0).errorCode()).isZero();
   }
 
-  /** Where new records are deleted too, Kafka's default delay of deletions would fill the disk. */
+  /**
+   * Cases that also delete new records set file.delete.delay.ms=0, because Kafka's default delay
+   * would fill the disk.
+   */
   @ParameterizedTest
   @CsvSource({
     "retention.bytes=12600000 file.delete.delay.ms=0, t, 30, 100",

@@ -9,7 +9,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node without metadata starts with a bucket. */
+/** Tests the start of a node that has a bucket but no metadata. */
 class WipedNodeTest {
   private final BackedUpNode node = new BackedUpNode();
 

@@ -22,7 +22,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Which cluster may use a bucket, and which brokers may be in that cluster. */
+/** Tests which cluster may use a bucket, and which brokers may join that cluster. */
 @Tag("slow")
 class BucketOwnershipTest {
   private final TieredTopic tiered = new TieredTopic();

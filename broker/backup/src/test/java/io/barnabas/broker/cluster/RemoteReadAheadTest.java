@@ -9,12 +9,12 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** One remote segment of three objects, in which each record is a block. */
+/** Tests read-ahead on one remote segment of three objects, in which each record fills a block. */
 @Tag("slow")
 class RemoteReadAheadTest {
   private static final int RECORDS = 40;
 
-  /** A busy shard reads ahead with the memory of the idle ones. */
+  /** Uses many shards, because a busy shard borrows read-ahead memory from idle shards. */
   private final TieredTopic tiered = new TieredTopic("num.worker.threads=15");
 
   private final ReplicatedTopic topic = tiered.topic;

@@ -278,7 +278,7 @@ class ReplicatedBackupTest {
     topic.assertHealed();
   }
 
-  /** Leaves 3 of 5 records in the bucket, and a group at 5 whose coordinator is broker 5. */
+  /** Leaves 3 of 5 records in the bucket, and a group at offset 5 whose coordinator is broker 5. */
   private static ReplicatedTopic loseAllReplicas() throws IOException {
     ReplicatedTopic topic = withGrace(0);
     topic.start(5);

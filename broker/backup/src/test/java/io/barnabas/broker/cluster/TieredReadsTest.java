@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What clients are told while a part of a tiered log is slow or missing. */
+/** Tests the responses to clients while part of a tiered log is slow or missing. */
 class TieredReadsTest {
   @Test
   void aShareGroupSkipsDeletedRemoteRecordsWhileTheFirstSegmentIsAwaited() throws IOException {

@@ -24,9 +24,7 @@ final class TieredTopic {
   final SimulatedCluster cluster;
   final SimulatedObjectStore bucket;
 
-  /**
-   * @param brokerSettings each as name=value
-   */
+  /** Starts a cluster with the given broker settings, each as name=value. */
   TieredTopic(String... brokerSettings) {
     Map<String, String> settings =
         new HashMap<>(
@@ -82,9 +80,7 @@ final class TieredTopic {
     return found.offset();
   }
 
-  /**
-   * @param settings each as name=value
-   */
+  /** Sets topic configs, each given as name=value. */
   void set(String... settings) {
     var resource =
         new IncrementalAlterConfigsRequest.AlterConfigsResource()

@@ -16,7 +16,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** What other leaders and late requests do to a tiered partition. Three records fill a segment. */
+/**
+ * Tests a tiered partition against competing leaders and delayed requests. Three records fill a
+ * segment.
+ */
 class TieringRacesTest {
   private final TieredTopic tiered = new TieredTopic().fill(19);
   private final ReplicatedTopic topic = tiered.topic;
@@ -30,7 +33,10 @@ class TieringRacesTest {
     return new Catalog.Author(new Attempt(number, 7), last.generation(), last.leaderEpoch(), 0);
   }
 
-  /** Its reader would delete the committed objects of that number as a rival's. */
+  /**
+   * A reader that trusted the late catalog would treat the committed objects of that number as
+   * orphans, and delete them.
+   */
   @Test
   void aLateWriteOfAFreedNumberIsNotTakenForTheCatalog() {
     Catalog next = catalog.by(rival(catalog.number() + 1));
@@ -108,7 +114,7 @@ class TieringRacesTest {
   void aCrashDuringAFullTruncationOnAFullDiskIsNoCorruption() throws IOException {
     topic.stop(3);
     topic.start(3);
-    topic.assertHealed(); // the journal begins within the log
+    topic.assertHealed(); // the journal now starts in the middle of the log
     tiered.cluster.link(3, 1).cut();
     tiered.cluster.link(3, SimulatedCluster.CONTROLLER).cut();
     topic.pass(10);

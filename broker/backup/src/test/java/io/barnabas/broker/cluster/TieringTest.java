@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three records fill a segment. All times are simulated ones. */
+/** Tests tiered storage in simulated time. Three records fill a segment. */
 @Tag("slow")
 class TieringTest {
   private TieredTopic tiered;

@@ -28,7 +28,9 @@ class MovedTieredLogTest {
 
   private final SimulatedBroker broker = new SimulatedBroker(2).set("log.dirs", A + "," + B);
 
-  /** An upload takes the producer state from an earlier snapshot than the one at the log's end. */
+  /**
+   * An upload may take the producer state from any snapshot, not only the snapshot at the log end.
+   */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void everySnapshotOfAMovedLogHasTheProducersOfItsRemotePart(boolean isOvertaken)
