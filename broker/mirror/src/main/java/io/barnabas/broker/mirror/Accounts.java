@@ -20,13 +20,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Lists the source's SCRAM users and quotas that this cluster lacks. No link copies them. */
+/** Lists the source's SCRAM users and quotas that this cluster lacks. Links do not copy them. */
 final class Accounts {
   private Accounts() {}
 
-  /** Never fails. */
+  /** Never fails: errors are returned as notes. */
   static CompletionStage<List<Note>> missing(Source source, ClusterImage image) {
-    // An empty list means all, as null does. Kafka sends no response when it denies a null.
+    // An empty list means all users, like null. Kafka sends no response when it denies a request
+    // with null.
 
     return source
         .ask(

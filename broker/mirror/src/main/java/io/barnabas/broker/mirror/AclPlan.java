@@ -18,21 +18,21 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Decides which of the source's ACLs a link adds, and which of its copies it revokes. No copy
- * grants anything on the cluster or on a topic that this cluster has of its own, and each comes
- * with the denials that limit it.
+ * Decides which of the source's ACLs a link copies, and which earlier copies it revokes. A copied
+ * ACL never grants access to the cluster resource or to this cluster's own topics, and is copied
+ * together with the DENY ACLs that restrict it.
  */
 final class AclPlan {
-  /** Bounds what narrowing makes of wildcards. */
+  /** Limits the number of ACLs, which grows when wildcards are expanded into literal names. */
   private static final int MAX_ACLS = 20_000;
 
   private final Scope scope;
   private final Set<Acl> source = new LinkedHashSet<>();
 
-  /** The source denies something there in a way that has no effect here. */
+  /** Resources on which the source has a DENY ACL that this cluster cannot enforce. */
   private final List<ResourcePattern> blocked = new ArrayList<>();
 
-  /** Promoted topics with a denial that is not copied, which no new grant may reach. */
+  /** Promoted topics with a DENY ACL that is not copied. No new ALLOW ACL may cover them. */
   private final NavigableSet<String> denied = new TreeSet<>();
 
   private final Set<Acl> wanted = new LinkedHashSet<>();
@@ -40,9 +40,11 @@ final class AclPlan {
   private final List<Note> notes = new ArrayList<>();
 
   /**
+   * The resources that a link covers.
+   *
    * @param mirrors the link's topics that are not promoted
-   * @param own this cluster's other topics, but for internal ones
-   * @param groups whose offsets are copied
+   * @param own this cluster's other topics, except internal topics
+   * @param groups the groups whose offsets are copied
    */
   record Scope(
       NavigableSet<String> mirrors,
@@ -51,9 +53,7 @@ final class AclPlan {
       Predicate<String> groupFilter,
       NavigableSet<String> groups) {}
 
-  /**
-   * @param copies the ACLs here that the link has made
-   */
+  /** Builds the plan. {@code copies} are the local ACLs that the link has created. */
   AclPlan(List<DescribeAclsResource> described, Set<Acl> copies, Scope scope) {
     this.scope = scope;
     described.forEach(this::read);
@@ -97,7 +97,7 @@ final class AclPlan {
     return notes;
   }
 
-  /** Whether it grants something on a mirror that the source does not. */
+  /** Whether the ACL grants access to a mirror topic that the source does not grant. */
   boolean exceedsSource(Acl acl) {
     return acl.allows() && isOn(acl, scope.mirrors) && !isBacked(acl);
   }
@@ -137,7 +137,7 @@ final class AclPlan {
     }
   }
 
-  /** Whether the source has it, or a pattern that it was narrowed from. */
+  /** Whether the source has this ACL, or a wildcard or prefix ACL from which it was expanded. */
   private boolean isBacked(Acl acl) {
     String name = acl.resource().name();
     if (!acl.allows()) {

@@ -38,15 +38,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Carries an {@link AclPlan} out, in an order that grants too much at no moment. The link notes
- * each copy before it is made, so only its own are revoked, also after a crash. Home shard.
+ * Applies an {@link AclPlan} in an order that never grants too much. The link records each ACL
+ * before creating it, so that it revokes only its own copies, even after a crash. Confined to the
+ * home shard.
  */
 final class AclSync {
   private static final byte ANY = 1;
   private static final int BATCH = 200;
   private static final int PAUSE_MS_PER_ACL = 2;
 
-  /** Its denial keeps a resource closed that would be open to all without any ACL. */
+  /**
+   * A DENY ACL for this principal protects a resource that would be open to everyone if it had no
+   * ACLs.
+   */
   private static final Principal NOBODY = new Principal("Mirror", "nobody");
 
   private final MirrorLink link;
@@ -68,7 +72,9 @@ final class AclSync {
   }
 
   /**
-   * @param fresh topics that get their mirror when this has succeeded
+   * Copies the ACLs.
+   *
+   * @param fresh the topics whose mirrors are created once this call has succeeded
    */
   CompletionStage<Void> copy(Source source, List<String> fresh, Set<String> groups) {
     if (!link.copiesAcls()) {
@@ -248,7 +254,8 @@ final class AclSync {
                   Responses.check(result.errorCode(), "Copying the ACL " + AclPlan.text(acl));
                 }
               }
-              // The next round would forget a copy that it does not see.
+              // Wait for the new ACLs, because the next sync forgets copies that are not in the
+              // image.
               return local.awaitImage(image -> created.stream().allMatch(image.acls()::contains));
             });
   }
@@ -280,7 +287,7 @@ final class AclSync {
                     .forEach(it -> Responses.check(it.errorCode(), "Revoking an ACL")));
   }
 
-  /** It is stored in the metadata, so it must never change. */
+  /** The hash is stored in the metadata, so this algorithm must never change. */
   private static long hash(Acl acl) {
     String fields =
         Stream.<Object>of(

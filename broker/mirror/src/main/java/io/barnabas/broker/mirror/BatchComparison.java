@@ -13,17 +13,20 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Compares what both clusters have returned for one offset, as far as both reach. Each compacts at
- * its own time, so a record may be missing on a side that does.
+ * Compares the batches that the two clusters returned for the same offset, as far as they overlap.
+ * The clusters compact independently, so a record may be missing from a compacted log.
  *
- * @param isCompacted here. A consumer may not be told whether the source's log is
+ * @param isCompacted whether the local log is compacted. The source's config may be hidden from a
+ *     consumer
  */
 record BatchComparison(OffsetSpan span, boolean isCompacted) {
   private static final int MAX_EXPANDED_BYTES = 128 << 20;
 
   /**
-   * @param offset of the first record that differs, or else of the next to compare
-   * @param compacted records that only one side has
+   * The result of a comparison.
+   *
+   * @param offset the offset of the first differing record, or else of the next record to compare
+   * @param compacted the number of records that only one cluster has
    */
   record Result(long offset, boolean differs, long compared, long compacted) {
     static Result skipping(long toOffset) {
@@ -35,7 +38,7 @@ record BatchComparison(OffsetSpan span, boolean isCompacted) {
     }
   }
 
-  /** All that a reader can tell of a record. */
+  /** Everything that a consumer can observe of a record. */
   private record Seen(Record record, long producerId, boolean isTransactional, boolean isControl) {}
 
   Result of(ByteBuffer source, ByteBuffer copy) {

@@ -34,8 +34,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Compares a link's topics in both clusters as they are now. It asks logs and group coordinators,
- * and believes nothing that the link reports. To be used once, on the home shard.
+ * Compares the current state of a link's topics in both clusters. Queries logs and group
+ * coordinators directly instead of trusting the link's reports. Single-use, and confined to the
+ * home shard.
  */
 final class Comparison {
   private static final long POLL_MS = 250;
@@ -49,18 +50,21 @@ final class Comparison {
   private final Map<TopicPartition, Logs> logs = new LinkedHashMap<>();
   private final Set<String> named = new HashSet<>();
 
-  /** The partitions in which the source has written what this cluster lacks since the promotion. */
+  /**
+   * The partitions to which the source has appended, since the promotion, records that this cluster
+   * lacks.
+   */
   private final List<TopicPartition> later = new ArrayList<>();
 
   private final GroupComparison groups;
 
   /**
-   * A partition in both clusters.
+   * A partition's offsets in both clusters.
    *
-   * @param copiedEnd where its promotion ended the copy; -1 before
+   * @param copiedEnd the offset at which the promotion stopped the copying; -1 before the promotion
    */
   record Logs(LogRange here, long sourceStart, long sourceEnd, long copiedEnd) {
-    /** Of what both have. */
+    /** Returns the first offset that both clusters have. */
     long start() {
       return Math.max(here.start(), sourceStart);
     }
@@ -73,7 +77,10 @@ final class Comparison {
       return copiedEnd >= 0;
     }
 
-    /** After a failback they may be copies of this cluster's own. */
+    /**
+     * Whether the source has records beyond the promotion. After a failback, these may be copies of
+     * this cluster's records.
+     */
     boolean hasLaterRecords() {
       return isFinal() && sourceEnd > Math.max(copiedEnd, sourceStart);
     }
@@ -88,8 +95,10 @@ final class Comparison {
   }
 
   /**
-   * @param patienceMs for new mirrors, for the logs to reach what the source had at first, and for
-   *     the groups
+   * Runs the comparison.
+   *
+   * @param patienceMs how long to wait for each of: new mirror topics, logs to reach the source's
+   *     initial end offsets, and group offsets
    */
   CompletionStage<MirrorAnswer.Compared> run(long patienceMs) {
     return awaitMirrors(local.nowMs() + patienceMs).thenCompose(_ -> compare(patienceMs));
@@ -134,7 +143,10 @@ final class Comparison {
                         .toList()));
   }
 
-  /** Only for the operator, who asks with patience: the link's own comparisons use no remarks. */
+  /**
+   * Adds warnings about the source's topic locks. Runs only for an operator's comparison ({@code
+   * patienceMs > 0}), because the link's own comparisons ignore warnings.
+   */
   private CompletionStage<Void> noteLocks(List<MirrorTopic> topics) {
     List<MirrorTopic> cutOver =
         topics.stream()
@@ -158,12 +170,14 @@ final class Comparison {
     return new SourceLock(source).remarks(cutOver).thenAccept(found::addAll);
   }
 
-  /** As after a cutover in the other direction, which gives the topic back to the source. */
+  /** Whether the local topic is read-only, as it is after a cutover back to the source. */
   private boolean isLockedHere(String topic) {
     return TopicLock.isOn(local.image(), topic);
   }
 
-  /** Neither cluster has those records, so nothing is left to mend. */
+  /**
+   * Gaps are only warnings: neither cluster has the skipped records, so there is nothing to repair.
+   */
   private void noteGaps(MirrorTopic topic) {
     topic
         .gaps()
@@ -175,7 +189,10 @@ final class Comparison {
                     gaps.text()));
   }
 
-  /** What the source has taken since the promotion. It costs one request while there is none. */
+  /**
+   * Finds records that were written to the source after the promotion. Costs one request if there
+   * are none.
+   */
   CompletionStage<List<Difference>> stranded() {
     List<MirrorTopic> promoted =
         chosen(MirrorState.PROMOTED).stream().filter(this::isAtSource).toList();
@@ -195,18 +212,21 @@ final class Comparison {
         .thenApply(_ -> found.stream().filter(Difference::isFinal).toList());
   }
 
-  /** Has these compared even if they are promoted, and the link does not select them. */
+  /** Includes these topics even if they are promoted and the link does not select them. */
   Comparison naming(Collection<String> topics) {
     named.addAll(topics);
     return this;
   }
 
-  /** After a run: by share group, the start offsets that a cutover has to set. */
+  /** Returns the start offsets that a cutover must set, by share group. Valid after a run. */
   Map<String, Map<TopicPartition, Long>> shareStarts() {
     return groups.shareStarts();
   }
 
-  /** A promoted topic may be of an earlier link with this name. */
+  /**
+   * Skips promoted topics that the link does not select, because they may come from an earlier link
+   * with the same name.
+   */
   private List<MirrorTopic> chosen(MirrorState... states) {
     Predicate<String> isSelected = link.chosenTopics().or(named::contains);
     return local.mirrors(link.name(), states).stream()
@@ -222,7 +242,10 @@ final class Comparison {
     return topic.isPromoted() || topic.state() == MirrorState.SEALING;
   }
 
-  /** A forgotten producer may have created a promoted topic anew there. */
+  /**
+   * A promoted topic also counts if it has a new id at the source, where a leftover producer may
+   * have auto-created it.
+   */
   private boolean isAtSource(MirrorTopic topic) {
     var origin = source.topics().get(topic.name());
     return source.originOf(topic).isPresent()
@@ -243,8 +266,8 @@ final class Comparison {
   }
 
   /**
-   * The source is asked before and after this cluster, so that running producers make no
-   * difference.
+   * Reads the source's end offsets both before and after the local offsets, so that running
+   * producers cause no false difference.
    */
   private CompletionStage<Void> compareEnds(List<MirrorTopic> all, long deadlineMs) {
     List<MirrorTopic> topics = all.stream().filter(this::isAtSource).toList();
@@ -351,8 +374,8 @@ final class Comparison {
   }
 
   /**
-   * The topics that are locked here and were mirrored from here by the source. A lock alone may be
-   * a slip, or that of a cutover to a third cluster.
+   * Finds the topics that are locked locally and that the source has mirrored from this cluster. A
+   * lock alone is no proof: it may be a mistake, or come from a cutover to a third cluster.
    */
   private CompletionStage<Set<String>> givenBack() {
     if (later.stream().noneMatch(it -> isLockedHere(it.topic()))) {
@@ -367,7 +390,8 @@ final class Comparison {
                     .map(MirrorTopicDescription::name)
                     .filter(this::isLockedHere)
                     .collect(Collectors.toSet()))
-        // Kafka refuses the request. A lost response proves nothing, and must raise no alert.
+        // A Kafka source rejects the request. A lost response proves nothing, and must not raise an
+        // alert.
         .exceptionallyCompose(
             recovery(
                 failure ->
@@ -386,7 +410,10 @@ final class Comparison {
     }
   }
 
-  /** A producer that is refused by the lock still gets the marker of its aborted transaction. */
+  /**
+   * Ignores a tail of only markers, because the source still writes the abort marker of a producer
+   * that the lock has rejected.
+   */
   private CompletionStage<Void> noteTail(TopicPartition name, Set<String> givenBack) {
     Logs both = Objects.requireNonNull(logs.get(name));
     long from = Math.max(both.copiedEnd, both.sourceStart);

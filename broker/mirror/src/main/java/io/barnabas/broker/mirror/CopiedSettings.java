@@ -29,7 +29,7 @@ final class CopiedSettings {
   private static final String TIMESTAMP_DIFFERENCE = "message.timestamp.difference.max.ms";
   private static final List<String> RETENTION = List.of("retention.ms", "retention.bytes");
 
-  /** Replication, durability and tiering are each cluster's own. */
+  /** Replication, durability and tiering are configured separately in each cluster. */
   private static final List<String> OWN_PREFIXES =
       List.of(
           MIN_ISR, "unclean.", "leader.", "follower.", "remote.", "local.", "durability", "flush.");
@@ -37,7 +37,9 @@ final class CopiedSettings {
   private final Map<String, String> defaults = new HashMap<>();
 
   /**
-   * @param overrides all that the mirror is to have
+   * The configs to apply.
+   *
+   * @param overrides the mirror topic's complete set of overrides
    */
   record Outcome(Map<String, String> overrides, List<Note> notCopied) {}
 
@@ -49,7 +51,9 @@ final class CopiedSettings {
   }
 
   /**
-   * @param current the mirror's overrides; empty for a new one
+   * Computes a mirror topic's configs.
+   *
+   * @param current the topic's current overrides; empty for a new topic
    */
   Outcome of(DescribeConfigsResult source, Map<String, String> current, int replicas) {
     String topic = source.resourceName();
@@ -64,10 +68,11 @@ final class CopiedSettings {
         explicit.add(entry.name());
       }
     }
-    values.remove(TopicLock.SETTING); // the source's lock must not move with the clients
+    values.remove(TopicLock.SETTING); // the source's lock must not be copied
     splitTimestampLimit(values);
     Outcome outcome = new Outcome(new TreeMap<>(current), new ArrayList<>());
-    // What stays unknown deletes nothing. The mirror still follows the source's log start.
+    // If the source's retention is unknown, delete nothing. The mirror still follows the source's
+    // log start offset.
     RETENTION.forEach(it -> outcome.overrides.put(it, "-1"));
     outcome.overrides.putIfAbsent(POLICY, topic.equals(SchemasTopic.NAME) ? "compact" : "delete");
     if (!values.containsKey(POLICY) || !values.keySet().containsAll(RETENTION)) {
@@ -95,7 +100,7 @@ final class CopiedSettings {
     return outcome;
   }
 
-  /** Before Kafka 4 one setting limits both directions (KIP-937). */
+  /** Before Kafka 4, one config limits both past and future timestamps (KIP-937). */
   private static void splitTimestampLimit(Map<String, String> values) {
     String both = values.remove(TIMESTAMP_DIFFERENCE);
     if (both != null) {
@@ -107,7 +112,10 @@ final class CopiedSettings {
     }
   }
 
-  /** Only a new topic gets it, and only if it may still lose a replica. */
+  /**
+   * Copies a higher min.insync.replicas only to a new topic, and only if the topic can then still
+   * tolerate the loss of a replica.
+   */
   private String raiseMinIsr(String value, int newReplicas, Map<String, String> overrides) {
     int wanted = value.matches("\\d{1,4}") ? Integer.parseInt(value) : 1;
     String here = overrides.getOrDefault(MIN_ISR, defaults.getOrDefault(MIN_ISR, "1"));
@@ -121,21 +129,22 @@ final class CopiedSettings {
     return "";
   }
 
-  /** Returns why it is not copied, where that matters. */
+  /** Copies one config. Returns why it was not copied, or "" if there is nothing to report. */
   private String copy(
       String name, String given, boolean isExplicit, Map<String, String> overrides) {
     ConfigKey key = ConfigTable.TOPIC.find(name);
     if (key == null) {
       return isExplicit ? "this cluster has no such setting" : "";
     }
-    // Old brokers take any negative retention for none.
+    // Old brokers treat any negative retention as unlimited.
     String value = RETENTION.contains(name) && given.startsWith("-") ? "-1" : given;
     if (OWN_PREFIXES.stream().anyMatch(name::startsWith)) {
       return isExplicit && !value.equals(overrides.getOrDefault(name, defaults.get(name)))
           ? "replication, durability and tiering are set for each cluster"
           : "";
     }
-    // What deletes records must not follow a later change of this cluster's defaults.
+    // Configs that delete records are always set explicitly, so that a change of this cluster's
+    // defaults cannot affect them.
     if (!isExplicit
         && value.equals(defaults.get(name))
         && !RETENTION.contains(name)

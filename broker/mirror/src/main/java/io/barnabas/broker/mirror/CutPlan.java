@@ -24,12 +24,12 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 
 /**
- * Decides where a topic's partitions are cut.
+ * Decides where a topic's partitions are truncated.
  *
- * @param common by partition, up to where the source is known to have the same records
- * @param splitTransactions partitions in which a transaction was open at that offset
- * @param rewindsGroups whether groups' offsets beyond it mean nothing at the source
- * @param isRestored whether the log may have been restored to an earlier point, and gone on from it
+ * @param common by partition, the offset up to which the source is known to have the same records
+ * @param splitTransactions the partitions in which a transaction was open at that offset
+ * @param rewindsGroups whether group offsets beyond that offset are meaningless at the source
+ * @param isRestored whether the log may have been restored to an earlier point and then appended to
  */
 record CutPlan(
     TopicImage topic,
@@ -46,7 +46,8 @@ record CutPlan(
     Set<Integer> split = new TreeSet<>();
     for (int number = 0; number < topic.partitions().size(); number++) {
       MirrorPartition.End end = promoted.partitions().get(number).end();
-      ends.put(number, Math.max(0, end.offset())); // none was noted of one that was added later
+      // A partition that was added after the promotion has no recorded end offset.
+      ends.put(number, Math.max(0, end.offset()));
       if (end.abortedTransactions() > 0) {
         split.add(number);
       }
@@ -64,8 +65,9 @@ record CutPlan(
   }
 
   /**
-   * Of a topic that the source has recreated, no partition is kept. Without topic ids any failure
-   * may come from that, so the groups here begin anew, or where they are at the source.
+   * Plans a recovery. If the source has recreated the topic, all partitions are emptied. Without
+   * topic ids any failure may mean a recreated topic, so local groups restart from the beginning or
+   * from their offsets at the source.
    */
   static CutPlan ofRecovery(
       MirrorTopic mirror, List<Integer> failed, MetadataResponseTopic origin) {
@@ -87,7 +89,7 @@ record CutPlan(
         false);
   }
 
-  /** Of a restored topic, the last record that each partition is to keep. */
+  /** For a restored topic, returns the last record that each partition would keep. */
   List<OffsetSpan> lastRecords(Map<TopicPartition, LogRange> ranges) {
     List<OffsetSpan> spans = new ArrayList<>();
     common
@@ -102,7 +104,7 @@ record CutPlan(
     return spans;
   }
 
-  /** Keeps nothing of these partitions. */
+  /** Returns a plan that empties the diverged partitions. */
   CutPlan without(Collection<OffsetSpan> diverged) {
     Map<Integer, Long> ends = new TreeMap<>(common.offsets());
     diverged.stream()
@@ -120,7 +122,10 @@ record CutPlan(
   }
 
   /**
-   * @throws RefusedException where the records could not be set aside
+   * Computes the truncation offsets.
+   *
+   * @throws RefusedException if the truncated records cannot be set aside, because they are only in
+   *     remote storage
    */
   MirrorCommand.TopicCut cut(TopicConfig settings, Map<TopicPartition, LogRange> ranges) {
     Map<Integer, Long> offsets = new TreeMap<>(common.offsets());
@@ -132,8 +137,8 @@ record CutPlan(
     if (log.end() <= commonEnd) {
       return commonEnd;
     }
-    // The tail may have changed what lies before it: by compaction, or by the outcome of a
-    // transaction, which is uploaded with its records.
+    // The tail may have changed earlier records: through compaction, or through a transaction's
+    // outcome, which is uploaded with the transaction's records.
     boolean isAltered =
         settings.isCompacted()
             || (settings.tiering().isEnabled() && splitTransactions.contains(number));
@@ -147,7 +152,7 @@ record CutPlan(
     return offset;
   }
 
-  /** The partitions in which groups may have read too far. */
+  /** Returns the partitions in which groups may have read beyond the common offset. */
   MirrorCommand.TopicCut tail(Map<TopicPartition, LogRange> ranges) {
     Map<Integer, Long> offsets = new TreeMap<>(common.offsets());
     offsets

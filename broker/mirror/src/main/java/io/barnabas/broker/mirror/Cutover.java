@@ -30,9 +30,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One attempt to stop all draining topics of a link together. It compares both clusters, copies the
- * offsets, waits, and does both again; nothing may have moved. In between a {@link Comparison} must
- * find no difference.
+ * One attempt to stop all draining topics of a link together. It compares the end offsets and
+ * copies the group offsets, waits, and repeats both. It succeeds only if no offset has changed and
+ * a {@link Comparison} finds no difference.
  */
 final class Cutover {
   static final String NO_LEADER = "it has no leader here that responds";
@@ -57,7 +57,7 @@ final class Cutover {
   }
 
   /**
-   * Completes with what it waits for.
+   * Completes with the differences that still block the cutover.
    *
    * @param fresh reads the source's metadata again
    * @param lastCopy copies settings and ACLs
@@ -100,8 +100,8 @@ final class Cutover {
   }
 
   /**
-   * The source's own brokers write when a scheduled record is due, and a half-copied delivery would
-   * lose or repeat it.
+   * Locks schedule topics at the source early. The source's brokers write whenever a scheduled
+   * record is due, and a partly copied delivery would lose or duplicate the record.
    */
   private CompletionStage<Void> pauseSchedules(Source source) {
     List<MirrorTopic> scheduled = topics.stream().filter(it -> isScheduleTopic(it.name())).toList();
@@ -122,8 +122,8 @@ final class Cutover {
   }
 
   /**
-   * Neither cluster could deliver if a schedule topic and its target were writable in different
-   * ones.
+   * A schedule topic and its target must be cut over together. If they were writable in different
+   * clusters, neither cluster could deliver.
    */
   private CompletionStage<Void> requireWholeSchedules() {
     Set<String> names = topics.stream().map(MirrorTopic::name).collect(Collectors.toSet());
@@ -178,7 +178,7 @@ final class Cutover {
             });
   }
 
-  /** The next attempt sees whether it has worked. */
+  /** Sets a share group's start offsets. The next cutover attempt verifies the result. */
   private CompletionStage<?> setShareStarts(String group, Map<TopicPartition, Long> starts) {
     return local
         .createOffsetsTopic()
@@ -201,7 +201,7 @@ final class Cutover {
         });
   }
 
-  /** The source is asked last, so that its ends are the newer ones. */
+  /** Queries the source last, so that its end offsets are newer than the local offsets. */
   private CompletionStage<Void> compare(Source source) {
     List<TopicPartition> asked = new ArrayList<>();
     for (MirrorTopic topic : topics) {

@@ -60,7 +60,10 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** This cluster, as the coordinators of links read and change it. Home shard. */
+/**
+ * Gives link coordinators access to the local cluster, which is the destination of their links.
+ * Confined to the home shard.
+ */
 final class Destination {
   private static final long IMAGE_TIMEOUT_MS = 10_000;
 
@@ -71,7 +74,10 @@ final class Destination {
   private final HostedCoordinators<GroupCoordinator> groups;
   private final OtherBrokers leaders;
 
-  /** A commit or a comparison may take long, and a failover must not wait behind it. */
+  /**
+   * Separate connections for commits and comparisons, which may be slow and must not delay a
+   * failover.
+   */
   private final OtherBrokers coordinators;
 
   private final ShareStateAdmin shareStates;
@@ -114,12 +120,12 @@ final class Destination {
     return EffectiveConfig.of(config, image());
   }
 
-  /** Whether the ACLs in the metadata decide on access. */
+  /** Whether authorization uses the ACLs in the metadata. */
   boolean enforcesAcls() {
     return enforcesAcls;
   }
 
-  @SuppressWarnings("ReferenceEquality") // images share what has not changed
+  @SuppressWarnings("ReferenceEquality") // images share unchanged parts
   void onImage(ClusterImage before, ClusterImage after) {
     if (before.state() != after.state() || before.topics() != after.topics()) {
       mirrors.clear();
@@ -135,7 +141,7 @@ final class Destination {
         .toList();
   }
 
-  /** The mirrors that follow their source now. */
+  /** Returns the mirror topics that are currently copying from their source. */
   List<MirrorTopic> following(String link) {
     return mirrors(link, MirrorState.MIRRORING, MirrorState.DRAINING);
   }
@@ -144,7 +150,9 @@ final class Destination {
     return isClosed ? resigned() : controller.submit(home(), command);
   }
 
-  /** A topic that has changed meanwhile is no error: the change starts another round. */
+  /**
+   * A concurrent change of the topic is not an error, because that change triggers another sync.
+   */
   CompletionStage<Void> submit(String link, MirrorCommand command) {
     return submit(new Command.IncrementalAlterConfigs(MirrorWire.request(link, command)))
         .thenCompose(
@@ -162,7 +170,7 @@ final class Destination {
     return ImageWait.until(home(), IMAGE_TIMEOUT_MS, () -> hasChange.test(image()));
   }
 
-  /** Without the partitions whose current leader did not respond. */
+  /** Collects each partition's progress. Omits partitions whose current leader did not respond. */
   CompletionStage<Map<TopicPartition, MirrorProgress>> progress(
       String link, Collection<MirrorTopic> topics) {
     Set<Integer> brokers = new TreeSet<>();
@@ -207,14 +215,17 @@ final class Destination {
     return partition != null && partition.leaderEpoch() == progress.leaderEpoch();
   }
 
-  /** Whether nothing was ever written to a topic. Fails unless each leader tells. */
+  /**
+   * Completes with whether the topic has never been written to. Fails unless every leader responds.
+   */
   CompletionStage<Boolean> isUnused(String name) {
     return ranges(Stream.ofNullable(image().topics().find(name)).toList())
         .thenApply(all -> all.values().stream().allMatch(it -> it.end() == 0));
   }
 
   /**
-   * For a mirror: the source's, as far as there are brokers, and at least this cluster's default.
+   * Returns a mirror topic's replication factor: the source's, capped by the usable brokers, but at
+   * least this cluster's default.
    */
   int replicasFor(MetadataResponseTopic origin) {
     Set<Integer> draining = Drains.of(image()).brokers();
@@ -253,7 +264,7 @@ final class Destination {
             : groups.ask(home(), request.groupId(), it -> it.offsets().copy(link, tagged));
   }
 
-  /** Another broker's coordinator asks for Read on the group and its topics. */
+  /** If the coordinator is on another broker, this needs Read on the group and its topics. */
   CompletionStage<Void> setShareStarts(String group, Map<TopicPartition, Long> starts) {
     List<AlterShareGroupOffsetsRequestTopic> topics = new ArrayList<>();
     starts.forEach(
@@ -298,8 +309,8 @@ final class Destination {
   }
 
   /**
-   * Why a share group may skip or repeat records here; empty if it does not. One that is ahead of
-   * the source may have got there by its work, from a start offset that was right.
+   * Completes with why a share group may skip or repeat records in this cluster, or with "". Being
+   * ahead of the source is fine if the group got there by consuming from a correct start offset.
    */
   CompletionStage<String> faultOf(String link, SharePartitionKey key, ShareStart start) {
     if (!start.isAhead()) {
@@ -327,7 +338,9 @@ final class Destination {
     return groups.partitionOf(group);
   }
 
-  /** The partitions of the offsets topic; none before it is created. */
+  /**
+   * Returns the partition numbers of the offsets topic, or none if the topic does not exist yet.
+   */
   List<Integer> groupCoordinators() {
     TopicImage topic = image().topics().find(InternalTopics.OFFSETS);
     return IntStream.range(0, topic == null ? 0 : topic.partitions().size()).boxed().toList();
@@ -347,7 +360,9 @@ final class Destination {
             : groups.askPartition(home(), coordinator, it -> it.offsets().ofLink(link));
   }
 
-  /** The groups with a link's copies, of the coordinators that respond. */
+  /**
+   * Finds the groups that have offsets copied by the link. Skips coordinators that do not respond.
+   */
   CompletionStage<Set<String>> copiedGroups(String link) {
     Set<String> all = new TreeSet<>();
     return Stages.all(
@@ -368,14 +383,14 @@ final class Destination {
     return group.offsets().stream().anyMatch(it -> it.origin() == MirrorAnswer.Origin.LINK);
   }
 
-  /** Fails unless each leader tells. */
+  /** Fails unless every leader responds. */
   CompletionStage<Map<TopicPartition, LogRange>> ranges(List<TopicImage> topics) {
     return isClosed
         ? resigned()
         : Stages.attempt(() -> LogRange.of(config.nodeId(), member, leaders, topics));
   }
 
-  /** Empty if it is this broker, or none. */
+  /** Returns empty if this broker is the leader, or if there is no leader. */
   OptionalInt leaderOf(TopicPartition partition) {
     return leaders.leaderOf(partition);
   }

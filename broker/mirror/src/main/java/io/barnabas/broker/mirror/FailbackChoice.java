@@ -25,15 +25,15 @@ record FailbackChoice(ClusterImage image, MirrorLink link, List<MirrorTopicDescr
   private static final Logger LOG = LoggerFactory.getLogger(FailbackChoice.class);
 
   /**
-   * Leaves out those that have failed back already.
+   * Chooses the topics to fail back, omitting topics that have already failed back.
    *
-   * @param names empty for all that the link selects
-   * @throws RefusedException if a named topic can't fail back, or none can
+   * @param names empty for all topics that the link selects
+   * @throws RefusedException if a named topic cannot fail back, or no topic can
    */
   List<MirrorTopicDescription> of(List<String> names) {
     Map<String, MirrorTopicDescription> byName = new TreeMap<>();
     theirs.stream()
-        // A restore gives this cluster another id, but its topics keep theirs.
+        // A restore changes the cluster id, but not the topic ids.
         .filter(
             it ->
                 it.sourceClusterId().equals(image.clusterId())
@@ -90,7 +90,8 @@ record FailbackChoice(ClusterImage image, MirrorLink link, List<MirrorTopicDescr
     if (their.state() != MirrorState.PROMOTED) {
       return "the source still mirrors it; cut over or fail over there first";
     }
-    // A failback raises the revision above the source's, so the later promotion has the higher one.
+    // A failback raises the revision above the source's, so the later promotion has the higher
+    // revision.
     return own != null && hasFollowed && own.revision() > their.revision()
         ? "this cluster has taken it back since; run the failback on the other cluster"
         : "";

@@ -35,8 +35,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Serves failbacks and recoveries: plans the cuts, rewinds this cluster's groups, and submits the
- * cuts. It keeps no state, and a run that breaks off has at most rewound groups. Home shard.
+ * Handles failbacks and recoveries: plans the truncations, rewinds this cluster's groups, and
+ * submits the truncations. Nothing is stored in between, so an interrupted run has at most rewound
+ * groups. Confined to the home shard.
  */
 public final class Failbacks implements MirrorRequests.Cuts {
   private final MirrorContext context;
@@ -77,7 +78,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
         .exceptionallyCompose(recovery(Responses::toTryAgain));
   }
 
-  /** One command, with its connections. */
+  /** Executes one command, and owns the connections that it needs. */
   private final class Run {
     private final MirrorLink link;
     private final SourceCluster source;
@@ -181,7 +182,10 @@ public final class Failbacks implements MirrorRequests.Cuts {
                               cut(plans.stream().map(it -> it.without(found)).toList(), ranges)));
     }
 
-    /** A compacted log may lack the record that would tell, so it counts as diverged. */
+    /**
+     * Finds the diverged partitions of restored topics. A compacted log always counts as diverged,
+     * because the record to compare may be gone.
+     */
     private CompletionStage<List<OffsetSpan>> diverged(
         List<CutPlan> plans, Map<TopicPartition, LogRange> ranges) {
       List<OffsetSpan> unproven = new ArrayList<>();

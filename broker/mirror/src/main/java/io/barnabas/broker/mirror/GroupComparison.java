@@ -39,15 +39,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Compares where each group would go on in both clusters, one coordinator of this cluster at a
- * time. To be used once, on the home shard.
+ * Compares the offsets at which each group would resume in the two clusters, batched by local
+ * coordinator. Single-use, and confined to the home shard.
  */
 final class GroupComparison {
   private static final long POLL_MS = 500;
   private static final int COORDINATORS_AT_ONCE = 4;
   private static final String EXCLUDE = ", or exclude it in " + LinkSettings.GROUPS_EXCLUDE;
 
-  /** Those that decide which records a share group gets, with their defaults. */
+  /** The configs that determine which records a share group receives, with their defaults. */
   private static final Map<String, String> SHARE_SETTINGS =
       Map.of("share.isolation.level", "read_uncommitted", "share.auto.offset.reset", "latest");
 
@@ -59,21 +59,22 @@ final class GroupComparison {
   private final Map<String, List<Difference>> found = new TreeMap<>();
   private final Set<String> compared = new HashSet<>();
 
-  /** Whether each has members. */
+  /** Maps each local share group to whether it has members. */
   private final Map<String, Boolean> shareGroupsHere = new HashMap<>();
 
   private final Set<String> consumerGroupsHere = new HashSet<>();
 
-  /** Of the groups that differed: a copy of any offset that the source had meanwhile is right. */
+  /**
+   * The range of source offsets seen for each group that differed. A copy of any offset in that
+   * range is correct.
+   */
   private final Map<Place, LongSummaryStatistics> seen = new HashMap<>();
 
   private final Map<String, Map<TopicPartition, Long>> shareStarts = new TreeMap<>();
 
   private record Place(String group, TopicPartition partition) {}
 
-  /**
-   * @param logs of the partitions to compare, filled before the run
-   */
+  /** {@code logs} holds the partitions to compare, and must be filled before the run. */
   GroupComparison(
       MirrorLink link,
       Destination local,
@@ -86,12 +87,15 @@ final class GroupComparison {
     this.logs = logs;
   }
 
-  /** The groups with offsets in these partitions at the source. */
+  /** Returns the number of groups that have offsets in these partitions at the source. */
   int count() {
     return compared.size();
   }
 
-  /** Of the share groups that begin earlier here than at the source, or nowhere. */
+  /**
+   * Returns the start offsets to set for share groups whose local start offset is missing or below
+   * the source's.
+   */
   Map<String, Map<TopicPartition, Long>> shareStarts() {
     return shareStarts;
   }
@@ -213,7 +217,9 @@ final class GroupComparison {
   }
 
   /**
-   * @param theirs -1 for none
+   * Compares a group's offset in one partition.
+   *
+   * @param theirs the offset at the source, or -1 for none
    */
   private void compare(
       MirrorAnswer.Group group,
@@ -221,25 +227,26 @@ final class GroupComparison {
       MirrorAnswer.@Nullable Offset ours,
       long theirs) {
     Comparison.Logs log = logs.get(name);
-    // After a promotion the group goes its own way here.
+    // After a promotion, the local group advances independently of the source.
     if (log == null || (ours != null && isLocal(ours) && (theirs < 0 || log.isFinal()))) {
       return;
     }
-    // Members go on from their copy, although the source lets the offsets of a group that has left
-    // expire.
+    // The group has moved here and continues from the copied offset, while its offsets at the
+    // source may expire.
     if (theirs < 0 && ours != null && group.hasMembers()) {
       return;
     }
     Place place = new Place(group.id(), name);
     LongSummaryStatistics range = seen.getOrDefault(place, new LongSummaryStatistics());
     range.accept(theirs);
-    // A group that retention has overtaken at the source is reset in either cluster.
+    // A group whose offset is below the source's log start offset is reset in either cluster.
     boolean lacksRecords =
         theirs >= 0
             && !log.isFinal()
             && range.getMax() >= log.sourceStart()
             && range.getMax() < log.here().start();
-    // A member that began before the link has replaced the mark would inherit it.
+    // Wait until the link overwrites an offset that was reset locally (origin JUMP). Otherwise a
+    // member that starts now would inherit that origin.
     boolean awaitsCopy = ours != null && ours.origin() == Origin.JUMP && !group.hasMembers();
     if (ours != null && !lacksRecords && agree(ours, range, log)) {
       if (awaitsCopy) {
@@ -281,7 +288,7 @@ final class GroupComparison {
     add(group.id(), new Note("group", group.id(), reason).as(severity, name.topic()));
   }
 
-  /** An offset outside the log is copied as its start or end. */
+  /** An offset outside the log is clamped to the log's start or end when it is copied. */
   private static boolean agree(
       MirrorAnswer.Offset ours, LongSummaryStatistics theirs, Comparison.Logs log) {
     return theirs.getMax() < 0
@@ -294,7 +301,10 @@ final class GroupComparison {
     return offset < 0 ? "no offset" : "offset " + offset;
   }
 
-  /** One that nobody has set up here would begin at the end, and skip what it had not worked. */
+  /**
+   * A share group without local start offsets would start at the log end, and skip its unprocessed
+   * records.
+   */
   private CompletionStage<?> compareShareGroup(SourceGroups groups, String group, int broker) {
     Note lacking =
         new Note(
@@ -397,7 +407,7 @@ final class GroupComparison {
       String reason = "a consumer group has its name here. Delete that" + EXCLUDE;
       add(group, new Note("share group", group, reason).as(Severity.LASTING, name.topic()));
     } else if (shareGroupsHere.getOrDefault(group, false)) {
-      // Members that have a start offset work their way up to the source's.
+      // With a start offset, the members will consume until they reach the source's start offset.
       Severity severity = start.ours() < 0 ? Severity.LASTING : Severity.PASSING;
       String reason =
           "it is behind here, and its start offsets can't be set while it has members. Stop them"

@@ -27,15 +27,18 @@ import java.util.function.Function;
 import java.util.function.ToLongBiFunction;
 
 /**
- * Moves this cluster's groups back to a cut, or they would skip the records that come there next.
- * Home shard.
+ * Rewinds this cluster's groups to a truncation offset. Otherwise they would skip the records
+ * appended there next. Confined to the home shard.
  */
 record GroupRewinds(
     int self,
     ClusterMember member,
     HostedCoordinators<GroupCoordinator> groups,
     HostedCoordinators<ShareCoordinator> shares) {
-  /** Moves none while a member reads one of the topics: it would commit its position again. */
+  /**
+   * Rewinds no group while any member consumes one of the topics, because that member would commit
+   * its position again.
+   */
   CompletionStage<Void> everywhere(
       OtherBrokers others, String link, List<MirrorCommand.TopicCut> tails) {
     if (tails.isEmpty()) {
@@ -65,7 +68,7 @@ record GroupRewinds(
     return round.apply(true).thenCompose(_ -> round.apply(false));
   }
 
-  /** For the coordinators on this broker. */
+  /** Applies the rewind to the coordinators on this broker. */
   CompletionStage<Void> serve(MirrorCommand.Rewind rewind) {
     ClusterImage image = member.image().get();
     Map<Uuid, Map<Integer, Long>> byId = new HashMap<>();

@@ -26,14 +26,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the shards of links and mirror topics, and asks them how far their partitions are. */
+/** Passes link and mirror topic metadata to the shards, and collects their partitions' progress. */
 public final class HostedMirrors {
   private final ClusterMember member;
   private final List<? extends Shard> shards;
   private final List<ShardMirrors> byShard;
   private final Function<MirrorLink, Transport> transports;
 
-  /** Replaced on the home shard. */
+  /** Written only on the home shard. */
   private volatile Map<String, Reach> links = Map.of();
 
   private @Nullable Object followed;
@@ -51,7 +51,7 @@ public final class HostedMirrors {
     return byShard.get(shard.index());
   }
 
-  /** On the home shard, before the replicas hear of the image. */
+  /** Must be called on the home shard, before the replicas receive the image. */
   @SuppressWarnings("ReferenceEquality")
   public void onImage(ClusterImage image) {
     if (image.state() == followed || (followed == null && image.state().isEmpty())) {
@@ -111,7 +111,8 @@ public final class HostedMirrors {
     }
     Reach reach = links.get(topic.link());
     MirrorPartition partition = topic.partition(log.topicPartition().partition());
-    // After a failover the marker also ends what a follower kept of an earlier leader.
+    // After a failover, the reset marker also clears state that a follower kept from an earlier
+    // leader.
     boolean sharesIds = reach == null || reach.link().sharesProducerIds();
     MirrorTerms.Reset reset =
         topic.isFailover()
@@ -130,8 +131,8 @@ public final class HostedMirrors {
   }
 
   /**
-   * Of a link's partitions that this broker leads, but for promoted ones; completes on the asking
-   * shard.
+   * Collects the progress of the link's unpromoted partitions that this broker leads. Completes on
+   * the calling shard.
    */
   public CompletionStage<List<MirrorProgress>> progress(Shard asker, String link) {
     CompletionStage<List<MirrorProgress>> all = CompletableFuture.completedStage(new ArrayList<>());
@@ -148,7 +149,7 @@ public final class HostedMirrors {
     return all;
   }
 
-  /** The caller closes it. */
+  /** The caller must close the result. */
   public SourceCluster connect(Shard shard, MirrorLink link) {
     return new SourceCluster(shard, reach(link).source());
   }

@@ -34,9 +34,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Works one revision of a link. What it remembers only saves work: a successor starts from the
- * image. Promotions have rounds of their own, so that a failover never waits for the source. Home
- * shard.
+ * Coordinates one revision of a link. Its state is only a cache: a successor starts from the
+ * metadata image. Promotions run in a separate loop, so that a failover never waits for the source.
+ * Confined to the home shard.
  */
 final class LinkCoordinator {
   private static final Logger LOG = LoggerFactory.getLogger(LinkCoordinator.class);
@@ -45,13 +45,16 @@ final class LinkCoordinator {
   private static final long ACCOUNTS_INTERVAL_MS = 60_000;
   private static final Backoff AFTER_DEFECT = new Backoff(1_000, 30_000);
 
-  /** Changes that come together wake it once. */
+  /** A short delay, so that a burst of changes wakes the coordinator only once. */
   private static final long WAKE_MS = 20;
 
-  /** The clients are stopped, so a source that fails at the last moment is not awaited for long. */
+  /**
+   * How long a cutover waits for the source's lock. Short, because the clients are stopped
+   * meanwhile.
+   */
   private static final long LOCK_PATIENCE_MS = 10_000;
 
-  /** A round makes many requests, one after the other. */
+  /** A sync may take this many request timeouts, because it sends many requests in sequence. */
   private static final int TIMEOUTS_PER_ROUND = 20;
 
   private final MirrorLink link;
@@ -67,7 +70,7 @@ final class LinkCoordinator {
   private final Task promotions;
   private final Task locks;
 
-  /** By stopping topic, until when its promotion waits for the lock at the source. */
+  /** For each stopping topic, the time until which its promotion waits for the source's lock. */
   private final Map<MirrorCommand.Seen, Long> lockDeadlinesMs = new HashMap<>();
 
   private List<String> accounts = List.of();
@@ -103,7 +106,7 @@ final class LinkCoordinator {
     return link.describe().equals(current.describe()) && link.connectsAs(current);
   }
 
-  /** Empty until there is something to tell. Any thread. */
+  /** Returns empty until there is something to report. May be called from any thread. */
   Optional<LinkReport> report() {
     return Optional.ofNullable(report);
   }
@@ -141,8 +144,9 @@ final class LinkCoordinator {
   }
 
   /**
-   * A stopping topic's cutover can no longer be called off, so no lock has to be taken back. A
-   * successor repeats the attempt, but none follows the sealing: the operator may undo the lock.
+   * Returns the topics that still have to be locked at the source. Locking happens only in
+   * STOPPING: before that the cutover could still be cancelled, and afterwards the operator may
+   * have removed the lock on purpose. A successor repeats the attempt.
    */
   private List<MirrorTopic> awaitingLock() {
     long nowMs = local.nowMs();
@@ -198,7 +202,8 @@ final class LinkCoordinator {
                     draining =
                         List.of(new Difference(Severity.PASSING, "", Responses.messageOf(failure)));
                     conclude(draining.getFirst().text());
-                    // After a failover the source may be gone for good.
+                    // Fail the task only while topics are mirroring: after a failover the source
+                    // may be gone for good.
                     if (!isDraining()
                         && !local.mirrors(link.name(), MirrorState.MIRRORING).isEmpty()) {
                       throw new CompletionException(failure);
@@ -231,7 +236,7 @@ final class LinkCoordinator {
     List<Supplier<CompletionStage<Void>>> steps =
         List.of(
 
-            // No record is readable here before the denials for it are.
+            // Copy ACLs first, so that no record is readable before its DENY ACLs exist.
             () ->
                 fresh.isEmpty() && !acls.isDue()
                     ? Stages.done()
@@ -255,7 +260,7 @@ final class LinkCoordinator {
         .thenRun(() -> conclude(problems.isEmpty() ? offsets.problem() : problems.getFirst()));
   }
 
-  /** What was found last stays while it can't be looked for. */
+  /** Keeps the previous result if the check fails. */
   private CompletionStage<Void> findStranded(Source source) {
     return Stages.settled(
         new Comparison(link, local, source, _ -> true)

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Coordinates all links while this broker has the lowest id in service. Two at once do no harm: the
- * controller checks each transition. Home shard.
+ * Coordinates all links while this broker has the lowest id in service. It is safe if two brokers
+ * do so at once, because the controller checks each transition. Confined to the home shard.
  */
 public final class LinkCoordinators {
   private final ClusterMember member;
@@ -35,7 +35,7 @@ public final class LinkCoordinators {
     follow(member.controller().image());
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   public List<LinkReport> reports() {
     return published.stream().flatMap(it -> it.report().stream()).toList();
   }
@@ -45,7 +45,7 @@ public final class LinkCoordinators {
     follow(member.controller().image());
   }
 
-  @SuppressWarnings("ReferenceEquality") // images share what has not changed
+  @SuppressWarnings("ReferenceEquality") // images share unchanged parts
   private void onImage(ClusterImage before, ClusterImage after) {
     if (destination != null) {
       destination.onImage(before, after);

@@ -25,7 +25,10 @@ import java.util.stream.Collectors;
 record LogRange(long start, long localStart, long end) {
   static final LogRange EMPTY = new LogRange(0, 0, 0);
 
-  /** Of all partitions of the topics; fails unless each leader tells. Home shard. */
+  /**
+   * Collects the ranges of all partitions of the topics. Fails unless every leader responds. Must
+   * be called on the home shard.
+   */
   static CompletionStage<Map<TopicPartition, LogRange>> of(
       int self, ClusterMember member, OtherBrokers others, List<TopicImage> topics) {
     Map<Integer, List<TopicPartition>> byLeader = new TreeMap<>();
@@ -81,7 +84,7 @@ record LogRange(long start, long localStart, long end) {
       Function<ListOffsetsRequest, CompletionStage<ListOffsetsResponse>> leader) {
     Map<TopicPartition, List<Long>> found = new HashMap<>();
     CompletionStage<Void> asked = Stages.done();
-    // In this order, retention between two requests does not look like offloading.
+    // This order keeps records that retention deletes between two requests from looking tiered.
     for (LogBound bound : List.of(LogBound.EARLIEST_LOCAL, LogBound.EARLIEST, LogBound.LATEST)) {
       asked =
           asked

@@ -18,7 +18,7 @@ public record MirrorContext(
     HostedCoordinators<GroupCoordinator> groups,
     HostedShares shares) {
 
-  /** New connections from the home shard, which the caller closes. */
+  /** Creates new connections for the home shard. The caller must close them. */
   OtherBrokers otherBrokers() {
     return new OtherBrokers(config, List.of(member.home()), network.toBrokers(), member.image());
   }

@@ -12,14 +12,14 @@ import java.util.stream.Stream;
 /**
  * A line of a link's report.
  *
- * @param name {@code *} for all of the kind
+ * @param name the resource's name, or {@code *} for all resources of this kind
  */
 record Note(String kind, String name, String reason) {
   private static final int MAX_OF_KIND = 200;
   private static final int MAX_DIFFERENCES = 2_000;
   private static final int MAX_NAME_CHARS = 500;
 
-  /** Counts those that are too many. */
+  /** Formats the notes. Notes beyond the limit for their kind are only counted. */
   static List<String> lines(Stream<Note> notes) {
     Map<String, Integer> counts = new TreeMap<>();
     List<String> lines = new ArrayList<>();
@@ -42,7 +42,7 @@ record Note(String kind, String name, String reason) {
     return new Difference(severity, topic, line());
   }
 
-  /** The most severe ones, and one that counts the others. */
+  /** Returns the most severe differences, plus an entry that counts any that were omitted. */
   static List<Difference> worst(Stream<Difference> all) {
     List<Difference> sorted =
         all.sorted(Comparator.comparing(Difference::severity).reversed()).toList();

@@ -35,12 +35,12 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the offsets of a link's groups. It keeps one number for each group, and sends nothing for
- * one that has not moved. {@link OffsetCopies} has the rules for what a copy may replace. Home
+ * Copies the offsets of a link's groups. Keeps a fingerprint per group, so that unchanged groups
+ * are skipped. {@link OffsetCopies} defines which offsets a copy may replace. Confined to the home
  * shard.
  */
 final class OffsetSync {
-  /** All is sent again this often, in case that a group was deleted here. */
+  /** All offsets are resent at this interval, in case a group was deleted locally. */
   private static final long REFRESH_MS = 600_000;
 
   /** The pause after a pass grows with its work, which bounds the load on both clusters. */
@@ -50,10 +50,16 @@ final class OffsetSync {
 
   private static final long NOT_COPIED = 0;
 
-  /** Unchanged groups that a pass sends in turn, so that a reset here is soon replaced. */
+  /**
+   * Each pass resends this many unchanged groups in rotation, so that a local offset reset is soon
+   * overwritten.
+   */
   private static final int RESENT_PER_PASS = 20;
 
-  /** A deleted topic's offsets go before its log does, and by then its copy has stopped. */
+  /**
+   * Delays the deletion of copied offsets. When a source topic is deleted, its offsets disappear
+   * before its log; after this delay its mirroring has stopped, and the copies are kept.
+   */
   private static final long DELETION_DELAY_MS = 1_000;
 
   private final String link;
@@ -66,7 +72,7 @@ final class OffsetSync {
 
   private String lastResent = "";
 
-  /** Groups with copies here, perhaps of an earlier coordinator. */
+  /** Groups that have copied offsets in this cluster, possibly from an earlier link coordinator. */
   private final Set<String> inherited = new TreeSet<>();
 
   private Map<String, Note> notes = new TreeMap<>();
@@ -98,7 +104,10 @@ final class OffsetSync {
     return isBehind;
   }
 
-  /** Empty unless two passes in a row were behind: an election is no problem. */
+  /**
+   * Returns "" unless two passes in a row were incomplete, so that a leader election is not
+   * reported.
+   */
   String problem() {
     return problem;
   }
@@ -134,9 +143,10 @@ final class OffsetSync {
   }
 
   /**
-   * Copies all stable offsets in these topics; completes with a fingerprint of each group's.
+   * Copies all stable offsets in these topics, and completes with a fingerprint of each group's
+   * offsets.
    *
-   * @param waiting takes what could not be copied yet
+   * @param waiting receives a note for each group that could not be copied yet
    */
   CompletionStage<Map<String, Long>> copyForCutover(
       Source source, List<MirrorTopic> topics, List<Note> waiting) {
@@ -165,7 +175,7 @@ final class OffsetSync {
     return local.copiedGroups(link).thenAccept(inherited::addAll);
   }
 
-  /** Goes over all groups once. */
+  /** One pass over all groups. */
   private final class Pass {
     private final SourceGroups groups;
     private final boolean isForCutover;
@@ -242,7 +252,8 @@ final class OffsetSync {
     }
 
     /**
-     * Finds the copies of a group that has no offsets at the source. It is kept until none is left.
+     * Finds the copied offsets of a group that has no offsets at the source. The group stays
+     * tracked until all copies are deleted.
      */
     private CompletionStage<?> release(String group) {
       if (named.contains(group) && !isForCutover) {
@@ -275,7 +286,7 @@ final class OffsetSync {
                       it -> commit(it.getKey(), it.getValue(), logs)));
     }
 
-    /** Completes with whether nothing is left to copy. */
+    /** Completes with true if nothing is left to copy. */
     private CompletionStage<Boolean> commit(
         String group, List<Offset> offsets, Map<TopicPartition, MirrorProgress> logs) {
       Map<String, List<OffsetCommitRequestPartition>> byTopic = new TreeMap<>();
@@ -283,7 +294,7 @@ final class OffsetSync {
       for (Offset one : offsets) {
         var name = new TopicPartition(one.topic(), one.partition());
         MirrorProgress log = logs.get(name);
-        // In any other phase the source's offsets may mean other records.
+        // Outside COPYING, the source's offsets may refer to different records.
         if (log != null && log.phase() == MirrorProgress.Phase.COPYING) {
           exact += one.offset() <= log.highWatermark() ? 1 : 0;
           byTopic
@@ -312,9 +323,9 @@ final class OffsetSync {
     }
 
     /**
-     * Completes with whether all was committed.
+     * Completes with true if all offsets were committed.
      *
-     * @param atSource no copy of these is to be deleted
+     * @param atSource the offsets that the source still has, whose copies must not be deleted
      */
     private CompletionStage<Boolean> send(
         String group,
@@ -379,7 +390,10 @@ final class OffsetSync {
       }
     }
 
-    /** Independent of the order. A cutover does not wait for metadata, which may hold a time. */
+    /**
+     * Hashes the offsets regardless of their order. A cutover ignores the commit metadata, which
+     * may contain a changing timestamp.
+     */
     private long fingerprint(List<Offset> offsets) {
       long sum = 0;
       for (Offset one : offsets) {

@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  * stopping topics to PROMOTED. An offline partition holds back only its own topic.
  */
 record Promotion(String link, Destination local) {
-  /** The topics that have a step ahead. */
+  /** Returns the topics that need another step. */
   List<MirrorTopic> pending() {
     return Stream.concat(
             local.mirrors(link, MirrorState.STOPPING, MirrorState.SEALING).stream(),
@@ -31,19 +31,25 @@ record Promotion(String link, Destination local) {
         .toList();
   }
 
-  /** Completes with what promotions wait for. */
+  /** Completes with the reasons why promotions are still waiting. */
   CompletionStage<List<Note>> advance(List<MirrorTopic> topics) {
     return local
         .progress(link, topics)
         .thenCompose(progress -> keepGaps(progress).thenCompose(_ -> advance(topics, progress)));
   }
 
-  /** Stores what leaders have skipped, which the next leader could not tell. Never fails. */
+  /**
+   * Stores the offset gaps that leaders have skipped, because a new leader could not detect them.
+   * Never fails.
+   */
   CompletionStage<?> keepGaps() {
     return Stages.settled(local.progress(link, local.following(link)).thenCompose(this::keepGaps));
   }
 
-  /** A refusal, as by a controller of 0.3.0, must not hold a promotion back. */
+  /**
+   * Ignores failures, such as a rejection by a 0.3.0 controller, so that they cannot block a
+   * promotion.
+   */
   private CompletionStage<?> keepGaps(Map<TopicPartition, MirrorProgress> progress) {
     Map<String, Map<Integer, Gaps>> skipped = new TreeMap<>();
     for (MirrorProgress it : progress.values()) {
@@ -127,7 +133,10 @@ record Promotion(String link, Destination local) {
     };
   }
 
-  /** A new leader does not know the source's end, but a cutover has compared it. */
+  /**
+   * A new leader may not know the source's end offset. In a cutover the high watermark stands in,
+   * because the two have been compared.
+   */
   private static MirrorCommand.Ends ends(MirrorTopic topic, List<MirrorProgress> partitions) {
     return new MirrorCommand.Ends(
         topic.seen(),

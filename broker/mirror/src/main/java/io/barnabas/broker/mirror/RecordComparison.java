@@ -29,11 +29,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Has each leader here compare its records with those that it fetches anew from the source. To be
- * used once, on the home shard.
+ * Asks each local leader to fetch records from the source again and compare them with its own.
+ * Single-use, and confined to the home shard.
  */
 final class RecordComparison {
-  /** A leader responds after so long, well before a request times out. */
+  /** A leader returns a partial result after this time, well before the request times out. */
   private static final long TURN_MS = 4_000;
 
   private static final int SPANS_PER_TURN = 5_000;
@@ -43,7 +43,8 @@ final class RecordComparison {
   private static final long PAUSE_MS = 100;
 
   /**
-   * Of fetches in a row that bring nothing. A tiered log may answer so while it reads the bucket.
+   * The limit on consecutive empty fetches. A tiered log may return empty responses while it reads
+   * the bucket.
    */
   private static final int MAX_IDLE_FETCHES = 30;
 
@@ -74,7 +75,7 @@ final class RecordComparison {
         .thenApply(_ -> differing);
   }
 
-  /** Fails unless each leader gets on. */
+  /** Runs one time-limited round of the comparison. Fails unless every leader makes progress. */
   CompletionStage<MirrorAnswer.Records> turn(List<OffsetSpan> spans, boolean isForwarded) {
     Map<Integer, List<OffsetSpan>> byLeader = new TreeMap<>();
     for (OffsetSpan span : spans) {
@@ -214,7 +215,8 @@ final class RecordComparison {
       }
       Responses.check(data.errorCode(), "Fetching " + name + " from the source");
       ByteBuffer theirs = FetchedBatches.whole(data);
-      // Behind a promotion's end this cluster has its own records, so only a match shows a copy.
+      // Beyond the promotion offset this cluster has its own records, so only an exact match proves
+      // that a record was copied.
       boolean needsMatch =
           MirrorTopic.of(local.image(), name.topic())
               .filter(
@@ -244,7 +246,7 @@ final class RecordComparison {
     }
   }
 
-  /** On the partition's shard. */
+  /** Must be called on the partition's shard. */
   private static CompletionStage<BatchComparison.Result> compare(
       PartitionLeader leader, OffsetSpan span, ByteBuffer theirs, boolean needsMatch) {
     PartitionLog log = leader.log();

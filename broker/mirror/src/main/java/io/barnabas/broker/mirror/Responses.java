@@ -10,9 +10,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the errors of responses and stages, for the operator. */
+/** Turns error codes and failures into messages for the operator. */
 final class Responses {
-  /** Each denial is a line in the source's log. */
+  /** The pause after a denied request. Long, because the source logs every denial. */
   static final long DENIAL_PAUSE_MS = 60_000;
 
   private Responses() {}
@@ -27,16 +27,14 @@ final class Responses {
         : RefusedException.shortened(message);
   }
 
-  /**
-   * @throws RefusedException for any error
-   */
+  /** Throws {@link RefusedException} for any error code other than NONE. */
   static void check(short code, String what) {
     if (error(code) != ErrorCode.NONE) {
       throw new RefusedException(error(code), what + " failed: " + error(code));
     }
   }
 
-  /** Whether the source does not tell this user, so that asking again is of no use. */
+  /** Whether the source refuses this request from the link's user, so that a retry is pointless. */
   static boolean isDenial(ErrorCode error) {
     return switch (error) {
       case TOPIC_AUTHORIZATION_FAILED,
@@ -55,7 +53,10 @@ final class Responses {
     return Stages.causeOf(failure) instanceof RefusedException refused && isDenial(refused.error());
   }
 
-  /** Tells a client that the source can't be reached, and not that storage has failed. */
+  /**
+   * Converts an I/O failure into a retriable error, so that an unreachable source is not reported
+   * as a storage error.
+   */
   static <T> CompletionStage<T> toTryAgain(Throwable failure) {
     return CompletableFuture.failedStage(
         failure instanceof IOException lost
@@ -63,7 +64,7 @@ final class Responses {
             : failure);
   }
 
-  /** Logs what is a defect. */
+  /** Returns the failure's message, and logs the failure if it indicates a bug. */
   static String messageOf(Throwable failure) {
     return String.valueOf(
         Stages.causeOf(failure) instanceof IOException lost

@@ -68,9 +68,13 @@ final class Selection {
     return names;
   }
 
-  /** One for each topic without a mirror. It is passing if the link is to create one. */
+  /**
+   * Returns a difference for each selected topic that has no mirror. Its severity is PASSING if the
+   * link will create the mirror.
+   */
   CompletionStage<List<Difference>> missing(Source source, Destination local) {
-    // The applications have moved by then, and an empty topic may be their dead letter queue.
+    // Take over no topic once all are promoted: the applications have moved, and an empty topic may
+    // be their dead letter queue.
     if (MirrorTopic.areAllPromoted(local.mirrors(link.name(), MirrorState.values()))) {
       return missing(source, local, Set.of());
     }
@@ -80,7 +84,8 @@ final class Selection {
                 it -> Placeholder.isFor(link.name(), local.image(), it) && fits(it, source, local))
             .toList();
     Set<String> unused = new HashSet<>(placeholders);
-    // Without an answer the topic counts as unused: the link asks again before it takes it over.
+    // If the check fails, assume that the topic is unused. The link checks again before taking it
+    // over.
     return Stages.each(
             local.home(),
             placeholders,
@@ -91,7 +96,10 @@ final class Selection {
         .thenCompose(_ -> missing(source, local, unused));
   }
 
-  /** Whether a topic here could grow into what a new mirror would be. */
+  /**
+   * Whether the local topic can become the mirror: it has no more partitions than the source, and
+   * enough replicas.
+   */
   private static boolean fits(String name, Source source, Destination local) {
     TopicImage here = local.image().topics().find(name);
     MetadataResponseTopic origin = Objects.requireNonNull(source.topics().get(name));
@@ -100,9 +108,7 @@ final class Selection {
         && here.partitions().getFirst().replicas().size() >= local.replicasFor(origin);
   }
 
-  /**
-   * @param unused topics here that the link may take over
-   */
+  /** {@code unused} names the local topics that the link may take over. */
   private CompletionStage<List<Difference>> missing(
       Source source, Destination local, Set<String> unused) {
     Set<String> mirrored =
@@ -121,7 +127,7 @@ final class Selection {
         || all.stream().noneMatch(it -> it.topic().equals(SchemasTopic.NAME))) {
       return CompletableFuture.completedStage(all);
     }
-    // A registry creates its topic when it starts, though nobody may use it.
+    // Ignore an empty schemas topic: a registry creates it at startup even if nobody uses schemas.
     TopicPartition log = new TopicPartition(SchemasTopic.NAME, 0);
     return source
         .offsets(LogBound.LATEST, List.of(log))

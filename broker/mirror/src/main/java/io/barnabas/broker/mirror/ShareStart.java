@@ -5,18 +5,22 @@ import static io.barnabas.broker.mirror.GroupComparison.shown;
 import io.barnabas.log.TopicPartition;
 
 /**
- * Where a share group begins in one partition of both clusters. Each number is -1 for none.
+ * A share group's start offsets for one partition, at the source and locally. -1 means none.
  *
- * @param lag at the source. Kafka may store a start only long after the records were acknowledged.
+ * @param lag the lag at the source. Kafka may store a new start offset long after the records were
+ *     acknowledged.
  */
 record ShareStart(Comparison.Logs log, long theirs, long lag, long ours) {
-  /** The first offset that the group may not have worked. */
+  /** Returns the first offset that the group may not have processed. */
   long wanted() {
     long start = theirs >= 0 && lag == 0 ? log.sourceEnd() : theirs;
     return Math.max(log.start(), Math.min(start, log.end()));
   }
 
-  /** Without a start at the source, it may be due all records or none. */
+  /**
+   * Without a start offset at the source, it is unknown whether the group should receive the
+   * existing records.
+   */
   private boolean isKnown() {
     return theirs >= 0 || log.sourceStart() >= log.sourceEnd();
   }
@@ -25,7 +29,7 @@ record ShareStart(Comparison.Logs log, long theirs, long lag, long ours) {
     return !log.isFinal() && isKnown() && ours < wanted();
   }
 
-  /** The highest start that skips nothing. */
+  /** Returns the highest start offset that skips no record. */
   long limit() {
     return Math.max(wanted(), Math.max(theirs, log.sourceStart()));
   }
@@ -34,7 +38,10 @@ record ShareStart(Comparison.Logs log, long theirs, long lag, long ours) {
     return !log.isFinal() && ours > limit();
   }
 
-  /** Empty if there is none. After a promotion the group has worked on here. */
+  /**
+   * Returns what is wrong with the local start offset, or "". After a promotion the group is
+   * expected to be ahead.
+   */
   String fault() {
     if (ours < 0) {
       return "it may skip records. Reset it here --to-earliest";

@@ -23,8 +23,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Copies the start offsets of a link's share groups, so that a failover finds them. It moves back
- * or deletes only those that it knows for copies, and lists any other that is ahead. Home shard.
+ * Copies the start offsets of a link's share groups, so that they are in place for a failover. Only
+ * offsets known to be copies are lowered or deleted; any other offset that is ahead of the source
+ * is reported. Confined to the home shard.
  */
 final class ShareSync {
   static final Comparator<TopicPartition> BY_TOPIC =
@@ -36,12 +37,16 @@ final class ShareSync {
   private final String link;
   private final Destination local;
 
-  /** The groups with copies here. They are asked for even if the source no longer lists them. */
+  /**
+   * The groups with copied start offsets. They are queried even if the source no longer lists them.
+   */
   private final Map<String, Copies> known = new TreeMap<>();
 
   /**
-   * @param coordinator at the source
-   * @param missed the copies that the source did not have in the last round
+   * A group's copied start offsets.
+   *
+   * @param coordinator the group's coordinator at the source
+   * @param missed the copied partitions for which the source had no offset in the last round
    */
   private record Copies(
       int coordinator, Map<TopicPartition, Long> starts, Set<TopicPartition> missed) {}
@@ -52,8 +57,10 @@ final class ShareSync {
   }
 
   /**
-   * @param groups has listed them
-   * @param skipped takes, by group, why it was not copied
+   * Copies the start offsets of all share groups.
+   *
+   * @param groups the source's groups, already listed
+   * @param skipped receives, by group, the reason why it was not copied
    */
   CompletionStage<Void> copy(
       SourceGroups groups, Map<String, MirrorTopic> topics, Map<String, Note> skipped) {
@@ -143,7 +150,7 @@ final class ShareSync {
         TopicPartition name, @Nullable DescribeShareGroupOffsetsResponsePartition theirs) {
       MirrorTopic topic = topics.get(name.topic());
       MirrorProgress log = logs.get(name);
-      // In any other phase the source's offsets may mean other records.
+      // Outside COPYING, the source's offsets may refer to different records.
       if (topic == null || log == null || log.phase() != MirrorProgress.Phase.COPYING) {
         if (theirs != null
             && !copies.starts.containsKey(name)
@@ -176,7 +183,8 @@ final class ShareSync {
                       name, key, new ShareStart(copied, theirs.startOffset(), theirs.lag(), ours));
                 }
                 if (copies.starts.containsKey(name)) {
-                  // The topic may have been deleted since this round looked. The next one knows.
+                  // Delete the copy only on the second miss, because the source topic may just have
+                  // been deleted.
                   copies.missed.add(name);
                   if (missedBefore.contains(name)) {
                     changes.put(name, -1L);
@@ -188,14 +196,16 @@ final class ShareSync {
 
     private CompletionStage<Void> decide(
         TopicPartition name, SharePartitionKey key, ShareStart found) {
-      // Without the lag: a start beyond the stored one would look wrong once more records come.
+      // Ignore the lag: a start offset beyond the source's stored offset would look wrong once more
+      // records arrive.
       var stored = new ShareStart(found.log(), found.theirs(), -1, found.ours());
       if (found.ours() == stored.wanted()) {
         copies.starts.put(name, found.ours());
       } else if (stored.isToBeSet() || (found.theirs() >= 0 && copies.starts.containsKey(name))) {
         changes.put(name, stored.wanted());
       } else {
-        // The note outlasts a failover, and a group without offsets begins at the end then.
+        // The note is still shown after a failover, when deleting the offsets would make the group
+        // start at the log end.
         String advice = found.theirs() < 0 ? "" : AFTER_FAILOVER;
         return local
             .faultOf(link, key, found)
@@ -209,7 +219,10 @@ final class ShareSync {
       return Stages.done();
     }
 
-    /** A topic may have been failed over while the source took its time. */
+    /**
+     * Applies the changes, except for topics that changed, as by a failover, while the source was
+     * being queried.
+     */
     private CompletionStage<Void> set() {
       changes.keySet().removeIf(it -> !isUnchanged(Objects.requireNonNull(topics.get(it.topic()))));
       return changes.isEmpty()
@@ -230,7 +243,7 @@ final class ShareSync {
           .equals(Optional.of(topic.seen()));
     }
 
-    /** Alerts if it lasts. */
+    /** Records a retriable problem, which raises an alert if it persists. */
     private void retry(String reason) {
       groups.pending().add(new Note("share group", group, reason));
     }

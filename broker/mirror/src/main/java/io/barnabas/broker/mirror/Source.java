@@ -51,7 +51,7 @@ import java.util.function.Function;
 import java.util.stream.Gatherers;
 import org.jspecify.annotations.Nullable;
 
-/** The source cluster as one metadata response shows it. Home shard. */
+/** A view of the source cluster, based on one Metadata response. Confined to the home shard. */
 final class Source {
   private static final int MARKER_BYTES = 80;
   private static final int MAX_MARKERS = 10_000;
@@ -70,9 +70,7 @@ final class Source {
     metadata.topics().forEach(it -> topics.put(String.valueOf(it.name()), it));
   }
 
-  /**
-   * @param topics null for all
-   */
+  /** Fetches the metadata of the given topics, or of all topics if {@code topics} is null. */
   static CompletionStage<Source> of(
       Shard shard, SourceCluster cluster, @Nullable Collection<String> topics) {
     return cluster.metadata(topics).thenApply(it -> new Source(shard, cluster, it));
@@ -82,7 +80,10 @@ final class Source {
     return Objects.requireNonNullElse(metadata.clusterId(), "");
   }
 
-  /** The id alone does not tell: clusters that are set up from one template share it. */
+  /**
+   * Compares broker addresses too, because clusters created from the same template share a cluster
+   * id.
+   */
   boolean isSameCluster(ClusterImage image) {
     return clusterId().equals(image.clusterId())
         && metadata.brokers().stream()
@@ -95,8 +96,8 @@ final class Source {
   }
 
   /**
-   * The topics that are or were mirrors there. Fails with a {@link RefusedException} unless it is
-   * Barnabas, and lets the link's user describe the cluster's configs.
+   * Lists the source's current and former mirror topics. Fails with a {@link RefusedException}
+   * unless the source runs Barnabas and grants the link's user DescribeConfigs on the cluster.
    */
   CompletionStage<List<MirrorTopicDescription>> mirrors() {
     return mirrorsOf(cluster);
@@ -116,12 +117,15 @@ final class Source {
     return metadata.brokers().stream().map(MetadataResponseBroker::nodeId).toList();
   }
 
-  /** With those that have an error. */
+  /** Includes topics that have an error code. */
   Map<String, MetadataResponseTopic> topics() {
     return topics;
   }
 
-  /** Empty if it is gone or hidden, or another topic has taken its name. */
+  /**
+   * Returns the mirror's source topic, or empty if that topic is deleted, hidden from the user, or
+   * recreated.
+   */
   Optional<MetadataResponseTopic> originOf(MirrorTopic mirror) {
     return Optional.ofNullable(topics.get(mirror.name()))
         .filter(it -> it.errorCode() == ErrorCode.NONE.code())
@@ -132,7 +136,7 @@ final class Source {
                     || mirror.sourceTopicId().equals(Uuid.ZERO));
   }
 
-  /** The highest that a broker serves; -1 for none. */
+  /** Completes with the highest version of the API that the broker supports, or -1 for none. */
   CompletionStage<Integer> version(int broker, ApiKey api) {
     return versions
         .computeIfAbsent(
@@ -140,7 +144,7 @@ final class Source {
         .thenApply(served -> SourceCluster.versionOf(api, served));
   }
 
-  /** Null unless the source has it. */
+  /** Returns null if the source does not have the partition. */
   @Nullable MetadataResponsePartition partition(TopicPartition name) {
     if (partitions.isEmpty()) {
       topics.forEach(
@@ -153,7 +157,7 @@ final class Source {
     return partitions.get(name);
   }
 
-  /** Without those that have no leader. */
+  /** Omits items whose partition has no leader. */
   <T> Map<Integer, List<T>> byLeader(Collection<T> items, Function<T, TopicPartition> nameOf) {
     Map<Integer, List<T>> byLeader = new TreeMap<>();
     for (T item : items) {
@@ -165,13 +169,13 @@ final class Source {
     return byLeader;
   }
 
-  /** -1 where an old broker may tell of an outdated one (KAFKA-9212). */
+  /** Returns -1 for old brokers, which may report a stale leader epoch (KAFKA-9212). */
   int leaderEpoch(TopicPartition name) {
     boolean hasId = !Objects.requireNonNull(topics.get(name.topic())).topicId().equals(Uuid.ZERO);
     return hasId ? Objects.requireNonNull(partition(name)).leaderEpoch() : -1;
   }
 
-  /** Without the partitions whose leader does not tell. */
+  /** Omits partitions for which no leader returns an offset. */
   CompletionStage<Map<TopicPartition, Long>> offsets(
       LogBound bound, Collection<TopicPartition> names) {
     Map<TopicPartition, Long> offsets = new HashMap<>();
@@ -195,7 +199,7 @@ final class Source {
             it -> offsets.put(new TopicPartition(topic.name(), it.partitionIndex()), it.offset()));
   }
 
-  /** Asks for some settings of topics, or for all of them if the keys are null. */
+  /** Builds a request for the given topic configs, or for all configs if {@code keys} is null. */
   static DescribeConfigsRequest configRequest(List<String> topics, @Nullable List<String> keys) {
     return new DescribeConfigsRequest()
         .resources(
@@ -209,7 +213,10 @@ final class Source {
                 .toList());
   }
 
-  /** Whether all these offsets hold transaction markers. False if the source does not show that. */
+  /**
+   * Completes with whether the span holds only transaction markers; false if this cannot be
+   * verified.
+   */
   CompletionStage<Boolean> hasOnlyMarkers(OffsetSpan span) {
     var name = new TopicPartition(span.topic(), span.partition());
     MetadataResponsePartition found = partition(name);
@@ -232,7 +239,7 @@ final class Source {
         .exceptionally(recovery(_ -> span.fromOffset()))
         .thenCompose(
             next ->
-                // A response ends with its segment.
+                // A fetch stops at the end of a segment, so continue from there.
                 next > span.fromOffset() && next < span.toOffset()
                     ? hasOnlyMarkers(span.from(next))
                     : CompletableFuture.completedStage(next >= span.toOffset()));
@@ -253,7 +260,7 @@ final class Source {
     return next;
   }
 
-  /** Those of a topic that it has. */
+  /** The topic must exist at the source. */
   List<TopicPartition> partitionsOf(String topic) {
     return Objects.requireNonNull(topics.get(topic)).partitions().stream()
         .map(it -> new TopicPartition(topic, it.partitionIndex()))
@@ -284,7 +291,9 @@ final class Source {
             });
   }
 
-  /** One batch at a time, which bounds responses and lets the shard do other work. */
+  /**
+   * Processes one batch at a time, which limits response sizes and lets the shard do other work.
+   */
   <T> CompletionStage<Void> inBatches(
       Collection<T> items, int size, Function<List<T>, CompletionStage<?>> work) {
     return Stages.each(shard, items.stream().gather(Gatherers.windowFixed(size)).toList(), 1, work);

@@ -39,8 +39,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads groups and their offsets from the source once, in the versions of Kafka 2.1 and later. What
- * fails for one broker or group does not hold the others back. Home shard.
+ * Reads groups and their offsets once from a source that runs Kafka 2.1 or later. A failure for one
+ * broker or group does not affect the others. Confined to the home shard.
  */
 final class SourceGroups {
   private static final int BATCH = 100;
@@ -68,17 +68,17 @@ final class SourceGroups {
     this.filter = filter;
   }
 
-  /** By group, what the source will not tell this user. */
+  /** Returns a note for each group that the source does not let the link's user read. */
   Map<String, Note> denied() {
     return denied;
   }
 
-  /** What another attempt may bring. */
+  /** Returns the failures that a retry may fix. */
   List<Note> pending() {
     return pending;
   }
 
-  /** With their coordinators. */
+  /** Maps each share group to its coordinator's broker id. */
   Map<String, Integer> shareGroups() {
     return shareGroups;
   }
@@ -87,7 +87,10 @@ final class SourceGroups {
     return requests;
   }
 
-  /** The groups that the filter names, and those of its patterns that the user may describe. */
+  /**
+   * Lists the groups that the filter names literally, and the groups that match its patterns and
+   * that the user may describe.
+   */
   CompletionStage<Set<String>> list() {
     boolean lists = filter.hasWildcards();
     if (lists && hasOfflineCoordinators()) {
@@ -101,7 +104,10 @@ final class SourceGroups {
     return Stages.all(source.brokers(), broker -> list(broker, lists)).thenApply(_ -> listed);
   }
 
-  /** A source lists no group to a user who may describe none, and does not say so. */
+  /**
+   * Checks whether an empty listing is due to missing permissions, because ListGroups silently
+   * omits groups that the user may not describe.
+   */
   CompletionStage<Void> probeAccess() {
     if (!filter.hasWildcards() || hasSeenGroups || !filter.literals().isEmpty()) {
       return Stages.done();
@@ -126,7 +132,10 @@ final class SourceGroups {
                 }));
   }
 
-  /** Only a listing tells of share groups, so it is tried for names too. */
+  /**
+   * Also called if the filter has only literal names, because only ListGroups reveals which groups
+   * are share groups.
+   */
   private CompletionStage<Void> list(int broker, boolean isNeeded) {
     return source
         .ask(broker, ApiKey.LIST_GROUPS, new ListGroupsRequest(), ListGroupsResponse.class)
@@ -167,7 +176,10 @@ final class SourceGroups {
     }
   }
 
-  /** No broker lists the groups of an offline partition. A consumer may not see that topic. */
+  /**
+   * No broker lists the groups of an offline offsets partition. Returns false if the offsets topic
+   * is hidden from the link's user.
+   */
   private boolean hasOfflineCoordinators() {
     var topic = source.topics().get(InternalTopics.OFFSETS);
     List<Integer> brokers = source.brokers();
@@ -176,10 +188,11 @@ final class SourceGroups {
   }
 
   /**
-   * Gives all offsets of each group that could be read whole in the topics; none if it is unknown.
+   * Passes each group's offsets in the topics to {@code use}. Skips a group that cannot be read
+   * completely; an unknown group has no offsets.
    *
-   * @param isStable whether a pending transactional commit is to show as an error; Kafka can tell
-   *     from 2.5 on
+   * @param isStable whether a pending transactional commit counts as an error, which needs Kafka
+   *     2.5 or later
    */
   CompletionStage<Void> read(
       Collection<String> groups,
@@ -212,7 +225,10 @@ final class SourceGroups {
             });
   }
 
-  /** In all partitions that a share group has state for; none if it is unknown. */
+  /**
+   * Reads a share group's start offsets in all partitions for which it has state. An unknown group
+   * has none.
+   */
   CompletionStage<Map<TopicPartition, DescribeShareGroupOffsetsResponsePartition>> shareStarts(
       String group, int coordinator) {
     requests++;

@@ -26,14 +26,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * Has the source refuse producers, by the topic setting {@code read.only}. A source that does not
- * describe that setting is never asked to change. Home shard.
+ * Makes the source reject producers by setting the topic config {@code read.only}. A source that
+ * does not list this config in DescribeConfigs is never altered. Confined to the home shard.
  */
 record SourceLock(Source source) {
   private static final int BATCH = 500;
   private static final int SHOWN_TOPICS = 10;
 
-  /** With the remark on its topics. */
+  /** A topic's lock state at the source, with the warning to show for it. */
   private enum State {
     LOCKED("it refuses writes to %s. To undo that, delete the topics' setting read.only there"),
     OPEN(
@@ -50,12 +50,12 @@ record SourceLock(Source source) {
     }
   }
 
-  /** Completes with whether another attempt is of use. Fails if the source does not respond. */
+  /** Completes with true if another attempt is needed. Fails if the source does not respond. */
   CompletionStage<Boolean> lock(List<MirrorTopic> topics) {
     Map<String, State> states = all(topics, State.LOCKED);
-    // The broker that has told of the topics may be behind.
+    // Retry if a topic is missing, because the Metadata response may be stale.
     List<Boolean> pending = new ArrayList<>(List.of(states.size() < topics.size()));
-    // A broker that has just died must not keep the others from being locked.
+    // Start with any one broker, so that a broker that has just died cannot prevent the lock.
     return describe(SourceCluster.ANY, states)
         .thenCompose(
             _ -> states.containsValue(State.OPEN) ? Stages.done() : describeEverywhere(states))
@@ -68,7 +68,10 @@ record SourceLock(Source source) {
         .thenApply(_ -> pending.contains(true));
   }
 
-  /** An accepted change is pending too, until every broker shows it. */
+  /**
+   * Completes with true unless the change was denied. An accepted change stays pending until every
+   * broker reports it.
+   */
   private CompletionStage<Boolean> set(List<String> topics) {
     var change = new AlterableConfig().name(TopicLock.SETTING).value("true");
     var request =
@@ -91,7 +94,7 @@ record SourceLock(Source source) {
                     .anyMatch(it -> !Responses.isDenial(it) && it != ErrorCode.INVALID_CONFIG));
   }
 
-  /** Tells the operator whether a forgotten producer could strand records. Never fails. */
+  /** Reports whether a leftover producer could still write to the source. Never fails. */
   CompletionStage<List<Difference>> remarks(List<MirrorTopic> topics) {
     Map<String, State> found = all(topics, State.LOCKED);
     return describeEverywhere(found)
@@ -117,7 +120,9 @@ record SourceLock(Source source) {
                 String.join(", ", names.subList(0, SHOWN_TOPICS)), names.size() - SHOWN_TOPICS);
   }
 
-  /** Any broker may lead, so a topic is locked only if all say so. */
+  /**
+   * Any broker may become leader, so a topic counts as locked only if all brokers report the lock.
+   */
   private CompletionStage<Void> describeEverywhere(Map<String, State> states) {
     CompletionStage<Void> asked = Stages.done();
     for (int broker : source.brokers()) {
@@ -131,7 +136,10 @@ record SourceLock(Source source) {
         namesIn(states, State.LOCKED, State.OPEN), BATCH, batch -> describe(broker, batch, states));
   }
 
-  /** A namesake of the topic that was copied is none of the link's business. */
+  /**
+   * Omits topics that the source has recreated, because the link must not lock a different topic
+   * with the same name.
+   */
   private Map<String, State> all(List<MirrorTopic> topics, State state) {
     Map<String, State> states = new TreeMap<>();
     topics.stream()

@@ -37,12 +37,15 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Creates a link's mirror topics, and follows their partition counts and settings. Home shard. */
+/**
+ * Creates a link's mirror topics, and keeps their partition counts and configs in sync with the
+ * source. Confined to the home shard.
+ */
 final class TopicSync {
   static final String GONE =
       "the source has deleted or recreated it, or hides it from the link's user";
 
-  /** Topics in one request. So many have their settings compared in each round. */
+  /** The number of topics per request, and of topics whose configs are compared in each sync. */
   private static final int BATCH = 100;
 
   /** The controller's limit for one request. */
@@ -60,7 +63,7 @@ final class TopicSync {
     this.local = local;
   }
 
-  /** Of the last round. */
+  /** Returns the differences that the last sync found. */
   List<Difference> differences() {
     return differences;
   }
@@ -69,7 +72,7 @@ final class TopicSync {
     return settingNotes.values().stream().flatMap(List::stream);
   }
 
-  /** Begins a round; returns the topics that are to get a mirror. */
+  /** Starts a sync, and returns the topics that need a mirror. */
   List<String> discover(List<Difference> missing) {
     settingNotes.keySet().removeIf(it -> MirrorTopic.of(local.image(), it).isEmpty());
     deniedUntilMs.values().removeIf(it -> it <= local.nowMs());
@@ -139,7 +142,10 @@ final class TopicSync {
         .thenCompose(this::onCreated);
   }
 
-  /** The report must not be ahead of the image. */
+  /**
+   * Waits until the image has the new topics, so that the link's report is not ahead of the
+   * metadata.
+   */
   private CompletionStage<Void> onCreated(CreateTopicsResponse response) {
     List<String> created = new ArrayList<>();
     for (var it : response.topics()) {
@@ -157,8 +163,8 @@ final class TopicSync {
   }
 
   /**
-   * Takes over a {@link Placeholder}, or the topic that the registry creates at its start. The cut
-   * sets a write aside that races with it.
+   * Turns a {@link Placeholder}, or the empty topic that the schema registry creates at startup,
+   * into a mirror. Truncating to offset 0 sets aside any concurrent write.
    */
   private CompletionStage<Void> adopt(TopicImage topic, MetadataResponseTopic origin) {
     return local
@@ -182,7 +188,7 @@ final class TopicSync {
             });
   }
 
-  /** Adds partitions, and compares the settings of the topics whose turn it is. */
+  /** Adds missing partitions, and syncs the configs of the next batch of topics. */
   CompletionStage<Void> follow(Source source) {
     Map<String, MirrorCommand> growth = new TreeMap<>();
     List<MirrorTopic> due = new ArrayList<>();

@@ -21,14 +21,20 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Answers questions about a link's clusters. It keeps nothing between them. Home shard. */
+/**
+ * Handles the requests that inspect and compare a link's two clusters. Keeps no state between
+ * requests. Confined to the home shard.
+ */
 public final class Verifications implements MirrorRequests.Answers {
   private static final int MAX_AT_ONCE = 8;
 
-  /** Two rounds of a link on its defaults. */
+  /** Covers two syncs of a link with default settings. */
   private static final long MIN_PATIENCE_MS = 12_000;
 
-  /** A comparison may wait three times, and the tool waits nine minutes for it. */
+  /**
+   * A comparison may wait this long three times, and must finish within the tool's nine-minute
+   * timeout.
+   */
   private static final long MAX_PATIENCE_MS = 150_000;
 
   private final ClusterMember member;
@@ -96,7 +102,9 @@ public final class Verifications implements MirrorRequests.Answers {
   }
 
   /**
-   * @param topics whose metadata is needed; null for all
+   * Connects to the link's source and runs {@code look}.
+   *
+   * @param topics the topics whose metadata is needed; null for all
    */
   private <A> CompletionStage<A> look(
       Shard asker, String name, @Nullable List<String> topics, Look<A> look) {

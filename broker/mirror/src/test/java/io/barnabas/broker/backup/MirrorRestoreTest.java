@@ -68,7 +68,8 @@ class MirrorRestoreTest {
     node.awaitBackup();
     node.awaitBackup();
     node.broker.crash();
-    // A point's metadata is taken after its cut.
+    // Combine newer metadata with older logs, since a restore point captures its metadata after its
+    // end offsets.
     RestorePoint last = point(node, node.keys(RestorePoint.FOLDER).getLast());
     node.bucket.remove(last.name().key());
     node.await(
@@ -125,7 +126,7 @@ class MirrorRestoreTest {
     assertThat(node.read("orders", 0)).containsOnlyKeys(0L, 2L);
   }
 
-  /** As after a failback, which needs no running source. */
+  /** Builds the mirror by truncation, as a failback does, so that no running source is needed. */
   private static BackedUpNode mirrorWithARecordOfProducer7() {
     BackedUpNode node = linkedNode();
     Uuid id = node.topics.create("orders", 1);

@@ -19,7 +19,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Topics that applications make at the destination, while a link selects every name. */
+/** Tests topics that applications create at the destination while a link selects all topics. */
 @Tag("slow")
 class AutoCreationTest {
   private static final String DLT = "orders-dlt";
@@ -32,7 +32,7 @@ class AutoCreationTest {
     both.link(".*", link);
   }
 
-  /** As a client asks before it writes or reads. */
+  /** Requests metadata, as a client does before it produces or consumes. */
   private List<ErrorCode> lookUp(String... topics) {
     var asked = Stream.of(topics).map(it -> new MetadataRequest.MetadataRequestTopic().name(it));
     var request = new MetadataRequest().topics(asked.toList());

@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a cutover must not take for success, and what a comparison says of it. */
+/** Tests the differences that must block a cutover, and how a comparison reports them. */
 @Tag("slow")
 class ComparisonTest {
-  /** As Kafka before 2.8. */
+  /** Imitates Kafka before 2.8. */
   private static final Map<ApiKey, Integer> NO_TOPIC_IDS =
       Map.of(ApiKey.METADATA, 9, ApiKey.FETCH, 11);
 
@@ -132,7 +132,7 @@ class ComparisonTest {
     assertThat(both.report().alerts()).hasSize(1);
   }
 
-  /** One whose coordinator is the broker that {@code restartCoordinator} restarts. */
+  /** Returns a group whose coordinator is the broker that {@code restartCoordinator} restarts. */
   private String groupOnFirstBroker() {
     return both.coordinator(both.destination, "a").equals(both.destination) ? "b" : "a";
   }
@@ -167,7 +167,7 @@ class ComparisonTest {
     if (restarts) {
       both.restartCoordinator();
     } else {
-      // A lag monitor.
+      // Fetch the offset, as a lag monitor would.
       assertThat(both.offset(early, "orders")).isEqualTo(30);
     }
     both.commit(both.destination, early, "orders", 100);
@@ -243,7 +243,7 @@ class ComparisonTest {
     assertThat(both.differences()).isEmpty();
   }
 
-  /** The two names have their coordinators on different brokers. */
+  /** Groups "a" and "b" have their coordinators on different brokers. */
   @ParameterizedTest
   @CsvSource({"a, -1", "b, -1", "a, 5"})
   void aCutoverSetsTheStartOfAShareGroup(String group, long here) {
@@ -264,7 +264,7 @@ class ComparisonTest {
   void aShareGroupThatMaySkipRecordsHoldsTheCutover(long atSource, long here, long mended) {
     start(Map.of());
     both.setShareStart(both.source, "queue", "orders", atSource);
-    both.settle(); // a copy that is under way would overwrite the next line's offset
+    both.settle(); // an in-flight copy would overwrite the offset set below
     both.setShareStart(both.destination, "queue", "orders", here);
 
     assertHeld("so it may skip records");
@@ -463,7 +463,7 @@ class ComparisonTest {
     start(versions, "mirror.groups.include=.*,idle");
     both.configure("orders", "cleanup.policy", "compact,delete");
     both.settle();
-    // The last batch is compared again, with its epoch where the version has one.
+    // Resuming compares the last batch again, including its leader epoch if the API version has it.
     both.change(Action.PAUSE);
     both.settle();
     both.change(Action.RESUME);

@@ -38,7 +38,10 @@ class EarlyConsumersTest {
     both.link(".*");
   }
 
-  /** Assigns itself the partition, and commits as Flink does: without member and leader epoch. */
+  /**
+   * A consumer that assigns itself the partition and commits as Flink does, without member id or
+   * leader epoch.
+   */
   private final class Job {
     private final String clientId;
     private final WireClient leader = both.leaderOf("orders");
@@ -70,7 +73,7 @@ class EarlyConsumersTest {
       return this;
     }
 
-    @SuppressWarnings("TypeParameterUnusedInFormals") // as the client's own method
+    @SuppressWarnings("TypeParameterUnusedInFormals") // same signature as WireClient.ask
     private <R extends Message> R ask(WireClient broker, int version, Message request) {
       broker.send(WireClient.frame(version, clientId, request));
       return broker.receive(version, request);
@@ -91,7 +94,10 @@ class EarlyConsumersTest {
     assertThat(both.report().alerts()).singleElement().asString().contains("may skip records");
   }
 
-  /** The two groups have their coordinators on different brokers. A savepoint needs no offset. */
+  /**
+   * The two groups have their coordinators on different brokers. A job that starts from a savepoint
+   * does not fetch its committed offset.
+   */
   @ParameterizedTest
   @CsvSource({"a, true", "b, true", "a, false", "b, false"})
   void aJobThatReadsOnFromTheCopyIsCutOver(String group, boolean asksForOffset) {
@@ -221,7 +227,7 @@ class EarlyConsumersTest {
     assertCutOver("g", 10);
   }
 
-  /** Joins a share group here, and accepts ten records. */
+  /** Joins a share group at the destination, and accepts ten records. */
   private void work(String group) {
     var join =
         new ShareGroupHeartbeatRequest()

@@ -182,7 +182,7 @@ class FailbackFaultsTest {
     }
   }
 
-  /** As if the logs had changed between the plan and its cut. */
+  /** Submits a truncation directly, as if the logs had changed since it was planned. */
   private static void cutAt(FailedOverTopic topic, long offset) {
     var seen = new MirrorCommand.Seen(topic.image(1).topics().find("t").id(), 0);
     topic.command(
@@ -244,7 +244,7 @@ class FailbackFaultsTest {
             .filter(it -> it.toString().matches(".*/t-0/.*\\.log"))
             .toList()
             .get(segment);
-    disk.flipBit(file, 8 * 16 + 5); // the first batch's format
+    disk.flipBit(file, 8 * 16 + 5); // the first batch's magic byte
     topic.failBack(1);
     topic.pass(2);
     topic.start(2);

@@ -180,7 +180,7 @@ class FailbackTest {
     topic.pass(1);
     assertThat(producer.write("t", 0)).isEqualTo(ErrorCode.NONE);
     topic.failBack(1);
-    topic.pass(80); // the open one times out
+    topic.pass(80); // the open transaction times out
     topic.assertEqualLogs();
     assertThat(topic.fetch(1, 0).abortedTransactions())
         .map(it -> it.firstOffset())
@@ -393,7 +393,7 @@ class FailbackTest {
     assertThat(committed(topic, 1, "idle")).isEqualTo(3);
   }
 
-  /** Each cluster has rolled its own segments, so retention has left different starts. */
+  /** Each cluster rolls its own segments, so retention leaves different log start offsets. */
   @ParameterizedTest
   @CsvSource({"1, true", "2, false"})
   void recordsThatOnlyTheSourceHasKeptHoldACutoverForAGroupThatIsDueThem(

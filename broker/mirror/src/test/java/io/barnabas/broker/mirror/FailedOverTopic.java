@@ -59,7 +59,10 @@ final class FailedOverTopic {
   private ClusterImage image;
   private ClusterImage standbyImage;
 
-  /** Segments hold three batches. Settings are name=value, and the brokers' begin with a plus. */
+  /**
+   * Starts both clusters, with three batches per segment. Configs are given as name=value, with a
+   * leading + for broker configs.
+   */
   FailedOverTopic(long seed, int brokers, String... more) {
     this.cluster = new SimulatedCluster(seed);
     this.brokers = brokers;
@@ -155,7 +158,7 @@ final class FailedOverTopic {
     return image.topics().find("t").partition(0).leader();
   }
 
-  /** Fails over to a node's cluster, when that has copied all. */
+  /** Lets the node's cluster catch up, and fails over to it. */
   void promote(int node) {
     pass(2);
     command(node, new MirrorCommand.Change(MirrorCommand.Action.FAILOVER, List.of()));
@@ -163,7 +166,10 @@ final class FailedOverTopic {
     pass(1);
   }
 
-  /** Both have so many records "same", then the old cluster "lost" and the standby two "new". */
+  /**
+   * Writes "same" records to both clusters and fails over. Then writes "lost" records to the old
+   * cluster, and two "new" records to the standby.
+   */
   FailedOverTopic diverge(int same, int lost) {
     produce(leader(), "same", same);
     promote(STANDBY);
@@ -193,7 +199,7 @@ final class FailedOverTopic {
                   StandardCharsets.UTF_8.encode(prefix + i))
               .build();
       assertThat(Topics.error(topics.produce("t", 0, batch))).isEqualTo(ErrorCode.NONE);
-      // A follower puts the batches of one fetch into one segment.
+      // Pause between batches, because a follower puts all batches of one fetch into one segment.
       cluster.world().runFor(20_000_000);
     }
   }
@@ -214,7 +220,7 @@ final class FailedOverTopic {
     return response.responses().getFirst().partitions().getFirst();
   }
 
-  /** By offset, up to the first error. */
+  /** Returns the record values by offset, reading up to the first error. */
   Map<Long, String> read(int node) {
     Map<Long, String> values = new TreeMap<>();
     for (long offset = 0; offset >= 0; ) {
@@ -254,7 +260,7 @@ final class FailedOverTopic {
     return List.copyOf(values.values());
   }
 
-  /** Each replica is in sync, and has the standby's records at their offsets. */
+  /** Asserts that every replica is in sync, and has the standby's records at the same offsets. */
   void assertEqualLogs() {
     cluster.await(() -> image.topics().find("t").partition(0).isr().size() == brokers);
     pass(4);

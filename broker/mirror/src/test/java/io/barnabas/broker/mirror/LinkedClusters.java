@@ -65,7 +65,7 @@ import java.util.stream.Stream;
 final class LinkedClusters {
   static final String LINK = "old";
 
-  /** All clients are one user, who may do anything to what has no ACL. */
+  /** All clients are the same user, who has full access to resources without ACLs. */
   static final Map<String, String> AUTHORIZER =
       Map.of(
           "authorizer.class.name",
@@ -78,7 +78,7 @@ final class LinkedClusters {
   final SimulatedCluster cluster = new SimulatedCluster(5);
   final WireClient source;
 
-  /** To broker 2; broker 1 coordinates the link. */
+  /** A connection to broker 2. Broker 1 coordinates the link. */
   WireClient destination;
 
   private final SimulatedProcess sourceProcess;
@@ -97,7 +97,9 @@ final class LinkedClusters {
   }
 
   /**
-   * @param versions the highest that the source advertises; -1 for none
+   * Starts both clusters.
+   *
+   * @param versions the highest API versions that the source advertises; -1 hides an API
    */
   LinkedClusters(
       Map<String, String> ofSource,
@@ -126,7 +128,7 @@ final class LinkedClusters {
     destination = cluster.connect(2);
   }
 
-  /** Waits for the first round. */
+  /** Creates the link, and waits for its first sync. */
   void link(String topics, String... more) {
     Map<String, String> all =
         new HashMap<>(
@@ -150,7 +152,7 @@ final class LinkedClusters {
     command(new MirrorCommand.Change(action, List.of(topics)));
   }
 
-  /** Lets two rounds pass. */
+  /** Waits for two sync intervals. */
   void settle() {
     passMs(11_000);
   }
@@ -169,7 +171,7 @@ final class LinkedClusters {
     first = cluster.connect(1);
   }
 
-  /** Both at once, so that no leader is left. */
+  /** Restarts both destination brokers at once, so that no leader survives. */
   void restartBrokers() {
     cluster.kill(2);
     restartCoordinator();
@@ -222,12 +224,12 @@ final class LinkedClusters {
     return MirrorWire.answer(destination.ask(4, MirrorWire.ask(LINK, question)), type);
   }
 
-  /** What a comparison finds at once, with the severity first. */
+  /** Compares the clusters without waiting. Each line starts with the severity. */
   List<String> differences(String... excluded) {
     return differences(false, excluded);
   }
 
-  /** What {@code --verify} finds. */
+  /** Returns the differences that {@code --verify} reports. */
   List<String> verified() {
     return differences(true);
   }
@@ -283,7 +285,7 @@ final class LinkedClusters {
     }
   }
 
-  /** At the source; null removes it. */
+  /** Sets a topic config at the source. A null value deletes the config. */
   void configure(String topic, String name, String value) {
     configure(ConfigResource.ofTopic(topic), name, value);
   }
@@ -307,7 +309,10 @@ final class LinkedClusters {
     assertThat(response.responses().getFirst().errorCode()).isZero();
   }
 
-  /** The group's coordinator in the cluster of a client. */
+  /**
+   * Returns a connection to the group's coordinator in the cluster that {@code side} is connected
+   * to.
+   */
   WireClient coordinator(WireClient side, String group) {
     var find = new FindCoordinatorRequest().key(group);
     cluster.await(() -> side.<FindCoordinatorResponse>ask(3, find).errorCode() == 0);
@@ -342,7 +347,7 @@ final class LinkedClusters {
                 == ErrorCode.NONE);
   }
 
-  /** At the destination. */
+  /** Fetches the committed offset at the destination. */
   OffsetFetchResponsePartition committed(String group, String topic) {
     OffsetFetchResponse response =
         coordinator(destination, group)
@@ -376,7 +381,7 @@ final class LinkedClusters {
         });
   }
 
-  /** At the destination, in the group's first partition; -1 for none. */
+  /** Returns the start offset of the group's first partition at the destination, or -1 for none. */
   long shareStart(String group) {
     var asked = new DescribeShareGroupOffsetsRequest.DescribeShareGroupOffsetsRequestGroup();
     DescribeShareGroupOffsetsResponse response =
@@ -392,7 +397,9 @@ final class LinkedClusters {
         .orElse(-1);
   }
 
-  /** From words such as {@code ALLOW User:a READ TOPIC pay+}, where + ends a prefix. */
+  /**
+   * Parses text such as {@code ALLOW User:a READ TOPIC pay+}, where a trailing + marks a prefix.
+   */
   static Acl acl(String text) {
     String[] words = text.split(" ", -1);
     return new Acl(

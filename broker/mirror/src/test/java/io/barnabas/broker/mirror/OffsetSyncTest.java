@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 
 @Tag("slow")
 class OffsetSyncTest {
-  /** Their coordinators are on different brokers. */
+  /** These groups have their coordinators on different brokers. */
   private static final List<String> GROUPS = List.of("a", "b");
 
   private static final List<String> QUEUES = List.of("c", "d");
@@ -101,7 +101,7 @@ class OffsetSyncTest {
     assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
         .isEqualTo(ErrorCode.UNKNOWN_TOPIC_ID);
     assertThat(offsets()).containsOnly(5L);
-    // This shuts out the followers too, so the coordinator neither commits nor answers reads.
+    // This ACL also blocks the followers, so the coordinator can neither commit nor serve reads.
     both.addAcls(both.destination, "DENY User:* CLUSTER_ACTION CLUSTER kafka-cluster");
     both.settle();
     assertThat(LinkedClusters.error(coordinator.ask(10, copy)))
@@ -135,7 +135,7 @@ class OffsetSyncTest {
     assertThat(shareStarts()).containsOnly(4L);
   }
 
-  /** So many groups make a round last longer than the deletion. */
+  /** Uses enough groups that one sync takes longer than the topic's deletion. */
   @Test
   void shareStartsStayIfTheTopicIsDeletedAtTheSourceDuringARound() {
     start(Map.of());

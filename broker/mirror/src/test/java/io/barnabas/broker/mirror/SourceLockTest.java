@@ -52,7 +52,7 @@ class SourceLockTest {
     assertThat(refused.errorMessage()).contains("--delete-config read.only");
     assertThat(writeAtSource("other")).isEqualTo(ErrorCode.NONE);
     both.commit(both.source, "g", "other", 1);
-    both.settle(); // the offsets topic is being created, during which the tool would retry
+    both.settle(); // waits for the offsets topic to be created; the real tool would retry
     assertThat(both.verified())
         .containsExactly(
             "REMARK source: it refuses writes to orders. To undo that, delete the topics' setting read.only there");
@@ -158,7 +158,7 @@ class SourceLockTest {
     assertThat(both.mirror("orders").isPromoted()).isTrue();
   }
 
-  /** Returns just when the cutover can no longer be called off. */
+  /** Starts a cutover, and returns as soon as it can no longer be cancelled. */
   private void stop() {
     both.change(Action.CUTOVER, "orders");
     both.cluster.await(() -> both.mirror("orders").state() == MirrorState.STOPPING);

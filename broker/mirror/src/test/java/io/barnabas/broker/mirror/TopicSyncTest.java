@@ -148,7 +148,7 @@ class TopicSyncTest {
                     .<ShareGroupHeartbeatResponse>ask(1, join)
                     .errorCode()
                 == 0);
-    both.passMs(1_000); // the other coordinators of the new offsets topic load
+    both.passMs(1_000); // lets the new offsets topic's other coordinators load
     both.link(".*,typo");
 
     assertThat(MirrorTopic.all(both.image())).extracting(MirrorTopic::name).containsExactly("t");

@@ -38,7 +38,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A node mirrors from its twin, which would accept its own certificate and password. */
+/**
+ * A node mirrors from an identically configured source, which would accept the node's own
+ * certificate and password.
+ */
 @Timeout(120)
 @Tag("slow")
 class SourceSecurityTest {
@@ -134,7 +137,9 @@ class SourceSecurityTest {
         admin.askAny(MirrorWire.request(link, command), IncrementalAlterConfigsResponse.class));
   }
 
-  /** The first report's problem. It also looks for secrets. */
+  /**
+   * Creates a link and returns the problem in its first report. Also asserts that no secret leaks.
+   */
   private static String problemOf(Map<String, String> settings) {
     String link = "link" + ++links;
     try (Warnings log = new Warnings()) {

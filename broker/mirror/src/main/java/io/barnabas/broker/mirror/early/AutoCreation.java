@@ -26,16 +26,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps a topic from being created automatically if a link's source has it: it would be in the way
- * of its mirror. A source that does not answer holds nothing back. Home shard.
+ * Prevents the auto-creation of a topic that a link's source has, because the new topic would block
+ * the mirror. If the source does not respond, the topic is created. Confined to the home shard.
  */
 public final class AutoCreation implements ControllerClient.CreationReview {
   private static final Logger LOG = LoggerFactory.getLogger(AutoCreation.class);
 
-  /** A client waits this long for its metadata at most. */
+  /** The longest that the check may delay a client's Metadata response. */
   private static final long PATIENCE_MS = 3_000;
 
-  /** Clients ask again at once, and each question to a source needs a new connection. */
+  /**
+   * Results are cached this long, because clients retry at once and each source request needs a new
+   * connection.
+   */
   private static final long REMEMBERED_MS = 2_000;
 
   private final Shard home;
@@ -123,7 +126,9 @@ public final class AutoCreation implements ControllerClient.CreationReview {
         });
   }
 
-  /** A topic that is hidden from the link's user gets no mirror either. */
+  /**
+   * A topic that is hidden from the link's user counts as absent, because it will not be mirrored.
+   */
   private static Set<String> existing(MetadataResponse response) {
     return response.topics().stream()
         .filter(

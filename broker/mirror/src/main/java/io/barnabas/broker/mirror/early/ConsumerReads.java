@@ -22,25 +22,28 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * Remembers where this broker's consumers have begun to read mirror partitions. Applications may
- * share a client id, as librdkafka's do by default. So of the connections that may be the
- * committing one, the latest start counts. Any shard.
+ * Remembers the offsets at which this broker's consumers started to read mirror partitions.
+ * Applications may share a client id, as librdkafka clients do by default, so a commit is matched
+ * to the highest start offset among the candidate connections. May be used from any shard.
  */
 public final class ConsumerReads {
   private static final int MAX_READS_PER_SHARD = 10_000;
 
-  /** A running consumer fetches more often, and an operator who resets a group takes longer. */
+  /**
+   * A connection that has fetched within this time counts as running. Longer than a consumer's
+   * fetch interval, but shorter than an operator needs to reset a group.
+   */
   private static final long RUNNING_NS = 10_000_000_000L;
 
   private final LinkedTopics topics;
   private final List<? extends Shard> shards;
 
-  /** By the index of the connection's shard. */
+  /** Indexed by the connection's shard. */
   private final List<Readers> byShard;
 
-  /** One connection. */
+  /** The reads of one connection. */
   private static final class Reader {
-    /** The hash bounds what a long client id takes. */
+    /** Only the hash is stored, so that a long client id costs no extra memory. */
     private final int clientIdHash;
 
     private final Map<TopicPartition, Start> starts = new HashMap<>();
@@ -58,12 +61,14 @@ public final class ConsumerReads {
 
   /** The connections of one shard. */
   private static final class Readers {
-    /** By id. The one that has fetched last comes last. */
+    /** Keyed by connection id, with the most recent fetcher last. */
     private final SequencedMap<Long, Reader> all = new LinkedHashMap<>(16, 0.75f, true);
 
     private int reads;
 
-    /** An incremental fetch names no partition that is idle. */
+    /**
+     * Updates the fetch time on every request, because an incremental fetch omits idle partitions.
+     */
     void onFetch(Call<?> call) {
       Reader reader = all.get(call.connection().id());
       if (reader != null) {
@@ -135,7 +140,7 @@ public final class ConsumerReads {
     next.handle(call);
   }
 
-  /** Completes on the asking shard. */
+  /** Completes on the calling shard. */
   public CompletionStage<MirrorAnswer.Reads> find(Shard asker, MirrorQuestion.FindReads question) {
     int hash = question.clientId().hashCode();
     Map<TopicPartition, OffsetSpan> commits = new LinkedHashMap<>();
@@ -168,7 +173,10 @@ public final class ConsumerReads {
             });
   }
 
-  /** The newest connection counts even if it is silent, as a paused consumer's is. */
+  /**
+   * The newest connection counts even if it has stopped fetching, because its consumer may be
+   * paused.
+   */
   private static OptionalLong startOf(List<Candidate> candidates, long committed) {
     long newestNs = candidates.stream().mapToLong(it -> it.start.timeNs).max().orElse(0);
     return candidates.stream()

@@ -24,9 +24,10 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Tells a consumer's commit in a mirror topic from a reset. Flink's commits look like a tool's, so
- * the leaders are asked where the committing client has begun to read. The commit does not wait for
- * that, and the next one asks again if a leader has not answered. Any shard.
+ * Distinguishes a consumer's commit in a mirror topic from an offset reset. Flink's commits look
+ * like an admin tool's, so this class asks the leaders where the committing client started to read.
+ * The commit does not wait for the lookup, and the next commit repeats a failed lookup. May be used
+ * from any shard.
  */
 public record EarlyCommits(
     LinkedTopics topics,
@@ -43,7 +44,7 @@ public record EarlyCommits(
     if (isChecked) {
       Shard shard = call.shard();
       String clientId = call.info().clientId();
-      // The coordinator takes this question after the commit.
+      // The coordinator processes this lookup after the commit.
       Stages.watch(
           groups
               .ask(shard, group, it -> it.offsets().jumpsIn(group, mirrors))
@@ -83,7 +84,10 @@ public record EarlyCommits(
                             shard, group, it -> it.offsets().explainJumps(group, found.spans()))));
   }
 
-  /** A consumer that reads from a follower has asked the leader first. */
+  /**
+   * Querying the leader is enough: a consumer that fetches from a follower has fetched from the
+   * leader first.
+   */
   private CompletionStage<MirrorAnswer.Reads> find(
       Shard shard, int leader, MirrorQuestion.FindReads question) {
     return leader == THIS_BROKER

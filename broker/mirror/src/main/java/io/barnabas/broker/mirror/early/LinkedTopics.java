@@ -16,7 +16,10 @@ import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** What requests need to know of links, worked out once for each change of them. Any shard. */
+/**
+ * Caches the link metadata that request handling needs, and recomputes it when the links change.
+ * May be used from any shard.
+ */
 public final class LinkedTopics {
   private final Supplier<ClusterImage> image;
   private volatile Known known = new Known(Map.of(), Map.of(), Set.of(), Map.of());
@@ -36,16 +39,18 @@ public final class LinkedTopics {
   }
 
   /**
-   * The name of a topic that a request gives by id or name; null unless it is a read-only mirror.
+   * Resolves a topic id or name to the topic's name. Returns null unless the topic is a read-only
+   * mirror.
    */
   @Nullable String mirrorOf(Uuid id, String name) {
     Known now = known();
     return !id.equals(Uuid.ZERO) ? now.byId.get(id) : now.names.contains(name) ? name : null;
   }
 
-  /** The link that would mirror a topic. One whose topics are all promoted no longer counts. */
+  /** Returns the link that would mirror the topic. Ignores links whose topics are all promoted. */
   Optional<MirrorLink> linkSelecting(String topic) {
-    // A link takes the registry's empty topic over, and copies no internal one.
+    // These topics cannot block a mirror: a link adopts an empty schemas topic, and copies no
+    // internal topic.
     return topic.equals(SchemasTopic.NAME) || topic.startsWith("__")
         ? Optional.empty()
         : known().unfinished.entrySet().stream()
@@ -54,7 +59,7 @@ public final class LinkedTopics {
             .findFirst();
   }
 
-  @SuppressWarnings("ReferenceEquality") // images share what has not changed
+  @SuppressWarnings("ReferenceEquality") // images share unchanged parts
   private Known known() {
     ClusterImage current = image.get();
     Known now = known;

@@ -151,7 +151,10 @@ public final class MirrorFeature implements NodeFeature, FeatureMetrics {
     return Optional.ofNullable(links).map(LinkCoordinators::reports).orElse(List.of());
   }
 
-  /** The home shard answers its own question inline, so the question is asked from there. */
+  /**
+   * Starts on the home shard, because {@link HostedMirrors#progress} reads the calling shard's
+   * state inline.
+   */
   private List<MirrorProgress> progressOf(String link) {
     return CompletableFuture.supplyAsync(() -> hosted.progress(member.home(), link), member.home())
         .thenCompose(it -> it)
