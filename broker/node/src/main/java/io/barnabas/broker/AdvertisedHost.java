@@ -23,14 +23,15 @@ final class AdvertisedHost {
   private AdvertisedHost() {}
 
   /**
-   * The canonical host name, as in Kafka. Where that does not lead to this machine's network
-   * interfaces, and the cluster has other machines, the address by which they are reached.
+   * Returns the canonical host name, as Kafka does. If that name does not resolve to one of this
+   * machine's network interfaces and the cluster has other machines, returns the local address that
+   * routes to them.
    */
   static String of(BrokerConfig config) {
     Listeners listeners = config.listeners();
     if (Stream.concat(listeners.advertised().stream(), listeners.advertisedControllers().stream())
         .noneMatch(ListenerAddresses::isWildcard)) {
-      // Spares the start a reverse lookup, which can take seconds.
+      // Skip the reverse lookup, which can delay startup by seconds.
       return localHost().map(InetAddress::getHostName).orElse("localhost");
     }
     Optional<InetAddress> own = localHost();

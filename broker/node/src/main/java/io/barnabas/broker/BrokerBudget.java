@@ -11,18 +11,21 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * A node's resources, and its settings clamped to what fits them.
+ * A node's resources, and its config clamped to fit them.
  *
- * @param config with ceilings that also hold for changes at run time
+ * @param config has ceilings that also apply to dynamic changes
  */
 record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   private static final long MEGABYTE = 1 << 20;
   private static final long DIRECT_BYTES_PER_SHARD = 16 * MEGABYTE;
 
-  /** Of heap and direct memory together. Shards divide the shares, so a small node wants few. */
+  /**
+   * Heap plus direct memory per shard, for the default shard count. The budget is split between
+   * shards, so a small node should have few.
+   */
   private static final long BYTES_PER_DEFAULT_SHARD = 128 * MEGABYTE;
 
-  /** Much direct memory does not make up for a small heap, which holds the fetch sessions. */
+  /** The heap limits the default shard count separately, because it holds the fetch sessions. */
   private static final long HEAP_BYTES_PER_DEFAULT_SHARD = 32 * MEGABYTE;
 
   private static final long DIRECT_BYTES_PER_DISK_THREAD = 4 * MEGABYTE;
@@ -32,19 +35,30 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
   /** BoringSSL's buffers, which lie outside the JVM's limits. */
   private static final int BYTES_PER_TLS_CONNECTION = 64 << 10;
 
-  /** A small heap lends its headroom to this many connections. */
+  /**
+   * On a small heap, connections may exceed their budget share up to this count, using the heap's
+   * headroom.
+   */
   private static final int USUAL_CONNECTIONS = 12_000;
 
-  /** Of the heap: what the shares have without the console's, which is cut from the whole heap. */
+  /**
+   * The percentage of the heap for the budget's shares, excluding the console's share, which is
+   * computed from the whole heap.
+   */
   private static final int BROKER_PERCENT = 80;
 
-  /** Parsed schemas 2, parsing 8 and requests 5; see {@code StoreConfig}. Stored ones are state. */
+  /**
+   * 2% for parsed schemas, 8% for parsing and 5% for requests; see {@code StoreConfig}. Stored
+   * schemas count as state memory.
+   */
   private static final int REGISTRY_PERCENT = 15;
 
-  /** Requests 5, and as much for its producer, fetches and schemas; see {@code HttpLimits}. */
+  /**
+   * 5% for requests, and 5% for the proxy's producer, fetches and schemas; see {@code HttpLimits}.
+   */
   private static final int PROXY_PERCENT = 10;
 
-  /** Remote storage takes a tenth of the budget's heap beside the shares. */
+  /** Remote storage uses a tenth of the budgeted heap, in addition to the budget's shares. */
   private static final int REMOTE_PERCENT = 10;
 
   static BrokerBudget of(BrokerConfig given, ResourceBudget process) {
@@ -70,7 +84,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
             "num.network.threads", maxShards,
             "num.worker.threads", maxShards,
             "num.io.threads", Math.max(2, direct / DIRECT_BYTES_PER_DISK_THREAD),
-            // One request may exceed the share of requests, into what no share has.
+            // A single request may exceed the request budget, by using unbudgeted memory.
             "socket.request.max.bytes", Math.max(direct / 8, (direct - 32 * MEGABYTE) / 4),
             "queued.max.request.bytes", budget.of(Share.REQUESTS),
             "replica.fetch.response.max.bytes",
@@ -80,7 +94,10 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
     return new BrokerBudget(budget, given.clampedTo(ceilings));
   }
 
-  /** A pod without a CPU limit sees all cores of its node, so only its memory tells its size. */
+  /**
+   * Limits the default shard count by memory, because a pod without a CPU limit sees all cores of
+   * its host.
+   */
   private static long wantedShards(BrokerConfig config, ResourceBudget process) {
     if (config.sets("num.worker.threads")) {
       return config.numWorkerThreads();
@@ -93,7 +110,10 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
     return Math.max(least, Math.min(config.numWorkerThreads(), Math.max(2, byMemory)));
   }
 
-  /** The part of the heap that the schema registry and the HTTP proxy take from the shares. */
+  /**
+   * Returns the percentage of the heap that is set aside for the schema registry and the HTTP
+   * proxy.
+   */
   private static int httpPercent(BrokerConfig config) {
     return (config.schemaRegistry().isPresent() ? REGISTRY_PERCENT : 0)
         + (config.httpProxy().isPresent() ? PROXY_PERCENT : 0);
@@ -113,7 +133,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
     return set > 0 ? set : resources.of(Share.REQUESTS);
   }
 
-  /** How many connections there are descriptors and memory for. */
+  /** Returns how many connections the file descriptors and memory allow. */
   int connections() {
     long byHeap =
         Math.max(
@@ -126,7 +146,7 @@ record BrokerBudget(ResourceBudget resources, BrokerConfig config) {
     return (int) Math.min(byMemory, resources.of(Share.SOCKETS));
   }
 
-  /** One line for each setting that asks for more than there is. */
+  /** Returns a warning for each setting that exceeds the available resources. */
   List<String> warnings(BrokerConfig current) {
     List<String> warnings = new ArrayList<>(current.clampWarnings());
     if (current.sets("num.network.threads")

@@ -23,7 +23,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks the brokers for their log directories, for the balancer. To be used on the home shard. */
+/** Collects the brokers' log directory usage for the balancer. Confined to the home shard. */
 final class BrokerDisks {
   private static final Logger log = LoggerFactory.getLogger(BrokerDisks.class);
 
@@ -38,7 +38,10 @@ final class BrokerDisks {
     this.image = image;
   }
 
-  /** Gives no sizes unless all answer: a dedicated controller may have no way to the brokers. */
+  /**
+   * Returns no sizes unless all brokers respond. A dedicated controller may be unable to reach the
+   * brokers.
+   */
   CompletionStage<Balancer.Disks> measure() {
     Balancer.Disks disks = new Balancer.Disks(new HashMap<>(), new HashMap<>());
     return Stages.all(

@@ -15,9 +15,9 @@ public final class EmbeddedNode {
   private EmbeddedNode() {}
 
   /**
-   * Returns when clients can use the node.
+   * Starts the node, and returns once clients can use it.
    *
-   * @return shuts it down cleanly
+   * @return an action that shuts the node down cleanly
    */
   public static Runnable start(Map<String, String> settings) {
     BrokerConfig config = BrokerConfig.parse(settings, HostDefaults.of(1, "data"));

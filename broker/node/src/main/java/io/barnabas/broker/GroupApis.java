@@ -20,7 +20,7 @@ import java.util.List;
 final class GroupApis {
   static final List<ApiRow<?>> ROWS =
       List.of(
-          // Version 0 of these two was a preview, which Kafka has withdrawn.
+          // Version 0 of the next two APIs was a preview, which Kafka has withdrawn.
           broker(
                   ApiKey.SHARE_GROUP_HEARTBEAT,
                   it -> new ShareGroupHeartbeatHandler(it.groups(), it.shareGate()))

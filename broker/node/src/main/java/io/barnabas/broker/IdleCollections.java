@@ -11,8 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Spaces out the collections by which G1 gives an idle broker's memory back: each marks all
- * partitions. An interval other than the start script's is left alone.
+ * Lengthens G1's periodic GC interval as the partition count grows. These collections release an
+ * idle broker's memory, but each must mark the objects of all partitions. An interval that differs
+ * from the start script's default is left alone.
  */
 final class IdleCollections {
   private static final String OPTION = "G1PeriodicGCInterval";
@@ -27,7 +28,7 @@ final class IdleCollections {
     this.home = home;
   }
 
-  /** On the home shard. */
+  /** Must be called on the home shard. */
   void start() {
     new Tasks(home).loop("idle GC interval", Backoff.fixed(CHECK_MS), this::adjust).runNow();
   }

@@ -69,7 +69,7 @@ final class NetworkLimits {
     return transport;
   }
 
-  /** To be told of each image, on one shard. */
+  /** Must be called for each new image, always on the same shard. */
   @SuppressWarnings("ReferenceEquality")
   void follow(ClusterImage image) {
     if (image.configs() == followed) {

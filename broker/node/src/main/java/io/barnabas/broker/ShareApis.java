@@ -21,7 +21,7 @@ import java.util.function.Function;
 final class ShareApis {
   static final List<ApiRow<?>> ROWS =
       List.of(
-          // Version 0 of these two was a preview, which Kafka has withdrawn.
+          // Version 0 of the next two APIs was a preview, which Kafka has withdrawn.
           row(ApiKey.SHARE_FETCH, ShareApis::fetch).since(1),
           row(ApiKey.SHARE_ACKNOWLEDGE, ShareApis::acknowledge).since(1),
           state(ApiKey.INITIALIZE_SHARE_GROUP_STATE, InitializeShareGroupStateHandler::new),

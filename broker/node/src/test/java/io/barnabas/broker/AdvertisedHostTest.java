@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class AdvertisedHostTest {
-  /** A JVM reads the name of its hosts file only once, so this runs in another. */
+  /** Runs in a child JVM, because a JVM reads the name of its hosts file only once. */
   public static void main(String[] arguments) {
     System.out.println(
         AdvertisedHost.of(BrokerConfig.parse(Map.of(), new HostDefaults(1, "data"))));

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** From the setting to the socket, with a clock that the test moves. */
+/** Tests connection rate limits on real sockets, with a manual clock. */
 @Timeout(120)
 class ConnectionRateTest implements Clock, FrameHandler {
   private final AtomicLong nowNs = new AtomicLong();

@@ -13,7 +13,10 @@ class ControllerContactTest {
 
   private final SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 1);
 
-  /** Heartbeats wait for commits, which then take longer than the short session. */
+  /**
+   * On a slow disk, heartbeats wait for metadata commits that take longer than the short session
+   * timeout.
+   */
   @Test
   void aSlowControllerIsNotReportedLostButADeadOneIs() {
     try (Warnings warnings = new Warnings()) {

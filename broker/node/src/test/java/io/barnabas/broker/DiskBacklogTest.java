@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.function.ObjLongConsumer;
 import org.junit.jupiter.api.Test;
 
-/** A write waits for 25 s of simulated time. Only the device can make that a hang. */
+/**
+ * A write waits for 25 s of simulated time. The wait counts as a hung disk only if the device
+ * causes it.
+ */
 class DiskBacklogTest {
   private static final long WAIT_NS = 25_000_000_000L;
 

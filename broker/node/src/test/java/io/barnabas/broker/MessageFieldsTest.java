@@ -34,8 +34,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * An advertised version promises its fields: some class of the server has to call each getter of a
- * request, and each setter of a response.
+ * Checks that every field of an advertised API version is implemented: some server class must call
+ * each request getter and each response setter.
  */
 class MessageFieldsTest {
   private static final String MESSAGES = ProduceRequest.class.getPackageName() + ".";
@@ -78,7 +78,7 @@ class MessageFieldsTest {
     return unused;
   }
 
-  /** The fields within an unused field are not named again. */
+  /** The nested fields of an unused field are not listed separately. */
   private static void addUnused(Class<?> message, Set<String> called, Set<String> unused) {
     for (Field field : message.getDeclaredFields()) {
       // The dispatcher sets the throttle time through an interface.
@@ -116,7 +116,9 @@ class MessageFieldsTest {
     }
   }
 
-  /** Each paragraph is a reason, in lines that begin with #, and then its fields. */
+  /**
+   * Each paragraph of the file has a reason, in lines that start with #, followed by field names.
+   */
   private static Set<String> listedIn(String name) throws IOException {
     try (var file = MessageFieldsTest.class.getResourceAsStream("/" + name)) {
       String text = new String(file.readAllBytes(), UTF_8);

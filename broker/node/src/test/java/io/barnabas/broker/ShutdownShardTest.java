@@ -22,7 +22,7 @@ class ShutdownShardTest {
   private final CompletableFuture<Void> drained = new CompletableFuture<>();
   private final CompletableFuture<Void> closed = new CompletableFuture<>();
 
-  /** The test says on which shard its listeners finish closing. */
+  /** Lets the test choose the shard on which the listeners finish closing. */
   private final class HeldTransport implements Transport {
     @Override
     public CompletionStage<Listening> listen(InetSocketAddress at, ConnectionAcceptor acceptor) {

@@ -28,7 +28,9 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** Requests that take far more heap than their size, at a broker budgeted with 1 MB. */
+/**
+ * Tests requests that need far more heap than their own size, on a broker with a 1 MB heap budget.
+ */
 class SmallHeapTest {
   private final SimulatedBroker broker = new SimulatedBroker(1);
   private WireClient client;
@@ -138,7 +140,8 @@ class SmallHeapTest {
     ProduceResponse second = client.receive(9, plain);
     var grown = first.responses().getFirst().partitionResponses();
     assertThat(grown).hasSize(20).allMatch(it -> it.errorCode() == 0 && it.baseOffset() == 0);
-    // Two fit the budget; the next are appended when those are on the disk.
+    // Only two batches fit the budget, so later batches are appended after earlier ones are
+    // written.
     assertThat(grown.stream().map(it -> it.logAppendTimeMs()).distinct()).hasSizeGreaterThan(4);
     assertThat(second.responses().getFirst().partitionResponses())
         .allMatch(it -> it.errorCode() == 0 && it.baseOffset() == 1);

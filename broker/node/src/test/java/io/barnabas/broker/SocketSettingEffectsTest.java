@@ -107,7 +107,7 @@ class SocketSettingEffectsTest {
     }
   }
 
-  /** Linux doubles what it is asked for. */
+  /** Linux doubles the requested buffer sizes. */
   @Test
   void theKernelGetsTheBufferSizes() throws Exception {
     assumeTrue(Files.isExecutable(SS), "needs ss of iproute2");
@@ -124,7 +124,7 @@ class SocketSettingEffectsTest {
     }
   }
 
-  /** The record that would end the fetch comes behind it, on the same connection. */
+  /** The produce request that would complete the fetch follows it on the same connection. */
   @ParameterizedTest
   @CsvSource({"500, 100000, true", "1, 200, false"})
   void aRequestIsNotReadWhileTooManyAreUnderWay(int limit, int waitMs, boolean isFetched)

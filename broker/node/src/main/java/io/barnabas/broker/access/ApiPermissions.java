@@ -69,33 +69,37 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Declares which operations each API needs, and on which resources of its request. Handlers enforce
- * an entry through {@link Rights}, a plugin is asked by it, and the reference page lists it.
+ * Declares which operations each API needs, and on which resources of its request. The entries
+ * drive the handlers' checks through {@link Rights}, the calls to an authorizer plugin, and the
+ * reference page.
  *
- * <p>A handler names only a resource's type, which selects the entry's first operation on that
- * type. Any other operation that a handler checks is a constant here.
+ * <p>A handler passes only a resource type, which selects the entry's first operation on that type.
+ * Any other operation that a handler checks is a constant in this class.
  */
 @Internal
 public final class ApiPermissions {
-  /** On the cluster, for the parts of client APIs that only brokers use. */
+  /** Required on the cluster for the parts of client APIs that only brokers use. */
   public static final Operation TO_ACT_AS_BROKER = CLUSTER_ACTION;
 
-  /** On the cluster, to change a mirror link, or to create a mirrored or restored topic. */
+  /** Required on the cluster to change a mirror link, or to create a mirrored or restored topic. */
   public static final Operation TO_COPY_TOPICS = ALTER;
 
-  /** On the topic or on the cluster, also for automatic creation. */
+  /** Required on the topic or on the cluster, including for auto-creation. */
   public static final Operation TO_CREATE_TOPIC = CREATE;
 
   public static final Operation TO_DELETE_TOPIC = DELETE;
   public static final Operation TO_SEE_NEW_CONFIGS = DESCRIBE_CONFIGS;
 
-  /** On the topics that a group's subscription matches. */
+  /** Required on the topics that a group's subscription matches. */
   public static final Operation TO_SUBSCRIBE = DESCRIBE;
 
-  /** On the topic. On any topic, it also allows an idempotent producer (KIP-679). */
+  /** Required on the topic. Having it on any topic also allows idempotent producing (KIP-679). */
   public static final Operation TO_PRODUCE = WRITE;
 
-  /** On the cluster, for its authorized operations (KIP-430) and for unknown coordinator types. */
+  /**
+   * Required on the cluster to see its authorized operations (KIP-430), and to look up an unknown
+   * coordinator type.
+   */
   public static final Operation TO_SEE_CLUSTER = DESCRIBE;
 
   // The key types of FindCoordinator.
@@ -113,7 +117,10 @@ public final class ApiPermissions {
     return of(api, false).operationOn(type);
   }
 
-  /** An API's permissions for the reference page, without shortcuts. */
+  /**
+   * Lists an API's permissions for the reference page, omitting cluster permissions that can
+   * replace them.
+   */
   public static <T> List<T> list(
       ApiKey api, boolean isController, BiFunction<Operation, ResourceType, T> form) {
     return of(api, isController).listed().stream()
@@ -302,7 +309,10 @@ public final class ApiPermissions {
     return ask.each(TOPIC, names) && mayTransact;
   }
 
-  /** A consumer's topics are those of its fetch session, which the handler asks about. */
+  /**
+   * Checks only followers. A consumer's topics depend on its fetch session, so the handler
+   * authorizes them.
+   */
   private static boolean fetch(FetchRequest request, AuthorizationPrefetch ask) {
     return (request.replicaId() < 0 && request.replicaState().replicaId() == -1) || ask.cluster();
   }

@@ -17,15 +17,15 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks an authorizer plugin, as Kafka would, for an API's permissions on the resources that a
- * request names. The handler then finds the verdicts without waiting. Resources that turn up later,
- * such as a group's topics, are left to {@link Rights#decide}. Checks return true if all is
- * allowed.
+ * Calls an authorizer plugin in advance, as Kafka would call it, for the resources that a request
+ * names. The handler can then read the decisions without blocking. Resources that are discovered
+ * later, such as a group's topics, go through {@link Rights#decide}. Each check returns true if
+ * everything is allowed.
  */
 record AuthorizationPrefetch(
     Needs<?> needs, Verdicts verdicts, AccessControl control, Principal principal, short version) {
 
-  @SuppressWarnings("unchecked") // a request's class is that of its API
+  @SuppressWarnings("unchecked") // the request's class matches its API
   boolean run(Message request) {
     Operation shortcut = needs.shortcut();
     return (shortcut != null && suffices(shortcut))
@@ -66,7 +66,7 @@ record AuthorizationPrefetch(
         .toList();
   }
 
-  /** Checks every part of a request, also after a denial. */
+  /** Checks every part of a request, even after a denial. */
   <T> boolean all(List<T> parts, Predicate<T> check) {
     return Sifted.of(parts, check).refused().isEmpty();
   }
@@ -79,7 +79,10 @@ record AuthorizationPrefetch(
     return verdicts.allows(operation, CLUSTER, CLUSTER_NAME, Audit.ALL);
   }
 
-  /** Asks about the cluster without auditing a denial, because a narrower permission will do. */
+  /**
+   * Checks a cluster permission without auditing a denial, because a narrower permission is also
+   * sufficient.
+   */
   boolean suffices(Operation operation) {
     return verdicts.allows(operation, CLUSTER, CLUSTER_NAME, Audit.ALLOWED);
   }

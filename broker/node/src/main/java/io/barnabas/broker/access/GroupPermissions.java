@@ -90,7 +90,7 @@ final class GroupPermissions {
     };
   }
 
-  /** A group's description names its topics. */
+  /** Describing a group also needs Describe on its topics, because the response names them. */
   private static <Q> Needs<Q> describing(Function<Q, @Nullable List<String>> groupIds) {
     return onEach(DESCRIBE, GROUP, groupIds).and(on(DESCRIBE, TOPIC));
   }

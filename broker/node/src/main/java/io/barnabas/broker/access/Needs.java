@@ -31,7 +31,10 @@ record Needs<Q>(
     return new Needs<>(List.of(), null, (_, _) -> true);
   }
 
-  /** On resources that {@link #namedBy} selects, or that the handler finds later. */
+  /**
+   * Requires the operation on resources that {@link #namedBy} selects, or that the handler finds
+   * later.
+   */
   static <Q> Needs<Q> on(Operation operation, ResourceType type) {
     return of(operation, type, (_, _) -> true);
   }
@@ -63,7 +66,10 @@ record Needs<Q>(
     return of(operation, ResourceType.TOPIC, (it, ask) -> ask.topics(topics.apply(it), name, id));
   }
 
-  /** As in Kafka, a plugin is asked for the next permission only if it has granted these. */
+  /**
+   * Adds another requirement. As in Kafka, a plugin is called for {@code next} only if it has
+   * granted the earlier permissions.
+   */
   Needs<Q> and(Needs<Q> next) {
     List<Need> all = Stream.concat(listed.stream(), next.listed.stream()).toList();
     return new Needs<>(all, shortcut, prefetch.and(next.prefetch));

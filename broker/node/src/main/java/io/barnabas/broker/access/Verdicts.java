@@ -26,8 +26,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What an authorizer plugin has said about one request. Code on a plugin's thread asks it; code on
- * a shard only reads what was asked before.
+ * Caches an authorizer plugin's decisions for one request. Only code on a plugin thread calls the
+ * plugin; code on a shard reads the cached decisions.
  */
 @Internal
 public final class Verdicts {
@@ -40,6 +40,8 @@ public final class Verdicts {
   private @Nullable CompletionStage<?> last;
 
   /**
+   * An operation on a resource.
+   *
    * @param name null for any resource of the type
    */
   private record Right(Operation operation, ResourceType type, @Nullable String name) {}
@@ -52,14 +54,14 @@ public final class Verdicts {
   }
 
   /**
-   * Whether something was denied for lack of a verdict, as for a topic id that has just got its
-   * name.
+   * Whether access was denied because no decision was cached, for example for a topic id that was
+   * unknown during the prefetch.
    */
   public boolean hasGap() {
     return hasGap;
   }
 
-  /** Asks about resources in one call, and tells whether all are allowed. */
+  /** Authorizes the resources in one plugin call, and returns whether all are allowed. */
   boolean ask(Operation operation, ResourceType type, Collection<String> names, Audit audit) {
     Map<String, Integer> references = LinkedHashMap.newLinkedHashMap(names.size());
     names.forEach(name -> references.merge(name, 1, Integer::sum));
@@ -83,7 +85,7 @@ public final class Verdicts {
       Question it = questions.get(i);
       boolean isAllowed =
           answers[i] || (trustsBrokers && it.operation() != Operation.CLUSTER_ACTION && isBroker());
-      // The first verdict stands: what else was asked depends on it.
+      // Keep the first decision, because it determined which other permissions were checked.
       areAllAllowed &=
           known.computeIfAbsent(new Right(it.operation(), it.type(), it.name()), _ -> isAllowed);
     }
@@ -96,6 +98,8 @@ public final class Verdicts {
   }
 
   /**
+   * Whether the operation is allowed.
+   *
    * @param name null for any resource of the type
    */
   boolean allows(Operation operation, ResourceType type, @Nullable String name, Audit audit) {
@@ -116,7 +120,10 @@ public final class Verdicts {
     return isAllowed;
   }
 
-  /** A request has one thread at a time, and no more after a missed deadline. On its shard. */
+  /**
+   * Runs work on a plugin thread. A request uses one such thread at a time, and none after it has
+   * timed out. Must be called on the request's shard.
+   */
   <T> CompletionStage<T> decide(Supplier<T> work) {
     CompletionStage<T> decided =
         last == null
@@ -135,7 +142,10 @@ public final class Verdicts {
     return decided;
   }
 
-  /** The topics that the client may describe, for a coordinator on any shard. */
+  /**
+   * Completes with the topics that the client may describe. A coordinator may call this from any
+   * shard.
+   */
   public CompletionStage<Set<String>> describable(Set<String> topics, Shard back) {
     return authorizer.consult(
         back,

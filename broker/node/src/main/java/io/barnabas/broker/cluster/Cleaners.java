@@ -14,10 +14,13 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Runs compaction on all shards under the {@code log.cleaner.*} settings. On the home shard. */
+/**
+ * Runs compaction on all shards under the {@code log.cleaner.*} settings. Confined to the home
+ * shard.
+ */
 final class Cleaners {
 
-  /** Far from the keys of logs, which have lanes of their own. */
+  /** The first disk lane key for cleaners, chosen far from the keys of the logs' own lanes. */
   private static final int FIRST_LANE = 0x636c6561;
 
   private final Shard home;
@@ -53,7 +56,7 @@ final class Cleaners {
     return CompletableFuture.completedStage(schedule);
   }
 
-  /** Follows a change at run time. */
+  /** Applies a dynamic config change. */
   void configure(StorageConfig config) {
     Settings changed = settingsOf(config);
     if (changed.equals(settings)) {

@@ -9,7 +9,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 
-/** Waits for this node's image, for the controller may respond before that has the change. */
+/**
+ * Waits until this node's metadata image contains a change, because the controller's response may
+ * arrive first.
+ */
 @Internal
 public final class ImageWait {
   private static final long POLL_MS = 5;

@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Spares a periodic sample its walk over an image that has not changed. Any thread. */
+/**
+ * Caches the last result of a computation, so that periodic sampling does not rescan an unchanged
+ * image. Thread-safe.
+ */
 @Internal
 public final class LastResult<T> {
   private record Known<T>(List<?> inputs, T result) {}
@@ -13,9 +16,9 @@ public final class LastResult<T> {
   private volatile @Nullable Known<T> last;
 
   /**
-   * The last result if the inputs are equal, else a new one.
+   * Returns the cached result if the inputs are unchanged, and otherwise computes it.
    *
-   * @param inputs all that the result depends on; none may change afterwards
+   * @param inputs everything that the result depends on; must not be modified afterwards
    */
   public T of(List<?> inputs, Supplier<T> compute) {
     Known<T> known = last;

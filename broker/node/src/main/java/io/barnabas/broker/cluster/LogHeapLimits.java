@@ -18,18 +18,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Measures the partitions, their producer state and their segments for {@link StateMemory}, and
- * tells each log from time to time how far it may grow. Beyond the limit, a quarter of a share is
- * reserved in equal parts, so that partitions with little go on while others are refused. On the
- * home shard.
+ * Measures the heap used by partitions, producer state and segments for {@link StateMemory}, and
+ * periodically sets how far each log may grow. On top of the limit, a quarter of the budget share
+ * is reserved and split evenly, so that small partitions keep working while large partitions reject
+ * writes. Confined to the home shard.
  */
 final class LogHeapLimits {
   private static final Logger LOG = LoggerFactory.getLogger(LogHeapLimits.class);
 
-  /** Room for some ten producers, however many partitions there are. */
+  /** Each partition has room for about ten producers, however many partitions there are. */
   private static final long MIN_PRODUCER_BYTES = 256;
 
-  /** The same for four segments. */
+  /** Each partition has room for four segments, however many partitions there are. */
   private static final long MIN_SEGMENT_BYTES = 1_024;
 
   private final Shard home;
@@ -46,7 +46,8 @@ final class LogHeapLimits {
     StateMemory memory = home.stateMemory();
     replicas = memory.of(StateMemory.Kind.PARTITIONS);
     if (!config.cluster().isController()) {
-      // Another node admits its partitions, and can't see what is lent here.
+      // Reserve the whole share: the controller that assigns partitions cannot see how much of it
+      // this node has lent to other state.
       replicas.reserve(home.budget().of(Share.PARTITIONS));
     }
     producers =
@@ -113,7 +114,7 @@ final class LogHeapLimits {
     return CheckPeriod.of(byShard.stream().mapToLong(Usage::logs).max().orElse(0)).ms();
   }
 
-  /** One kind of state; warns when it becomes full. */
+  /** The limit for one kind of state. Logs a warning when the limit is reached. */
   private static final class Limit {
     private final StateMemory.Account account;
     private final long shareBytes;

@@ -9,22 +9,23 @@ import io.barnabas.objectstore.ObjectStores;
 import io.barnabas.plugin.Plugins;
 import java.util.Optional;
 
-/** How this node reaches the others, with the security of their listeners. */
+/** The transports to other nodes, secured as those nodes' listeners require. */
 public interface NodeTransports {
   Transport toBrokers();
 
   Transport toControllers();
 
   /**
-   * To the source of a link, with its TLS and SASL. It neither throws nor blocks: bad settings fail
-   * the connections. A network whose {@link #toBrokers} has credentials must override it.
+   * Returns a transport to a link's source, with the link's TLS and SASL settings. Never throws or
+   * blocks: invalid settings fail the connections instead. Must be overridden if {@link #toBrokers}
+   * carries credentials.
    */
   @Internal
   default Transport toSource(MirrorLink link) {
     return toBrokers();
   }
 
-  /** The plugins of this node. A simulated one has none. */
+  /** Returns this node's plugins. A simulated node has none. */
   @Internal
   default Plugins plugins() {
     return Plugins.NONE;

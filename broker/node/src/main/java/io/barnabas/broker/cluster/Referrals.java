@@ -10,17 +10,18 @@ import java.util.OptionalInt;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Sends clients on from a leader that refuses them, but has not learnt who took over. Clients ask
- * for metadata where they are connected already, so they would never hear of the election. Naming
- * the likely successor makes them connect to it, and its higher leader epoch then outweighs this
- * broker's. Any thread.
+ * Redirects clients from an isolated leader that rejects their requests but does not know its
+ * successor. Clients request metadata over their existing connections, so they would never learn of
+ * the election. Advertising the likely successor as leader makes them connect there and learn the
+ * higher leader epoch. Thread-safe.
  */
 final class Referrals {
-  /** Longer than two of a client's back-offs, which reach a second. */
+  /** How long a referral lasts. Covers two client back-offs of up to a second each. */
   private static final long REFERRAL_NS = 3_000_000_000L;
 
   /**
-   * The other replicas may be down. Then consumers must find this one, which they can still read.
+   * The pause between referrals. If the other replicas are down, consumers must be able to find
+   * this replica and read from it.
    */
   private static final long PAUSE_NS = 1_500_000_000;
 
@@ -28,7 +29,10 @@ final class Referrals {
   private final Map<TopicPartition, Referral> referrals = new ConcurrentHashMap<>();
 
   /**
-   * @param round each names another replica, in the order in which the controller elects them
+   * A partition's current referral.
+   *
+   * @param round selects the advertised replica; successive rounds follow the controller's election
+   *     order
    */
   private record Referral(int leaderEpoch, long sinceNs, int round) {}
 
@@ -46,17 +50,20 @@ final class Referrals {
     }
   }
 
-  /** A broker that they may name is down. Leaders that are still isolated refer again. */
+  /**
+   * Cancels all referrals, because a broker that they may name is down. Leaders that are still
+   * isolated start new referrals.
+   */
   void withdraw() {
     referrals.clear();
   }
 
-  /** Forgets those that are over. */
+  /** Removes expired referrals. */
   void expire() {
     referrals.values().removeIf(it -> clock.monotonicNs() - it.sinceNs() > REFERRAL_NS + PAUSE_NS);
   }
 
-  /** Empty unless clients are being sent on. */
+  /** Returns the broker to advertise as leader, or empty if no referral is active. */
   OptionalInt successorOf(TopicImage topic, int index) {
     Referral referral =
         referrals.isEmpty() ? null : referrals.get(new TopicPartition(topic.name(), index));

@@ -13,13 +13,13 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Supplier;
 
 /**
- * Finds out which other brokers are down while there is no controller to say so. A broker is down
- * if its listener refuses connections. Silence alone proves nothing, because this broker may be the
- * one that is cut off. But a broker that has shut down cleanly, or has refused, stays down while it
- * is silent: its machine may be switched off by now. Any thread.
+ * Detects which other brokers are down while no controller is reachable. A broker counts as down if
+ * it has shut down cleanly or its listener refuses connections. A timeout changes nothing: this
+ * broker may itself be isolated, or a stopped broker's machine may since have been switched off.
+ * Thread-safe.
  */
 final class StoppedPeers {
-  /** The questions of all partitions within this time share one connection attempt. */
+  /** Checks by all partitions within this time share one connection attempt. */
   private static final long GATHER_MS = 50;
 
   private static final long REFRESH_NS = 1_000_000_000;
@@ -32,17 +32,18 @@ final class StoppedPeers {
   private final Map<Integer, Finding> findings = new ConcurrentHashMap<>();
   private final Map<Integer, Long> refreshedNs = new ConcurrentHashMap<>();
 
-  /** The probes that have yet to begin, by broker; the home shard's. */
+  /** The probes that have not started yet, by broker. Confined to the home shard. */
   private final Map<Integer, CompletionStage<Boolean>> planned = new HashMap<>();
 
   /**
-   * @param contactNs this broker's last contact with the controller; a later one voids the finding
+   * The result of a probe.
+   *
+   * @param contactNs this broker's last contact with the controller; any later contact invalidates
+   *     the result
    */
   private record Finding(boolean isDown, long contactNs) {}
 
-  /**
-   * @param onStopped runs on the home shard when a broker is first found down
-   */
+  /** {@code onStopped} runs on the home shard when a broker is first found to be down. */
   StoppedPeers(
       Shard home,
       Heartbeats heartbeats,
@@ -56,7 +57,7 @@ final class StoppedPeers {
     this.onStopped = onStopped;
   }
 
-  /** What was last found. Asking keeps it up to date. */
+  /** Returns the last known state, and refreshes it in the background if it is stale. */
   boolean seemsDown(int broker) {
     long nowNs = home.clock().monotonicNs();
     Long lastNs = refreshedNs.get(broker);
@@ -67,7 +68,7 @@ final class StoppedPeers {
     return wasDown(broker);
   }
 
-  /** Completes on the asker's shard, with the result of a probe that begins after this call. */
+  /** Completes on the caller's shard, with the result of a probe that starts after this call. */
   CompletionStage<Boolean> isDown(Shard asker, int broker) {
     return Stages.askLater(asker, home, () -> nextProbe(broker));
   }

@@ -11,8 +11,8 @@ import io.barnabas.protocol.ApiKey;
 import java.nio.ByteBuffer;
 
 /**
- * Keeps the console from listing more groups than it has memory for. It copies every group that it
- * lists, with its offsets, and groups may borrow most of the heap that it shares with the broker.
+ * Stops the console from listing more groups than fit in its memory. The console copies every
+ * listed group with its offsets, and the broker's groups may already fill most of the shared heap.
  */
 record GroupListingLimit(ConnectionAcceptor broker) implements ConnectionAcceptor {
   @Override

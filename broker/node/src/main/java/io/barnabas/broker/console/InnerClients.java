@@ -15,9 +15,9 @@ import java.util.Map;
 import java.util.function.Supplier;
 
 /**
- * Makes clients that reach this broker inside the process, and the others over the network.
+ * Creates clients that reach this broker in-process, and other brokers over the network.
  *
- * @param shard that works on their requests
+ * @param shard the shard that handles their requests
  */
 public record InnerClients(
     int nodeId, Supplier<ClusterImage> image, Shard shard, InnerView.Reach reach) {

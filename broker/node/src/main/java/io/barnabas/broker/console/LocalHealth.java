@@ -25,7 +25,10 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 
-/** Reads the cluster's health from this node's own state. Waits for no shard; any thread. */
+/**
+ * Derives the cluster's health from this node's own state, without waiting for any shard.
+ * Thread-safe.
+ */
 record LocalHealth(
     BrokerConfig config,
     ClusterMember member,
@@ -35,7 +38,7 @@ record LocalHealth(
     ClusterImage image = member.image().get();
     SortedSet<Integer> down = new TreeSet<>(unreachable);
     if (!config.cluster().isBroker()) {
-      // The console of a dedicated controller has no client to probe them with.
+      // The console of a dedicated controller has no client with which to probe the brokers.
       down.addAll(metrics.unreachableBrokers());
     }
     image.brokers().values().stream()
@@ -56,7 +59,7 @@ record LocalHealth(
     if (!(member.controller() instanceof ActiveController active)) {
       return config.nodeId();
     }
-    // A node may go on naming a leader that is dead.
+    // Check reachability first, because the known quorum leader may be dead.
     if (config.cluster().isBroker() ? member.isControllerSilent() : !metrics.reachesController()) {
       return NO_CONTROLLER;
     }

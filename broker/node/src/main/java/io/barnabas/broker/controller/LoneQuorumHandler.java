@@ -13,7 +13,10 @@ import io.barnabas.protocol.message.DescribeQuorumResponse.TopicData;
 import java.util.List;
 import java.util.function.Supplier;
 
-/** Describes a node that is a cluster by itself as a quorum of one voter, which leads. */
+/**
+ * Handles DescribeQuorum on a standalone node, which reports itself as the only voter and the
+ * leader.
+ */
 public record LoneQuorumHandler(
     int nodeId, Supplier<ClusterImage> image, ControllerClient controller)
     implements ApiHandler<DescribeQuorumRequest> {

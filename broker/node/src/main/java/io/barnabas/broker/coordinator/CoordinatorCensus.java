@@ -3,9 +3,9 @@ package io.barnabas.broker.coordinator;
 import java.util.List;
 
 /**
- * The coordinators of one shard at one moment, to be looked at on it.
+ * A snapshot of one shard's coordinators. Confined to that shard.
  *
- * @param loading how many partitions are being opened or read
- * @param failed how many could not be read
+ * @param loading the number of partitions that are being opened or loaded
+ * @param failed the number of partitions that failed to load
  */
 public record CoordinatorCensus<S>(List<S> active, int loading, int failed) {}

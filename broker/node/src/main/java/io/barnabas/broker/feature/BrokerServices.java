@@ -12,8 +12,8 @@ import java.util.function.Function;
 /**
  * The parts of a broker that exist only once its metadata is loaded.
  *
- * @param toBrokers reaches this broker inside the process, on the given shard, and the others as a
- *     broker does. Usable from {@link NodeFeature#start} on.
+ * @param toBrokers creates a transport that reaches this broker in-process on the given shard, and
+ *     other brokers over inter-broker connections. Usable once {@link NodeFeature#start} is called.
  */
 public record BrokerServices(
     HostedCoordinators<GroupCoordinator> groups,

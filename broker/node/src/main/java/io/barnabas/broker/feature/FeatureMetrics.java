@@ -5,7 +5,9 @@ import io.barnabas.observability.metrics.MetricSource;
 import java.util.List;
 import java.util.Map;
 
-/** What a feature reports. These methods wait for the shards, so a shard must not call them. */
+/**
+ * A feature's metrics and alerts. These methods wait for the shards, so a shard must not call them.
+ */
 @FunctionalInterface
 public interface FeatureMetrics {
   FeatureMetrics NONE = () -> _ -> {};

@@ -31,7 +31,8 @@ public interface NodeFeature extends ProduceRule {
   }
 
   /**
-   * Whether it uses {@code remote.storage.url}. A broker refuses that setting if no feature does.
+   * Whether this feature uses {@code remote.storage.url}. A broker rejects that setting if no
+   * feature does.
    */
   default boolean usesObjectStore() {
     return false;
@@ -48,18 +49,24 @@ public interface NodeFeature extends ProduceRule {
   /**
    * Called when the coordinators exist, before the first client connects.
    *
-   * @return the hooks of the feature in the APIs that clients and brokers use
+   * @return the feature's request hooks for client and inter-broker APIs
    */
   default List<RequestHook<?>> attach(BrokerServices broker) {
     return List.of();
   }
 
-  /** What the broker adds to its registration, so that other nodes know that it has the feature. */
+  /**
+   * Returns the entries to add to the broker's registration, so that other nodes know that it has
+   * this feature.
+   */
   default List<FeatureRange> supportedFeatures() {
     return List.of();
   }
 
-  /** The broker is unfenced, so its metadata is current. Never called on a dedicated controller. */
+  /**
+   * Called once the broker is unfenced and its metadata is current. Never called on a dedicated
+   * controller.
+   */
   default void start() {}
 
   /** Receives each metadata change after {@link #onLoad}, before the replicas do. */
@@ -71,17 +78,17 @@ public interface NodeFeature extends ProduceRule {
   /** Receives a deleted topic after its replicas were told to delete themselves. */
   default void onTopicDeleted(TopicImage topic) {}
 
-  /** Any thread may call this. */
+  /** May be called from any thread. */
   default FeatureMetrics metrics() {
     return FeatureMetrics.NONE;
   }
 
   /**
-   * The broker has handed over its leaderships; its coordinators and logs are still open. Called
-   * once, and only after {@link #start}.
+   * Called after the broker has handed over its leaderships, while its coordinators and logs are
+   * still open. Called once, and only after {@link #start}.
    */
   default void stop() {}
 
-  /** All logs are closed. Called once, also if the node has failed to start. */
+  /** Called once after all logs are closed, even if the node failed to start. */
   default void close() {}
 }

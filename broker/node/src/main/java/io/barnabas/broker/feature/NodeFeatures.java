@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The features of one node. Calls them in the order that {@link NodeFeature} promises. */
 public final class NodeFeatures implements ProduceRule {
-  /** Threads that read metrics iterate over it too. */
+  /** Copy-on-write, because threads that read metrics also iterate over this list. */
   private final List<NodeFeature> all = new CopyOnWriteArrayList<>();
 
   private final List<NodeFeature> started = new ArrayList<>();
@@ -78,7 +78,10 @@ public final class NodeFeatures implements ProduceRule {
     return all.stream().flatMap(it -> it.supportedFeatures().stream()).toList();
   }
 
-  /** Does nothing after a shutdown, which can overtake a start that waits for the controller. */
+  /**
+   * Does nothing after {@link #stop}, because a shutdown can happen while startup is waiting for
+   * the controller.
+   */
   public void start() {
     if (!isStopped) {
       for (NodeFeature feature : all) {
@@ -96,7 +99,10 @@ public final class NodeFeatures implements ProduceRule {
     all.forEach(it -> it.onTopic(image, topic, terms));
   }
 
-  /** The rule of the first feature that has one. The controller lets no topic have two. */
+  /**
+   * Returns the first rule that a feature provides. The controller ensures that at most one applies
+   * to a topic.
+   */
   @Override
   public @Nullable BatchRule forBatch(
       Call<?> call, TopicPartition partition, Map<String, String> topicConfigs) {
@@ -113,12 +119,12 @@ public final class NodeFeatures implements ProduceRule {
     all.forEach(it -> it.onTopicDeleted(topic));
   }
 
-  /** Any thread may call this. */
+  /** May be called from any thread. */
   public List<FeatureMetrics> metrics() {
     return all.stream().map(NodeFeature::metrics).toList();
   }
 
-  /** May be repeated. */
+  /** Idempotent. */
   public void stop() {
     if (!isStopped) {
       isStopped = true;
@@ -126,7 +132,7 @@ public final class NodeFeatures implements ProduceRule {
     }
   }
 
-  /** May be repeated. */
+  /** Idempotent. */
   public void close() {
     stop();
     if (!isClosed) {

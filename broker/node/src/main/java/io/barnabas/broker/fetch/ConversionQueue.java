@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Lets one fetch of a shard at a time bring records onto the heap for an old client, however many
- * of them ask. To be used on that shard.
+ * Runs one down-conversion for old clients at a time, because each copies records onto the heap.
+ * Confined to one shard.
  */
 final class ConversionQueue {
   private final Shard shard;

@@ -9,14 +9,14 @@ import java.util.Queue;
 import java.util.function.Function;
 
 /**
- * Bounds the partitions that consumers' fetches read or wait for at once: each costs heap. Fetches
- * beyond the bound take turns. One shard.
+ * Limits the number of partitions in concurrent consumer fetches, because each partition costs
+ * heap. Fetches beyond the limit are queued. Confined to one shard.
  */
 final class FetchQueue {
-  /** Fetches of up to so many partitions need no turn. */
+  /** Fetches with at most this many partitions bypass the queue. */
   static final int FEW_PARTITIONS = 16;
 
-  /** Several times what one takes. */
+  /** Several times the heap that a fetched partition actually needs. */
   private static final int HEAP_BYTES_PER_PARTITION = 4 << 10;
 
   private static final long TURN_MS = 100;
@@ -36,9 +36,9 @@ final class FetchQueue {
   private record Turn(int partitions, Function<Runnable, FetchExecution> execution) {}
 
   /**
-   * Starts a fetch in its turn.
+   * Starts a fetch as soon as there is room.
    *
-   * @param execution makes the fetch, given what it has to run when its response is ready
+   * @param execution creates the fetch, given a callback to run when the response is ready
    */
   void submit(int partitions, Function<Runnable, FetchExecution> execution) {
     waiting.add(new Turn(partitions, execution));

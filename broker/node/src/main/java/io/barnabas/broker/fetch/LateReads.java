@@ -18,14 +18,14 @@ import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 
 /**
- * Keeps a fetch over several log directories from waiting for one of them. A late read goes on, and
- * fills the page cache; until it ends, no fetch repeats it. Its repeat gets more time, so that a
- * slow disk is served too. One shard.
+ * Stops one slow log directory from delaying a fetch that spans several. A read that times out
+ * continues in the background and fills the page cache, and no fetch retries it until it ends. The
+ * retry gets more time, so that a slow disk still makes progress. Confined to one shard.
  */
 final class LateReads {
   private static final long PATIENCE_MS = 1_000;
 
-  /** Below a client's request timeout. */
+  /** Must be below a client's request timeout. */
   private static final long MAX_PATIENCE_MS = 20_000;
 
   private final Shard shard;

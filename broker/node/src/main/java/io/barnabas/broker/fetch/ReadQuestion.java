@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one partition of a fetch, whatever the role of the replica is, and subscribes to it. */
+/**
+ * Reads one partition of a fetch from a leader or follower replica, and subscribes to the replica's
+ * changes.
+ */
 final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
   private final FetchPartition wanted;
   private final long followersHighWatermark;
@@ -38,7 +41,7 @@ final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
     this.subscription = subscription;
   }
 
-  /** Known once the answer has come. */
+  /** Valid once the read has completed. */
   Advice advice(ReplicaRead result) {
     return isInOlderSegment && !result.data().isEmpty() ? Advice.RESPOND : advice;
   }
@@ -66,7 +69,10 @@ final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
     return limits.reader().isRepair() ? replica.readForRepair(wanted) : replica.ask(this::read);
   }
 
-  /** Subscribes in the turn in which the read takes its bounds, so that no change falls between. */
+  /**
+   * Subscribes in the same shard task in which the read fixes its offset range, so that no change
+   * is missed.
+   */
   private CompletionStage<ReplicaRead> read(Role role) {
     if (subscription == null) {
       return attempt(role);
@@ -78,7 +84,10 @@ final class ReadQuestion implements PartitionQuestion<ReplicaRead> {
     return read;
   }
 
-  /** A read ends with its segment, so no wait would bring more. Kafka answers at once too. */
+  /**
+   * A read stops at the end of its segment, so waiting would add no data in an older segment. Kafka
+   * also responds at once.
+   */
   private boolean isInOlderSegment(Role role) {
     PartitionLog log =
         switch (role) {

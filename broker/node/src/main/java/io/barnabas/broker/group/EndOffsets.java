@@ -15,10 +15,10 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Asks leaders, on this broker or another, for their high watermark. Any shard may ask. */
+/** Gets high watermarks from local and remote leaders. May be used from any shard. */
 public record EndOffsets(Partitions own, OtherBrokers others) {
 
-  /** Fails with a {@link RefusedException}: what the leader says, or that it can't be reached. */
+  /** Fails with a {@link RefusedException} if the leader returns an error or is unreachable. */
   public CompletionStage<Long> of(Shard asker, TopicPartition partition) {
     OptionalInt leader = others.leaderOf(partition);
     return leader.isPresent()

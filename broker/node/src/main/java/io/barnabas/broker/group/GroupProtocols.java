@@ -12,13 +12,13 @@ import io.barnabas.metadata.config.GroupValues;
 import io.barnabas.metadata.config.InvalidConfigException;
 import java.util.List;
 
-/** Makes the share and streams groups of coordinators. Any shard may ask. */
+/**
+ * Creates the share and streams group protocols for each coordinator. May be used from any shard.
+ */
 final class GroupProtocols {
   private final ConsumerSettings settings;
 
-  /**
-   * @throws InvalidConfigException where the broker names an assignor that there is not
-   */
+  /** Throws {@link InvalidConfigException} if the broker's config names an unknown assignor. */
   GroupProtocols(CoordinatorConfig broker, ConsumerSettings settings) {
     this.settings = settings;
     requireOnly(

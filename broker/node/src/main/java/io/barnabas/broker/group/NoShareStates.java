@@ -8,7 +8,7 @@ import io.barnabas.protocol.RefusedException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Stands for the share coordinators where there are none: every call fails. */
+/** A stand-in for nodes without share coordinators. Every call fails. */
 public final class NoShareStates implements ShareStateAdmin {
   @Override
   public CompletionStage<Void> initialize(SharePartitionKey key, int stateEpoch, long startOffset) {

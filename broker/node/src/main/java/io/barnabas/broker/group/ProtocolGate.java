@@ -13,7 +13,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Says whether the cluster and this broker serve a type of groups. Any shard may ask. */
+/**
+ * Checks whether a group type is enabled in the cluster and on this broker. May be used from any
+ * shard.
+ */
 public final class ProtocolGate {
   private final KnownFeature feature;
   private final boolean isConfigured;
@@ -36,14 +39,17 @@ public final class ProtocolGate {
         image);
   }
 
-  /** Starts an action for a client that has its API's permission on a group. */
+  /** Runs the action if the client has the permission on the group that its API requires. */
   @Internal
   public <T> CompletionStage<T> ifAllowed(
       Call<?> call, String groupId, Supplier<? extends CompletionStage<T>> action) {
     return ifAllowed(call, call.rights().operationOn(ResourceType.GROUP), groupId, action);
   }
 
-  /** Starts something for a client that may do it to a group; else fails with what it is told. */
+  /**
+   * Runs the action if the group type is enabled and the client may perform the operation on the
+   * group. Otherwise fails with the error for the client.
+   */
   public <T> CompletionStage<T> ifAllowed(
       Call<?> call,
       Operation operation,

@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Describes and alters this node's log levels (KIP-412). As in Kafka they are no metadata: the node
- * that is named answers, and a restart resets them.
+ * Describes and alters this node's log levels (KIP-412). As in Kafka, the levels are not stored in
+ * the metadata: the named node handles the request, and a restart resets them.
  */
 record BrokerLoggers(int nodeId, Optional<LogLevels> ofProcess) {
   private static final Logger log = LoggerFactory.getLogger(BrokerLoggers.class);
@@ -36,9 +36,7 @@ record BrokerLoggers(int nodeId, Optional<LogLevels> ofProcess) {
     return resourceType == ConfigResource.Type.BROKER_LOGGER.id();
   }
 
-  /**
-   * @throws RefusedException if another node is named
-   */
+  /** Throws {@link RefusedException} if the request names another node. */
   List<DescribeConfigsResourceResult> describe(String node) {
     return levelsOf(node).all().entrySet().stream()
         .map(

@@ -14,7 +14,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Writes the entries of one DescribeConfigs response within the heap. Equal ones are shared. */
+/**
+ * Builds the entries of one DescribeConfigs response within a heap limit. Equal entries share one
+ * object.
+ */
 final class DescribedConfigs {
   private static final int HEAP_BYTES_PER_RESPONSE_BYTE = 6;
 
@@ -31,9 +34,7 @@ final class DescribedConfigs {
 
   private record Sized(DescribeConfigsResourceResult result, long bytes) {}
 
-  /**
-   * @throws RefusedException if the response is full
-   */
+  /** Throws {@link RefusedException} if the response would be too large. */
   DescribeConfigsResourceResult of(ConfigEntry entry) {
     Sized sized = known.computeIfAbsent(entry, this::measure);
     freeBytes -= sized.bytes();
@@ -57,7 +58,7 @@ final class DescribedConfigs {
         .name(entry.name())
         .value(entry.value())
         .readOnly(entry.readOnly())
-        // The later versions' source says this, and more.
+        // Later versions replace isDefault with configSource.
         .isDefault(version == 0 && entry.source() == ConfigSource.DEFAULT_CONFIG)
         .configSource(entry.source().id())
         .isSensitive(entry.key().isSensitive())

@@ -17,7 +17,7 @@ import io.barnabas.protocol.message.ElectLeadersResponse.ReplicaElectionResult;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Has the controller elect leaders. */
+/** Forwards ElectLeaders to the controller. */
 @Internal
 public record ElectLeadersHandler(ControllerClient controller)
     implements ApiHandler<ElectLeadersRequest> {

@@ -16,10 +16,12 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Collects, for one response, where the partitions are led that are not led here (KIP-951). */
+/**
+ * Adds to one response the current leaders of partitions that this broker does not lead (KIP-951).
+ */
 @Internal
 public final class LeaderHints {
-  /** Both are -1 where no leader is known. */
+  /** A partition's leader. Both fields are -1 if the leader is unknown. */
   public record Leader(int id, int epoch) {}
 
   private static final int FIRST_PRODUCE_VERSION = 10;
@@ -33,7 +35,8 @@ public final class LeaderHints {
   }
 
   /**
-   * Takes the metadata when the response is made: a request may have waited through an election.
+   * Reads the metadata only when the response is built, because an election may happen while the
+   * request waits.
    */
   public static Function<Connection, LeaderHints> of(
       Supplier<ClusterImage> image, ListenerNames listeners) {
@@ -53,14 +56,14 @@ public final class LeaderHints {
     return new Leader(partition.leader(), partition.leaderEpoch());
   }
 
-  /** The leaders that have been named. */
+  /** Returns the leaders that the hints so far refer to. */
   public Stream<ListenerView.Node> nodes() {
     return named.isEmpty()
         ? Stream.empty()
         : view.nodes().stream().filter(node -> named.contains(node.broker().id()));
   }
 
-  /** With a newer leader, a producer retries at once instead of after its back-off. */
+  /** A hint with a newer leader lets the producer retry without back-off. */
   public ProduceResponse addTo(ProduceResponse response, short version) {
     for (var topic : response.responses()) {
       for (var partition : topic.partitionResponses()) {

@@ -11,9 +11,9 @@ import io.barnabas.protocol.message.DescribeLogDirsRequest;
 import java.util.function.Supplier;
 
 /**
- * Answers requests for {@link SyncTimes}, of other brokers and of {@code doctor}.
+ * Handles {@link SyncTimes} requests from other brokers and from {@code doctor}.
  *
- * @param others serves every other DescribeLogDirs
+ * @param others handles all other DescribeLogDirs requests
  */
 @Internal
 public record SyncTimesHandler(Supplier<SyncTimes> times, ApiHandler<DescribeLogDirsRequest> others)

@@ -23,13 +23,14 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Answers requests for a {@link TaskStatus}. Clients seldom reach the listener of a dedicated
- * controller, so a broker asks it for them.
+ * Handles requests for a {@link TaskStatus}. Clients can seldom reach a dedicated controller's
+ * listener, so a broker forwards requests to it.
  *
- * @param isController whether it serves a controller's listener, where only brokers may ask
- * @param controllers empty where requests are not passed on
- * @param risk of the cluster's settings, which only a node can see
- * @param others serves every other DescribeCluster
+ * @param isController whether this handler serves a controller listener, where only brokers are
+ *     authorized
+ * @param controllers empty if requests are not forwarded
+ * @param risk describes a risk in the cluster's settings that only a node can detect
+ * @param others handles all other DescribeCluster requests
  */
 @Internal
 public record TaskStatusHandler(
@@ -70,7 +71,7 @@ public record TaskStatusHandler(
             controllers.orElseThrow().transport(),
             address.get(),
             ChannelSettings.of("doctor"));
-    // A controller that does not know the tag answers as to any request for controllers.
+    // A controller that does not know the tag treats this as an ordinary DescribeCluster.
     DescribeClusterRequest request = TaskStatus.request(controller).endpointType((byte) 2);
     Stages.whenDone(
         channel.ask(request, request.highestVersion(), DescribeClusterResponse.class, TIMEOUT_MS),

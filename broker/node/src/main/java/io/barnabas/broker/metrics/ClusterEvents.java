@@ -11,7 +11,7 @@ import io.barnabas.observability.metrics.Samples;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts and logs what happens to the cluster's metadata. To be used on the home shard. */
+/** Counts and logs changes to the cluster's metadata. Confined to the home shard. */
 final class ClusterEvents implements ImageListener, ControllerObserver {
   private final BrokerConfig config;
   private final Controller controller;
@@ -26,10 +26,10 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
   private long appliedMs;
   private int controllerEpoch = -1;
 
-  /** A node starts only once there is one. */
+  /** Starts at 1, because a node starts only once there is an active controller. */
   private long activeControllers = 1;
 
-  /** The counts since the start, for any thread. */
+  /** A snapshot of the counts since startup, which any thread may read. */
   record Counts(
       long isrShrinks,
       long isrExpands,
@@ -101,7 +101,7 @@ final class ClusterEvents implements ImageListener, ControllerObserver {
     }
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   long uncleanElections() {
     return uncleanElections.get();
   }

@@ -5,7 +5,7 @@ import java.util.concurrent.TimeUnit;
 
 /** Counts the connections of one listener on one shard. */
 final class ConnectionCounts {
-  /** Kafka's metrics.sample.window.ms: rates cover the last one to two of these. */
+  /** Kafka's metrics.sample.window.ms. Rates cover the last one to two windows. */
   private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(30);
 
   private static final double NS_IN_SECOND = 1e9;
@@ -41,7 +41,7 @@ final class ConnectionCounts {
     }
   }
 
-  /** By the names of Kafka's attributes. */
+  /** Returns the values under Kafka's attribute names. */
   Map<String, Number> snapshot(long nowNs) {
     turn(nowNs);
     double seconds = (nowNs - older.atNs()) / NS_IN_SECOND;

@@ -16,11 +16,10 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The controller's and the quorum's metrics. Every node follows the metadata, so every node has
- * them.
+ * The controller and quorum metrics. Every node follows the metadata, so every node reports them.
  *
- * @param silentMs since this node last heard from an active controller
- * @param msSinceHeartbeats by broker; empty unless this is the active controller
+ * @param silentMs the time since this node last heard from an active controller
+ * @param msSinceHeartbeats keyed by broker id; empty unless this is the active controller
  */
 record ControllerMetrics(
     ClusterImage image,
@@ -97,7 +96,8 @@ record ControllerMetrics(
         events.metadataErrors() + raft.map(RaftStatus::failures).orElse(0L));
     raft.ifPresent(
         it -> {
-          // An idle cluster writes no records here, so the age of the last one would say nothing.
+          // Report the time since the last controller contact. An idle cluster writes no metadata
+          // records, so the last record's age would be meaningless.
           out.gauge(CONTROLLER, "LastAppliedRecordLagMs", silentMs);
           out.gauge(CONTROLLER, "IgnoredStaticVoters", it.ignoresStaticVoters() ? 1 : 0);
         });

@@ -8,7 +8,7 @@ import io.barnabas.environment.Transport.ConnectionAcceptor;
 import io.barnabas.environment.Transport.FrameHandler;
 import java.util.function.Function;
 
-/** Counts the connections of a listener, each on its own shard. */
+/** Counts a listener's connections in the metrics of each connection's shard. */
 @Internal
 public record CountedListener(
     String name, Function<Shard, ShardMetrics> metrics, ConnectionAcceptor next)

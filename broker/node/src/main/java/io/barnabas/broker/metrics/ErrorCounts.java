@@ -6,9 +6,12 @@ import java.util.Arrays;
 import java.util.function.IntConsumer;
 import java.util.stream.Stream;
 
-/** Counts the error codes in the responses of one API. For one shard. */
+/** Counts the error codes in the responses of one API. Confined to one shard. */
 final class ErrorCounts implements IntConsumer {
-  /** By code + 1, since UNKNOWN_SERVER_ERROR is -1. Most APIs only ever need the first two. */
+  /**
+   * Indexed by error code + 1, since UNKNOWN_SERVER_ERROR is -1. Most APIs need only the first two
+   * slots.
+   */
   private long[] counts = new long[2];
 
   @Override

@@ -22,14 +22,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Samples how much is used of each limit at which a node refuses clients, and warns before one is
- * reached. Samples on the home shard; any thread may read.
+ * Samples the usage of each limit at which a node rejects clients, and warns before a limit is
+ * reached. Sampling runs on the home shard; any thread may read the results.
  */
 final class LimitUsage implements MetricSource {
   private static final Logger log = LoggerFactory.getLogger(LimitUsage.class);
   static final long PERIOD_MS = 5_000;
 
-  /** Lower than the warning's, so that a use that hovers there does not fill the log. */
+  /**
+   * Below the warning threshold, so that usage hovering around that threshold does not flood the
+   * log.
+   */
   private static final int RECOVERED_PERCENT = 75;
 
   private final BrokerConfig config;
@@ -46,9 +49,7 @@ final class LimitUsage implements MetricSource {
     this.image = image;
   }
 
-  /**
-   * @param usage the used fraction; asked on the home shard
-   */
+  /** Sets the source of the connection limit's used fraction, which is read on the home shard. */
   void countConnections(DoubleSupplier usage) {
     connections = usage;
   }

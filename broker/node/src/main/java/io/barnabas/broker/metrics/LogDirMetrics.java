@@ -15,7 +15,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.function.ToLongFunction;
 
-/** The state of the log directories, as they were last looked at. */
+/** The metrics of the log directories, as of their last check. */
 record LogDirMetrics(LogDirWatch watch, SlowDisks slowDisks, List<Path> uncleanable)
     implements MetricSource {
   private static final String LABEL = "logDirectory";

@@ -15,18 +15,24 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Answers liveness and readiness probes. Blocks, so any thread but a shard's. */
+/**
+ * Implements the liveness and readiness probes. The methods block, so they must not be called on a
+ * shard.
+ */
 public record NodeHealth(BrokerConfig config, ClusterMember member) {
   private static final int TIMEOUT_SECONDS = 5;
 
-  /** Only what a restart of this process may cure: a lost quorum must not restart every node. */
+  /**
+   * Reports only problems that restarting this process may fix. A lost quorum must not restart
+   * every node.
+   */
   public Optional<String> whyUnhealthy() {
     return member.partitions().shards().stream()
         .flatMap(shard -> ask(shard, Optional::empty).stream())
         .findFirst();
   }
 
-  /** Only faults of this node itself, which do not strike all nodes together. */
+  /** Reports only faults local to this node, not those that affect all nodes at once. */
   @Internal
   public Optional<String> whyBroken() {
     return whyUnhealthy()
@@ -45,8 +51,9 @@ public record NodeHealth(BrokerConfig config, ClusterMember member) {
   }
 
   /**
-   * A partition without a leader does not count: it may wait for a node that is started only after
-   * this one is ready. Nor does a replica that a reassignment adds.
+   * Reports replicas outside the ISR. Ignores replicas that a reassignment is adding, and
+   * leaderless partitions, which may be waiting for a node that starts only after this node is
+   * ready.
    */
   @Internal
   public Optional<String> whyOutOfSync() {

@@ -11,7 +11,7 @@ import java.util.List;
 
 /** How the state of a partition differs between two images. */
 record PartitionChange(TopicPartition name, PartitionImage before, PartitionImage after) {
-  /** Of partitions that were there before. */
+  /** Returns the changes of existing partitions. New partitions are omitted. */
   static List<PartitionChange> between(ClusterImage before, ClusterImage after, ImageDelta delta) {
     List<PartitionChange> changes = new ArrayList<>();
     for (TopicDelta topic : delta.topics().changed()) {
@@ -46,7 +46,7 @@ record PartitionChange(TopicPartition name, PartitionImage before, PartitionImag
     return after.leader() != PartitionImage.NO_LEADER && before.leader() != after.leader();
   }
 
-  /** Of an eligible leader replica that was not in the ISR (KIP-966). */
+  /** Whether the new leader was an eligible leader replica outside the ISR (KIP-966). */
   boolean isElectionFromElr() {
     return isElection()
         && !before.isr().contains(after.leader())
@@ -54,7 +54,8 @@ record PartitionChange(TopicPartition name, PartitionImage before, PartitionImag
   }
 
   /**
-   * A reassignment may end with a leader that joins the ISR at once; that one is not recovering.
+   * Also checks the recovery state, because a reassignment can cleanly elect a leader that joins
+   * the ISR in the same change.
    */
   boolean isUncleanElection() {
     return isElection()

@@ -2,7 +2,7 @@ package io.barnabas.broker.metrics;
 
 import io.barnabas.console.figures.RequestFigures;
 
-/** The phases of one kind of request. For one shard. */
+/** Records the duration of each phase for one kind of request. Confined to one shard. */
 final class PhaseTimes {
   private final RequestTimes total;
   private final RecentSamples queue;

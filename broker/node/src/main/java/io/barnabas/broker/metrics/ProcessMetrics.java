@@ -18,7 +18,10 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
-/** What only a real process has: request memory, busy event loops, disk I/O. Not for a shard. */
+/**
+ * The metrics that a simulated node lacks: request memory, event loop utilization and disk I/O.
+ * Must not be read on a shard.
+ */
 public final class ProcessMetrics implements MetricSource {
   private static final Path IO = Path.of("/proc/self/io");
   private static final long MIN_SAMPLE_NS = TimeUnit.SECONDS.toNanos(5);
@@ -33,7 +36,9 @@ public final class ProcessMetrics implements MetricSource {
   private long idleNs;
 
   /**
-   * @param workersCpuNs the processor time that the shards have used so far
+   * Creates the metrics.
+   *
+   * @param workersCpuNs the CPU time that the shards have used so far
    * @param workers how many threads may run the shards at a time
    */
   @Internal
@@ -46,9 +51,9 @@ public final class ProcessMetrics implements MetricSource {
   }
 
   /**
-   * Counts the time of the threads that run these shards now.
+   * Measures the CPU time of the threads that currently run these shards.
    *
-   * @deprecated shards may change their threads, whose time is then missed
+   * @deprecated shards may move to other threads, whose time is not counted
    */
   @Deprecated
   public ProcessMetrics(
@@ -96,14 +101,20 @@ public final class ProcessMetrics implements MetricSource {
     out.gauge(MetricTypes.TASKS, "StoppedCount", stopped);
   }
 
-  /** The worker threads are Kafka's network threads and its request handlers in one. */
+  /**
+   * Both metrics have the same value, because the worker threads do the work of Kafka's network
+   * threads and request handlers.
+   */
   private synchronized void writeIdle(MetricWriter out) {
     double recent = idle();
     out.gauge(MetricTypes.SOCKETS, "NetworkProcessorAvgIdlePercent", recent);
     out.timeShare(MetricTypes.HANDLERS, "RequestHandlerAvgIdlePercent", idleNs, recent);
   }
 
-  /** From 0 to 1 despite Kafka's name: the time in which the workers used no processor. */
+  /**
+   * Returns the fraction of time in which the workers used no CPU. Ranges from 0 to 1, although
+   * Kafka's metric name says percent.
+   */
   private double idle() {
     long nowNs = System.nanoTime();
     if (nowNs - sampledNs >= MIN_SAMPLE_NS || Double.isNaN(idle)) {

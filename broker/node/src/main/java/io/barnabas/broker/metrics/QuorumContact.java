@@ -20,8 +20,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Notices when this node reaches no active controller. Its metadata is frozen then and still lists
- * dead brokers as active, so it probes them itself. To be used on the home shard.
+ * Detects when this node cannot reach an active controller. The node's metadata is then frozen and
+ * still lists dead brokers as active, so this class probes the brokers directly. Confined to the
+ * home shard.
  */
 final class QuorumContact {
   private static final Logger log = LoggerFactory.getLogger(QuorumContact.class);
@@ -34,9 +35,10 @@ final class QuorumContact {
   private volatile Status status = Status.IN_CONTACT;
 
   /**
-   * What is known at one moment.
+   * The result of the last check.
    *
-   * @param unreachable unfenced brokers that do not respond; empty while in contact
+   * @param unreachable unfenced brokers that do not respond; empty while the controller is
+   *     reachable
    */
   record Status(boolean isInContact, Set<Integer> unreachable) {
     static final Status IN_CONTACT = new Status(true, Set.of());
@@ -49,7 +51,7 @@ final class QuorumContact {
     this.leadingNs = home.clock().monotonicNs();
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   Status status() {
     return status;
   }
@@ -61,14 +63,17 @@ final class QuorumContact {
     }
   }
 
-  /** Since this node was last sure of an active controller; 0 without a quorum. */
+  /**
+   * Returns the time since the last contact with an active controller, or 0 if the node does not
+   * use a KRaft quorum.
+   */
   long silentMs() {
     if (!(member.controller() instanceof ActiveController active
         && active.store() instanceof QuorumStore quorum)) {
       return 0;
     }
     long nowNs = home.clock().monotonicNs();
-    // A leader resigns by itself when a majority stops fetching.
+    // Leading counts as contact, because a leader resigns when a majority stops fetching.
     if (active.own().isLeading()) {
       leadingNs = nowNs;
     }

@@ -8,15 +8,18 @@ import org.HdrHistogram.Histogram;
 import org.HdrHistogram.IntCountsHistogram;
 
 /**
- * Counts samples, and keeps those of the last one to two minutes, so that old ones do not hide what
- * happens now. For one shard.
+ * Counts all samples, but keeps a histogram of only the last one to two minutes, so that old
+ * samples do not mask current behaviour. Confined to one shard.
  */
 @Internal
 public final class RecentSamples {
   private static final long WINDOW_NS = TimeUnit.MINUTES.toNanos(1);
   private static final int SIGNIFICANT_DIGITS = 2;
 
-  /** Above any request's size, and 35 minutes in microseconds. It bounds a histogram to 13 KB. */
+  /**
+   * Covers any request size, and durations of up to 35 minutes in microseconds. Limits a histogram
+   * to 13 KB.
+   */
   private static final long MAX_VALUE = Integer.MAX_VALUE;
 
   private final double perUnit;
@@ -30,7 +33,7 @@ public final class RecentSamples {
     this.windowEndsNs = nowNs + WINDOW_NS;
   }
 
-  /** For {@link #addDuration}; reported in milliseconds. */
+  /** Creates an instance for {@link #addDuration}, which reports in milliseconds. */
   static RecentSamples ofDurations(long nowNs) {
     return new RecentSamples(1_000, nowNs);
   }

@@ -12,10 +12,10 @@ import io.barnabas.replication.RemoteLog;
 import java.util.Set;
 
 /**
- * Looks at the replicas of a shard, on it.
+ * Collects the metrics of a shard's replicas. Runs on that shard.
  *
- * @param unreachable brokers that are gone although the metadata does not say so
- * @param lateBeforeMs an open transaction whose last batch is older should have been aborted
+ * @param unreachable brokers that are down although the metadata lists them as active
+ * @param lateBeforeMs an open transaction counts as late if its last batch is older than this time
  */
 record ReplicaCount(ClusterImage image, Set<Integer> unreachable, long lateBeforeMs) {
   void addTo(Totals totals, ShardPartitions shard) {

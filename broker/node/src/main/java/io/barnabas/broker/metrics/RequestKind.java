@@ -3,7 +3,7 @@ package io.barnabas.broker.metrics;
 import io.barnabas.protocol.ApiKey;
 
 /**
- * The requests whose phases are measured. Histograms for every API would take megabytes a shard.
+ * The requests whose phases are measured. Histograms for every API would take megabytes per shard.
  */
 public enum RequestKind {
   PRODUCE("Produce", ApiKey.PRODUCE),

@@ -1,10 +1,10 @@
 package io.barnabas.broker.metrics;
 
 /**
- * Where the time of one request went.
+ * The time that one request spent in each phase.
  *
- * @param queueNs from the whole frame to the handler
- * @param localNs in the handler, until it had responded or begun to wait
+ * @param queueNs from receiving the complete frame until the handler starts
+ * @param localNs in the handler, until it responds or starts to wait
  * @param remoteNs waiting for other shards, the disk, followers or new records
  */
 public record RequestPhases(

@@ -12,7 +12,10 @@ import org.slf4j.LoggerFactory;
 final class StateChangeLog {
   private static final Logger log = LoggerFactory.getLogger("state.change.logger");
 
-  /** The loss of a large broker must not keep the home shard writing lines. */
+  /**
+   * Limits the log lines per change, so that losing a broker with many partitions does not stall
+   * the home shard.
+   */
   private static final int MAX_PARTITIONS_AT_ONCE = 500;
 
   private StateChangeLog() {}
@@ -25,7 +28,7 @@ final class StateChangeLog {
       if (current == null) {
         log.info("Broker {} is unregistered", id);
       } else if (current.isFenced() && wasActive) {
-        // The active controller warns, with the reason.
+        // INFO is enough: the active controller logs a warning with the reason.
         log.info("Broker {} is fenced", id);
       } else if (!current.isFenced() && !wasActive) {
         log.info("Broker {} is unfenced in broker epoch {}", id, current.epoch());
@@ -38,7 +41,7 @@ final class StateChangeLog {
   static void partitions(List<PartitionChange> changes) {
     int limit = log.isDebugEnabled() ? changes.size() : MAX_PARTITIONS_AT_ONCE;
     for (int i = 0; i < changes.size(); i++) {
-      // Possible data loss is never left out.
+      // Always log unclean elections, because they may lose data.
       if (i < limit || changes.get(i).isUncleanElection()) {
         partition(changes.get(i));
       }

@@ -31,7 +31,7 @@ enum Sum {
   private final String type;
   private final String metric;
 
-  /** What a meter counts; empty for a gauge. */
+  /** The meter's unit; empty for a gauge. */
   private final String unit;
 
   Sum(MetricType type, String metric) {

@@ -16,7 +16,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
-/** What one shard has counted, or several together. Used by one thread at a time. */
+/** The counts of one shard, or the sum of several shards' counts. Not thread-safe. */
 final class Totals {
   final Map<String, RequestFigures> requests = new HashMap<>();
   final Map<String, RequestFigures> fetches = new HashMap<>();
@@ -27,20 +27,20 @@ final class Totals {
   /** Partitions of the offsets topic, by their state. */
   final Map<String, Integer> coordinators = new TreeMap<>();
 
-  /** The directory of each log whose compaction has failed for good. */
+  /** The directory of each log whose compaction has failed permanently. */
   final List<Path> uncleanable = new ArrayList<>();
 
   Traffic allTopics = Traffic.NONE;
   long maxLag;
   private final Map<Sum, Long> sums = new EnumMap<>(Sum.class);
 
-  /** By the metric's name, then by the request's. */
+  /** Keyed by metric name, then by request name. */
   private final Map<String, Map<String, Samples>> phases = new TreeMap<>();
 
-  /** By the request's name, then by the error's. */
+  /** Keyed by request name, then by error name. */
   private final Map<String, Map<String, Long>> errors = new TreeMap<>();
 
-  /** By attribute, then by Kafka's labels for a listener on a shard. */
+  /** Keyed by attribute, then by Kafka's listener and networkProcessor labels. */
   private final Map<String, Map<List<String>, Number>> connections = new TreeMap<>();
 
   void addErrors(String request, String error, long count) {
@@ -82,7 +82,7 @@ final class Totals {
         (metric, byRequest) -> byRequest.forEach((request, it) -> add(metric, request, it)));
   }
 
-  /** Writes what {@link io.barnabas.console.figures.BrokerFigures} has no place for. */
+  /** Writes the metrics that {@link io.barnabas.console.figures.BrokerFigures} does not contain. */
   void writeTo(MetricWriter out, boolean isBroker) {
     phases.forEach(
         (metric, byRequest) ->

@@ -23,13 +23,17 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The partitions of a shard that periodic checks visit, and totals over all of them. On a large
- * node an idle partition is left out until it is used. What changes without use, by a flush or a
- * compaction, is seen when {@link ShardHealth} gets round to it. To be used on the shard.
+ * Tracks which of a shard's partitions the periodic checks visit, and keeps totals over all
+ * partitions. On a large node, an idle partition is skipped until it is used again. Background
+ * changes, such as a flush or compaction, are noticed when {@link ShardHealth} next activates the
+ * partition. Confined to one shard.
  */
 @Internal
 public final class ActivePartitions {
-  /** Visiting fewer, over all shards, costs next to nothing. */
+  /**
+   * With fewer partitions than this across all shards, visiting all of them is cheap, so none is
+   * deactivated.
+   */
   static final int LARGE_NODE = 1_000;
 
   private static final int VISITS_PER_TURN = 500;
@@ -38,10 +42,13 @@ public final class ActivePartitions {
   private final List<Entry> active = new ArrayList<>();
   private Consumer<PartitionLog> limit = _ -> {};
 
-  /** By directory, who has changed, come or left since its checkpoints last asked. */
+  /**
+   * By log directory, the partitions that were changed, added or removed since the last {@link
+   * #takeChanges}.
+   */
   private final Map<Path, Map<TopicPartition, Entry>> unwritten = new HashMap<>();
 
-  /** Those that the current round of {@link #activateNext} has yet to reach. */
+  /** The partitions that the current round of {@link #activateNext} has not reached yet. */
   private final Queue<HostedPartition> round = new ArrayDeque<>();
 
   private final List<Inventory.Folder> closed = new ArrayList<>();
@@ -55,7 +62,7 @@ public final class ActivePartitions {
   /** The logs of a directory with new offsets, and the partitions that have left it. */
   public record Changes(List<CheckpointedOffsets> offsets, List<TopicPartition> gone) {}
 
-  /** A partition's part in the totals, as last measured. */
+  /** One partition's contribution to the totals, as last measured. */
   final class Entry {
     private final HostedPartition partition;
     private boolean isActive;
@@ -139,9 +146,7 @@ public final class ActivePartitions {
     }
   }
 
-  /**
-   * @param all a view that follows their coming and going
-   */
+  /** {@code all} is a live view of the shard's partitions. */
   ActivePartitions(Collection<HostedPartition> all) {
     this.all = all;
   }
@@ -159,7 +164,7 @@ public final class ActivePartitions {
     return entries().stream().map(entry -> entry.partition).toList();
   }
 
-  /** Activates the next of so many equal parts of all partitions. */
+  /** Activates the next {@code 1/parts} of all partitions, in rotation. */
   void activateNext(long parts) {
     if (round.size() > all.size()) {
       round.removeIf(partition -> partition.activity().isRemoved);
@@ -176,7 +181,9 @@ public final class ActivePartitions {
     all.forEach(partition -> partition.activity().activate());
   }
 
-  /** Leaves out those that were not used since the last call, and have nothing under way. */
+  /**
+   * Deactivates the partitions that were not used since the last call and have no work in progress.
+   */
   void deactivateIdle(int shards) {
     if ((long) all.size() * shards >= LARGE_NODE) {
       entries().removeIf(Entry::deactivateIfIdle);
@@ -188,13 +195,13 @@ public final class ActivePartitions {
     return new Totals(all.size(), producerBytes, segmentBytes);
   }
 
-  /** Sets the limits of the active logs now, and those of the others before their next use. */
+  /** Applies a limit to the active logs now, and to each idle log before its next use. */
   public void limitBy(Consumer<PartitionLog> newLimit) {
     limit = newLimit;
     entries().forEach(entry -> entry.partition.log().ifPresent(newLimit));
   }
 
-  /** What has changed in a directory since the last call. */
+  /** Returns the changes in a directory since the last call. */
   public Changes takeChanges(Path directory) {
     entries().forEach(Entry::measure);
     Changes changes = new Changes(new ArrayList<>(), new ArrayList<>());

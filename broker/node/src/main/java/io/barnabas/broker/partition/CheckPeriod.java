@@ -1,8 +1,8 @@
 package io.barnabas.broker.partition;
 
 /**
- * The time between two checks that each visit all partitions of a shard: a second, or one for each
- * full 10,000 partitions, so that the checks leave the shard time for requests.
+ * The interval between checks of all partitions of a shard: one second per full 10,000 partitions,
+ * and at least one second. This leaves the shard time for requests.
  */
 public record CheckPeriod(long ms) {
   private static final long SECOND_MS = 1_000;
@@ -13,8 +13,9 @@ public record CheckPeriod(long ms) {
   }
 
   /**
-   * How many checks in a row must find a write stalled for a timeout to have passed, but for a
-   * second at most. The first may find one that has only just begun.
+   * Returns how many consecutive checks must find a write stalled before the timeout counts as
+   * expired, which may be up to a second early. The first check does not count, because the write
+   * may have only just started.
    */
   long checksFor(long timeoutMs) {
     return 1 + Math.ceilDiv(timeoutMs - SECOND_MS, ms);

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks many partitions with one message to each shard. Answers that are ready in the same turn come
- * back in one message. To be used once, on the asking shard.
+ * Runs operations on many partitions with one message per shard. Results that are ready together
+ * also return in one message. Single-use, and confined to the calling shard.
  */
 @Internal
 public final class PartitionBatch {
@@ -24,7 +24,7 @@ public final class PartitionBatch {
   private final Shard asker;
   private final List<Trip> trips = new ArrayList<>();
 
-  /** By the index of the shard. Empty until another shard is asked. */
+  /** Indexed by shard. Empty until an operation targets another shard. */
   private @Nullable Trip[] byShard = NO_TRIPS;
 
   public PartitionBatch(Partitions partitions, Shard asker) {
@@ -32,7 +32,7 @@ public final class PartitionBatch {
     this.asker = asker;
   }
 
-  /** As {@link Partitions#ask}; other shards get the question with {@link #send}. */
+  /** Like {@link Partitions#ask}, but other shards receive the operation only on {@link #send}. */
   @SuppressWarnings("ReferenceEquality")
   public <R> CompletionStage<R> ask(TopicPartition partition, PartitionQuestion<R> question) {
     ShardPartitions owner = partitions.ownerOf(partition);
@@ -41,12 +41,16 @@ public final class PartitionBatch {
         : tripTo(owner.shard()).add(() -> owner.ask(partition, question));
   }
 
-  /** As {@link Partitions#askToAppend}; other shards get the question with {@link #send}. */
+  /**
+   * Like {@link Partitions#askToAppend}, but other shards receive the operation only on {@link
+   * #send}.
+   */
   @SuppressWarnings("ReferenceEquality")
   public <R> CompletionStage<R> askToAppend(
       TopicPartition partition, long bytes, PartitionQuestion<R> question) {
     ShardPartitions owner = partitions.ownerOf(partition);
-    // Appends here wait until the others are sent, so that all shards validate at the same time.
+    // Defer local appends until the other shards' appends are sent, so that all shards validate in
+    // parallel.
     return owner.shard() == asker && trips.isEmpty()
         ? owner.askToAppend(partition, bytes, question)
         : tripTo(owner.shard()).add(() -> owner.askToAppend(partition, bytes, question));
@@ -66,7 +70,8 @@ public final class PartitionBatch {
   }
 
   /**
-   * Runs a task on the asking shard, in order with the answers. Called on a shard that was asked.
+   * Runs a task on the shard that created this batch, in order with the results. Must be called on
+   * {@code owner}.
    */
   @SuppressWarnings("ReferenceEquality")
   public void tellAsker(Shard owner, Runnable task) {
@@ -92,7 +97,7 @@ public final class PartitionBatch {
     }
   }
 
-  /** Belongs to the other shard from when it is sent. */
+  /** The operations for one shard. Confined to that shard once sent. */
   private final class Trip implements Runnable {
     private final Shard owner;
     private final List<Runnable> questions = new ArrayList<>(2);

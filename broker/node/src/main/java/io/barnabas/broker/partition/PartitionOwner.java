@@ -10,37 +10,40 @@ import java.nio.file.Path;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Is told what happens to a hosted partition, on its shard. */
+/** Receives a hosted partition's events, on the partition's shard. */
 interface PartitionOwner {
-  /** This broker is to lead the partition; its log may not be open yet. */
+  /** Called when this broker is elected leader. The log may not be open yet. */
   void onElected(TopicPartition partition);
 
-  /** This broker leads the partition from now on. */
+  /** Called when this broker starts to act as leader. */
   void onLed(PartitionLeader leader);
 
-  /** This broker leads the partition no more. */
+  /** Called when this broker stops being leader. */
   void onDeposed(TopicPartition partition);
 
-  /** A log was cut: completes when the checkpoints in its directory know that. */
+  /**
+   * Called after a log is truncated. Completes when the directory's checkpoints reflect the
+   * truncation.
+   */
   CompletionStage<Void> onCut(Path directory);
 
-  /** The log start offset has moved, which is to be remembered. */
+  /** Called when the log start offset has changed and needs to be checkpointed. */
   void onLogStartOffset();
 
-  /** Something in a log directory has failed. */
+  /** Called after a storage failure in a log directory. */
   void onStorageFailure(Path directory);
 
-  /** The log is in another directory than it was. */
+  /** Called after the log has moved to another directory. */
   void onMoved(LogIdentity from, LogIdentity to);
 
   ShardAllowance roomIn(Path directory);
 
   PendingWrites writesIn(Path directory);
 
-  /** The journal of a log directory, null where there is none. */
+  /** Returns a log directory's journal, or null if it has none. */
   @Nullable ShardJournal journalIn(Path directory);
 
-  /** What moves the log between directories. */
+  /** Returns the object that moves the replica's log between directories. */
   PartitionMover mover(Replica replica, PartitionMover.Host host);
 
   ReplicaFaults faults();

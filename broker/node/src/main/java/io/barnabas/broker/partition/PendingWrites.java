@@ -12,12 +12,16 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The produced batches that wait for one log directory, oldest first. Each holds request memory,
- * and the later responses of its connection, which other directories need too. One shard.
+ * Tracks the produced batches that wait for one log directory, oldest first. A waiting batch holds
+ * request memory and blocks its connection's later responses, so a slow directory can stall the
+ * others. Confined to one shard.
  */
 @Internal
 public final class PendingWrites {
-  /** A directory that completes writes more often may exceed its share of the request memory. */
+  /**
+   * A directory may exceed its share of the request memory as long as it completes a write within
+   * this interval.
+   */
   private static final long LATE_NS = 500_000_000;
 
   private final Shard shard;
@@ -26,7 +30,10 @@ public final class PendingWrites {
   private @Nullable Write last;
   private long heldBytes;
 
-  /** When the oldest write became the oldest; kept only where there are other directories. */
+  /**
+   * When the first pending write reached the head of the list. Kept current only if there are
+   * several directories.
+   */
   private long progressNs;
 
   PendingWrites(Shard shard, IntSupplier directories) {
@@ -34,14 +41,17 @@ public final class PendingWrites {
     this.directories = directories;
   }
 
-  /** An append that can be answered before its write ends. */
+  /** An append whose response can be sent before its write completes. */
   public abstract static class Producer {
     private @Nullable Write write;
 
-    /** The producer is to retry. The log still reads the batch, and may yet write it. */
+    /**
+     * Tells the producer to retry. The log still uses the batch's buffer, and may still write the
+     * batch.
+     */
     protected abstract void abandon(RefusedException why);
 
-    /** The batch only waits for other replicas from now on. */
+    /** Called when the batch no longer waits for the disk, only for other replicas. */
     protected final void leaveDisk() {
       if (write != null) {
         write.unlink();
@@ -49,7 +59,7 @@ public final class PendingWrites {
     }
   }
 
-  /** Linked by hand: there is one for each produced batch. */
+  /** A node of a hand-written linked list, kept cheap because every produced batch needs one. */
   private final class Write {
     final HostedPartition partition;
     final Producer producer;
@@ -110,7 +120,10 @@ public final class PendingWrites {
     return appended;
   }
 
-  /** On the only disk of the only leader, a retry would gain nothing. */
+  /**
+   * A hung partition's writes are rejected only to protect other directories. With a single
+   * directory, a retry would gain nothing.
+   */
   private boolean holdsUpOthers(HostedPartition partition) {
     return partition.isHung() && directories.getAsInt() > 1;
   }
@@ -122,7 +135,10 @@ public final class PendingWrites {
         && shard.clock().monotonicNs() - progressNs > LATE_NS;
   }
 
-  /** Answers the producers that have waited long, and had better retry. */
+  /**
+   * Fails long-waiting writes with a retriable error, if leadership was handed over or the writes
+   * block other directories.
+   */
   void abandonStuck() {
     long nowNs = shard.clock().monotonicNs();
     for (Write it = first; it != null && nowNs - it.sinceNs > LATE_NS; it = it.next) {

@@ -15,7 +15,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/** The replicas of this broker that something is wrong with. Any thread. */
+/** Tracks this broker's faulty replicas. Thread-safe. */
 public final class ReplicaFaults {
   private final Map<TopicPartition, ReplicaFault> faults = new ConcurrentHashMap<>();
   private final AtomicLong changes = new AtomicLong();
@@ -29,13 +29,13 @@ public final class ReplicaFaults {
     syncTimes = source;
   }
 
-  /** Of the disks under the replicas. */
+  /** Returns the sync times of the disks that hold the replicas. */
   @Internal
   public SyncTimes syncTimes() {
     return syncTimes.get();
   }
 
-  /** From now on tells of changes, on the shard of the partition. */
+  /** Sets the listener, which is called on a partition's shard when its fault changes. */
   public void tell(Runnable newListener) {
     listener = newListener;
   }
@@ -65,7 +65,7 @@ public final class ReplicaFaults {
     return incidents.get();
   }
 
-  /** Goes up with every change. */
+  /** Returns a counter that increases with every change. */
   public long changes() {
     return changes.get();
   }

@@ -8,7 +8,7 @@ import io.barnabas.replication.ReplicaTerms;
 import io.barnabas.replication.Role;
 import io.barnabas.replication.WholeLog;
 
-/** A replica whose log is open, to be looked at on its shard. */
+/** A view of a replica whose log is open. Confined to the replica's shard. */
 public record ReplicaStatus(Role role, ReplicaTerms terms) {
   public boolean isLeader() {
     return role instanceof PartitionLeader;
@@ -26,7 +26,7 @@ public record ReplicaStatus(Role role, ReplicaTerms terms) {
     };
   }
 
-  /** How many committed records it lacks. */
+  /** Returns how many committed records this replica lacks. */
   public long lag() {
     return role instanceof PartitionFollower follower ? follower.lag() : 0;
   }

@@ -1,6 +1,6 @@
 package io.barnabas.broker.partition;
 
-/** Counts what is replicated in one direction. For one shard. */
+/** Counts the bytes replicated in one direction. Confined to one shard. */
 public final class ReplicatedBytes {
   private long all;
   private long reassigned;
@@ -14,7 +14,7 @@ public final class ReplicatedBytes {
     return all;
   }
 
-  /** The part for replicas that a reassignment adds. */
+  /** Returns the bytes for replicas that a reassignment is adding. */
   public long reassigned() {
     return reassigned;
   }

@@ -52,12 +52,12 @@ final class ShardHealth {
   }
 
   /**
-   * The logs of a directory share its journal, so one hung write speaks for all. A slow opening
-   * does not.
+   * One hung write marks its whole directory as hung, because the directory's logs share a journal.
+   * A log that is slow to open affects only its own partition.
    */
   private CompletionStage<Long> check() {
     CheckPeriod period = CheckPeriod.of(partitions.hostedCount());
-    // A large machine has many shards without a partition.
+    // Skip shards without partitions, which are common on a large machine.
     if (partitions.hostedCount() > 0 || !knownTroubled.isEmpty()) {
       checkPartitions(period);
     }
@@ -83,8 +83,8 @@ final class ShardHealth {
     report(directories);
 
     troubled.addAll(hung);
-    // What one partition finds wrong with a disk holds for the idle ones too. Their faults then
-    // keep them active.
+    // A new disk problem also affects idle partitions, so activate them all. Their faults then keep
+    // them active.
     if (knownTroubled.containsAll(troubled)) {
       partitions.activateNext(Math.max(1, FULL_CHECK_MS / period.ms()));
     } else {
@@ -96,7 +96,10 @@ final class ShardHealth {
     Defects.guardEach(partitions.list(), it -> it.check(!stalled.isEmpty() && isHung.test(it)));
   }
 
-  /** Work that only waits in our queues says nothing about the device. */
+  /**
+   * Checks for a long-running I/O call, because time spent in our own queues says nothing about the
+   * device.
+   */
   private boolean isDeviceStuck(HostedPartition partition) {
     return shard.disk().of(partition.identity().directory()).longestCallMs() >= diskTimeoutMs / 2;
   }

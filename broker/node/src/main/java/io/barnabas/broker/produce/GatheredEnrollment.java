@@ -13,8 +13,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Asks the coordinator once for all partitions that a producer begins with in one turn of a shard,
- * as those of one request do. One shard.
+ * Combines into one coordinator request the partitions that a producer adds to its transaction in
+ * one turn of the event loop, such as those of one Produce request. Confined to one shard.
  */
 final class GatheredEnrollment {
   private record Question(TransactionalProducer producer, Enrollment.Terms terms) {}
@@ -32,7 +32,7 @@ final class GatheredEnrollment {
     this.enrollment = enrollment;
   }
 
-  /** As {@link Enrollment#enroll}. */
+  /** A batched form of {@link Enrollment#enroll}. */
   CompletionStage<Void> enroll(
       TransactionalProducer producer, TopicPartition partition, Enrollment.Terms terms) {
     Gathered next = gathered.computeIfAbsent(new Question(producer, terms), this::begin);

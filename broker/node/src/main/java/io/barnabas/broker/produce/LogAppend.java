@@ -9,7 +9,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The last step of a produced batch: into its leader's log. */
+/** The last step of producing a batch: appending it to the leader's log. */
 interface LogAppend {
   LogAppend DIRECT =
       (leader, batches, acks, verification) ->
@@ -25,8 +25,8 @@ interface LogAppend {
       @Nullable Verification verification);
 
   /**
-   * Runs an append, together with its checks of sequence numbers, after the batches that wait
-   * before it.
+   * Runs an append, including its sequence number checks, after any earlier batches that are
+   * waiting.
    */
   default CompletionStage<AppendResult> inTurn(
       PartitionLeader leader, ByteBuffer batches, PartitionQuestion<AppendResult> append) {

@@ -22,9 +22,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Bounds the heap of batches that were rewritten in their topic's codec and are not written yet: a
- * small request can grow a thousandfold. At the bound they wait in their requests, and a
- * partition's later batches behind them. To be used on the shard of the partitions.
+ * Limits the heap used by batches that were recompressed with their topic's codec and are not
+ * written yet, because a small request can grow a thousandfold. At the limit, new batches wait
+ * before recompression, and later batches of the same partition queue behind them. Confined to the
+ * partitions' shard.
  */
 final class RecompressionQueue {
   private final Shard shard;
@@ -67,12 +68,12 @@ final class RecompressionQueue {
 
   private static boolean isRecompressed(PartitionLog log, ByteBuffer batches) {
     CompressionType codec = log.config().messages().compressionType();
-    // A codec that does not exist is left to the log's checks.
+    // An invalid codec id is left for the log's validation to reject.
     return codec != null
         && (RecordBatch.at(batches, batches.position()).attributes() & 0x07) != codec.id();
   }
 
-  /** The batches of one log directory, which has its share of the bound. */
+  /** The queue of one log directory. Each directory gets an equal part of the limit. */
   private final class Line {
     final Queue<Turn> waiting = new ArrayDeque<>();
     long usedBytes;
@@ -82,7 +83,7 @@ final class RecompressionQueue {
       return usedBytes * lines.size() < maxBytes;
     }
 
-    /** One batch a turn of the event loop, for each may take milliseconds. */
+    /** Processes one batch per turn of the event loop, because each may take milliseconds. */
     private void advance() {
       if (!isAdvancing && !waiting.isEmpty() && hasRoom()) {
         isAdvancing = true;
@@ -106,7 +107,7 @@ final class RecompressionQueue {
       this.append = append;
     }
 
-    /** The leader may have changed while it waited. */
+    /** Looks up the leader again, because it may have changed while the batch waited. */
     void ask() {
       PartitionQuestion<AppendResult> question =
           leader -> {
@@ -134,7 +135,7 @@ final class RecompressionQueue {
       PartitionQuestion<AppendResult> question = it -> append.to(it, watched);
       CompletionStage<AppendResult> appended = question.attempt(leader);
       long grownBytes = leader.log().sizeBytes() - sizeBefore;
-      // The size of a batch that waits for its transaction's verification is not known yet.
+      // Assume the maximum size for a batch that is still waiting for transaction verification.
       heldBytes = grownBytes > 0 ? grownBytes : leader.log().config().messages().maxBytes();
       line.usedBytes += heldBytes;
       Stages.whenDone(appended, (_, _) -> release());

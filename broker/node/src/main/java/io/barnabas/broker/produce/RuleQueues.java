@@ -26,9 +26,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends the batches of topics that have a {@link BatchRule}. While a rule looks something up, the
- * connection's later batches for that partition wait behind it. What waits is part of a request,
- * and so bounded. To be used on the shard of the partitions.
+ * Appends the batches of topics that have a {@link BatchRule}. While a rule waits for a lookup, the
+ * connection's later batches for that partition are queued. Queued batches belong to open requests,
+ * so the request memory bounds the queues. Confined to the partitions' shard.
  */
 final class RuleQueues {
   private static final int MAX_REFUSED = 1_000;
@@ -59,7 +59,7 @@ final class RuleQueues {
     this.partitions = partitions;
   }
 
-  /** Any shard may call this; the result is for the partition's shard. */
+  /** May be called from any shard. The result must be used on the partition's shard. */
   LogAppend checking(BatchRule rule, Connection connection) {
     return new LogAppend() {
       @Override
@@ -113,8 +113,8 @@ final class RuleQueues {
   }
 
   /**
-   * A log that does not know a producer takes any sequence, and would then refuse the retry of the
-   * earlier batch.
+   * Whether the batch would overtake an earlier, rejected batch. A log accepts any sequence number
+   * from an unknown producer, and would then reject the earlier batch's retry.
    */
   private boolean overtakes(PartitionLeader leader, Waiting waiting) {
     Producer producer = waiting.producer();

@@ -23,11 +23,11 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Appends transactional batches in the order in which they came. A log takes the first batch of a
- * transaction only when the coordinator knows of the partition (KIP-890). The producer's later
- * batches wait behind it: one that overtook would be out of sequence, which is fatal to a producer.
- * What waits is part of a request, and so bounded by the memory for requests. To be used on the
- * shard of the partitions.
+ * Appends transactional batches in arrival order. A log accepts a transaction's first batch only
+ * after the coordinator has verified the partition (KIP-890). The producer's later batches are
+ * queued meanwhile, because an out-of-order sequence number is fatal to a producer. Queued batches
+ * belong to open requests, so the request memory bounds the queues. Confined to the partitions'
+ * shard.
  */
 final class VerificationQueues {
   private static final int MAX_REFUSED = 1_000;
@@ -52,7 +52,10 @@ final class VerificationQueues {
   private final GatheredEnrollment enrollment;
   private final Map<Key, List<Waiting>> queues = new HashMap<>();
 
-  /** The lowest sequence that a producer has to retry after a failed verification. The newest. */
+  /**
+   * The lowest sequence number that each producer must retry after a failed verification. Only the
+   * newest entries are kept.
+   */
   private final SequencedMap<Refused, Integer> lowestRefused = new LinkedHashMap<>();
 
   VerificationQueues(Shard shard, Partitions partitions, Enrollment enrollment) {
@@ -118,8 +121,9 @@ final class VerificationQueues {
   }
 
   /**
-   * A marker that came meanwhile has voided the verification, and the batches queue again. That is
-   * usual for a producer that goes on at once: it overtakes the marker of its last transaction.
+   * Retries the queued batches. They queue again if a marker has invalidated the verification
+   * meanwhile. This is common when a producer starts its next transaction before the previous
+   * marker is written.
    */
   private CompletionStage<Void> release(
       PartitionLeader leader, Key key, Verification verification) {

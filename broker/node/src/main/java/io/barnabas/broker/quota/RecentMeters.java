@@ -7,7 +7,7 @@ import java.util.LinkedHashMap;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Keeps meters within so much heap, and forgets the least recently used first. One shard. */
+/** An LRU cache of quota meters, limited by heap size. Confined to one shard. */
 final class RecentMeters<M> {
   private static final int METER_BYTES = 768;
 
@@ -16,7 +16,7 @@ final class RecentMeters<M> {
   private long usedBytes;
 
   private record Key(QuotaKey key, QuotaEntity sharers) {
-    /** Clients choose their ids, up to 32 KB each. */
+    /** Includes the names' length, because a client id can be up to 32 KB. */
     long bytes() {
       return METER_BYTES + 2L * sharers.toString().length();
     }
@@ -26,7 +26,7 @@ final class RecentMeters<M> {
     this.maxBytes = maxBytes;
   }
 
-  /** The meter of a quota. A new one takes the place of those that measure nothing any more. */
+  /** Returns a quota's meter. Creating a meter evicts idle meters. */
   M of(QuotaLimit limit, Supplier<M> create, Predicate<M> isIdle) {
     Key key = new Key(limit.key(), limit.sharers());
     M meter = meters.get(key);

@@ -13,9 +13,9 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Holds a connection's calls until an authorizer plugin has decided about them, and lets them
- * through in their order: an idempotent producer's batches must not overtake each other. Calls that
- * wait go to the plugin together, one batch at a time. To be used on the connection's shard.
+ * Holds a connection's requests until an authorizer plugin has decided on them, and releases them
+ * in order, because an idempotent producer's batches must not be reordered. Waiting requests go to
+ * the plugin in batches, one batch at a time. Confined to the connection's shard.
  */
 final class AuthorizerGate {
   private final ExternalAuthorizer authorizer;
@@ -66,7 +66,7 @@ final class AuthorizerGate {
         });
   }
 
-  /** A plugin that throws fails only the call that it was asked about. */
+  /** An exception from the plugin fails only the request that was being authorized. */
   private static List<@Nullable RefusedException> prepare(List<Held> batch) {
     List<@Nullable RefusedException> refusals = new ArrayList<>(batch.size());
     for (Held held : batch) {

@@ -5,9 +5,12 @@ import io.barnabas.environment.Timers.Timer;
 import java.util.ArrayDeque;
 import java.util.Queue;
 
-/** Has calls handled one at a time, in their order. To be used on one shard. */
+/** Handles requests one at a time, in arrival order. Confined to one shard. */
 final class CallTurns {
-  /** A call that waits for a coordinator or a disk in trouble holds the others up no longer. */
+  /**
+   * After this time the next request starts anyway, so that a stuck coordinator or disk does not
+   * block the queue.
+   */
   private static final long LONGEST_TURN_MS = 1_000;
 
   private final Shard shard;

@@ -19,8 +19,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The small requests that have other shards gather a large response. One such response is as
- * bounded as the state that it describes, if it tells of nothing twice; many at once are not.
+ * Identifies small requests that gather a large response from other shards. Without duplicate
+ * entries, one such response is bounded by the size of the state that it describes; many concurrent
+ * responses are not.
  */
 final class Listings {
   private Listings() {}
@@ -60,7 +61,7 @@ final class Listings {
     }
   }
 
-  /** The first entry of each name, and those without one. */
+  /** Removes entries with a duplicate name. Entries with a null name are all kept. */
   private static <T> List<T> once(List<T> entries, Function<T, @Nullable String> nameOf) {
     Set<String> seen = new HashSet<>();
     return entries.stream()

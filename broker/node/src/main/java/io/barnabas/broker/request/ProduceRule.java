@@ -7,7 +7,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What features demand of the records that clients produce. Followers, mirrors and restores bypass
+ * Lets a feature validate the records that clients produce. Followers, mirrors and restores bypass
  * it.
  */
 @Internal
@@ -15,10 +15,10 @@ public interface ProduceRule {
   ProduceRule NONE = new ProduceRule() {};
 
   /**
-   * Called on the connection's shard for each batch of a topic that has configs; null if no rule
-   * applies.
+   * Called on the connection's shard for each batch of a topic that has config overrides. Returns
+   * null if no rule applies.
    *
-   * @throws RefusedException if the client may not write here
+   * @throws RefusedException if the client may not write to the partition
    */
   default @Nullable BatchRule forBatch(
       Call<?> call, TopicPartition partition, Map<String, String> topicConfigs) {

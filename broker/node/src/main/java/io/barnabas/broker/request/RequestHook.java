@@ -12,15 +12,18 @@ import io.barnabas.protocol.Message;
  */
 @Internal
 public record RequestHook<Q extends Message>(ApiKey key, Interceptor<Q> interceptor) {
-  /** Called on the connection's shard. It must check {@link Call#rights} for what it answers. */
+  /**
+   * Called on the connection's shard. An interceptor that responds itself must check {@link
+   * Call#rights}.
+   */
   @FunctionalInterface
   public interface Interceptor<Q extends Message> {
-    /** Answers the call, or passes it to {@code next}. */
+    /** Responds to the call, or passes it to {@code next}. */
     void handle(Call<Q> call, ApiHandler<Q> next);
   }
 
   ServedApi<Q> around(ServedApi<?> api) {
-    @SuppressWarnings("unchecked") // a request's class is that of its API
+    @SuppressWarnings("unchecked") // the request's class matches its API
     ApiHandler<Q> next = (ApiHandler<Q>) api.handler();
     return new ServedApi<>(
         key, api.lowestVersion(), api.highestVersion(), call -> interceptor.handle(call, next));

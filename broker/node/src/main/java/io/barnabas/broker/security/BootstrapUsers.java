@@ -21,11 +21,12 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Remembers which users of {@link OwnAccount} have had a credential in the cluster, so that
- * deleting it does not bring the file's password back. The metadata keeps no trace of a deleted
- * user, so each gets an empty marker file. Any thread may ask.
+ * deleting the credential does not re-enable the password from the JAAS config. The metadata keeps
+ * no trace of a deleted user, so each user gets an empty marker file. May be queried from any
+ * thread.
  */
 public final class BootstrapUsers {
-  /** Remembers nobody. */
+  /** An instance that tracks no users. */
   public static final BootstrapUsers NONE = new BootstrapUsers(Map.of());
 
   private static final Logger log = LoggerFactory.getLogger(BootstrapUsers.class);
@@ -45,7 +46,10 @@ public final class BootstrapUsers {
     markers.keySet().stream().filter(it -> Files.exists(markers.get(it))).forEach(created::add);
   }
 
-  /** Blocks. With ZooKeeper a broker logs in before it is registered, so none is remembered. */
+  /**
+   * Reads the marker files, which blocks. Tracks no users in ZooKeeper mode, where a broker
+   * authenticates before it is registered.
+   */
   static BootstrapUsers load(BrokerConfig config) {
     if (config.cluster().zooKeeper().isPresent()) {
       return NONE;
@@ -71,7 +75,7 @@ public final class BootstrapUsers {
     return created.contains(new User(name, mechanism));
   }
 
-  /** To be told of each image, on one shard. */
+  /** Must be called for each new image, always on the same shard. */
   void follow(ClusterImage image) {
     markers.forEach(
         (user, marker) -> {

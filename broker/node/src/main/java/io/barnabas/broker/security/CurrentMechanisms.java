@@ -15,7 +15,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A listener's SASL mechanisms, made anew when their settings change at run time. Any thread. */
+/** A listener's SASL mechanisms, rebuilt when their dynamic configs change. Thread-safe. */
 final class CurrentMechanisms {
   private static final Logger log = LoggerFactory.getLogger(CurrentMechanisms.class);
 

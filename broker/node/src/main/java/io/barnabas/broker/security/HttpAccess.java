@@ -58,7 +58,10 @@ public final class HttpAccess implements ListenerAccess {
   private BrokerConfig current;
   private volatile @Nullable Compaction compaction;
 
-  /** The last answer: each produce request asks, and resolving a topic's config is slow. */
+  /**
+   * Caches the last result, because every produce request needs it and resolving a topic's config
+   * is slow.
+   */
   private record Compaction(BrokerConfig broker, Map<String, String> own, boolean isOn) {}
 
   public HttpAccess(
@@ -144,7 +147,10 @@ public final class HttpAccess implements ListenerAccess {
     return mechanisms.isPresent() && mechanisms.get().get().accept(user, password);
   }
 
-  /** A user of the JAAS line who was created and deleted has no credentials, as at first. */
+  /**
+   * Includes whether the user was ever created, because a deleted JAAS user would otherwise look
+   * the same as before its creation.
+   */
   @Override
   public Object stampOf(String user) {
     ClusterImage image = member.image().get();

@@ -17,7 +17,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** Plays the SASL client for an HTTP caller, so that plugins see what they see of Kafka clients. */
+/**
+ * Acts as a SASL client on behalf of an HTTP caller, so that plugins see the same exchange as with
+ * Kafka clients.
+ */
 record HttpLogins(ListenerPlugins plugins, Optional<LoginTerms> terms, Origin origin)
     implements PluginLogins {
   @Override

@@ -11,7 +11,9 @@ import java.util.Queue;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps a connection's frames, in order, until it is known who serves them. One shard. */
+/**
+ * Buffers a connection's frames, in order, until their handler is chosen. Confined to one shard.
+ */
 @Internal
 public final class PendingHandler implements FrameHandler {
   private final Queue<Exchange> held = new ArrayDeque<>();
@@ -19,7 +21,8 @@ public final class PendingHandler implements FrameHandler {
   private boolean isClosed;
 
   /**
-   * @param choice completes on the connection's shard; its failure closes the connection
+   * Waits for {@code choice}, which must complete on the connection's shard. If it fails, the
+   * connection is closed.
    */
   public PendingHandler(Connection connection, CompletionStage<FrameHandler> choice) {
     Stages.whenDone(

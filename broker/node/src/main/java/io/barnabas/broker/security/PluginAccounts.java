@@ -17,7 +17,7 @@ import java.util.Set;
 /**
  * The console's users on a node with plugins.
  *
- * @param login whom it answers for; empty before a login
+ * @param login the authenticated user that this instance represents; empty before login
  */
 record PluginAccounts(
     ConsoleAccounts builtIn, List<LoginTerms> listeners, Plugins plugins, Optional<Login> login)

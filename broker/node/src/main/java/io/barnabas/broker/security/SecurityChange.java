@@ -20,7 +20,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Tries a broker's new TLS and SASL settings before they are stored. */
+/** Validates a broker's new TLS and SASL settings before they are stored. */
 record SecurityChange(BrokerConfig before, BrokerConfig after, Supplier<ClusterImage> image) {
   private static final List<String> OF_OWN_LOGIN =
       List.of("sasl.mechanism.inter.broker.protocol", "sasl.kerberos.service.name");
@@ -35,9 +35,9 @@ record SecurityChange(BrokerConfig before, BrokerConfig after, Supplier<ClusterI
   }
 
   /**
-   * Reads the stores of the listeners that the named settings are about. Blocks.
+   * Loads the key and trust stores of the listeners that the named settings affect. Blocks.
    *
-   * @throws InvalidTlsException if one would stop working
+   * @throws InvalidTlsException if a listener would stop working
    */
   void checkTls(Set<String> names) {
     listeners()
@@ -46,9 +46,9 @@ record SecurityChange(BrokerConfig before, BrokerConfig after, Supplier<ClusterI
   }
 
   /**
-   * Makes the mechanisms of the listeners that the named settings are about. Blocks.
+   * Builds the SASL mechanisms of the listeners that the named settings affect. Blocks.
    *
-   * @throws InvalidConfigException if one can't be used, or needs a restart
+   * @throws InvalidConfigException if a mechanism is unusable, or the change needs a restart
    */
   void checkSasl(Set<String> names) {
     listeners()
@@ -81,7 +81,7 @@ record SecurityChange(BrokerConfig before, BrokerConfig after, Supplier<ClusterI
     }
   }
 
-  /** Stores that are gone or broken must not block their replacement. */
+  /** Returns empty if the old stores are missing or invalid, so that they can still be replaced. */
   private Optional<JdkTls> previous(Listener listener) {
     try {
       return Optional.of(JdkTls.load(tls(before, listener)));
@@ -125,7 +125,10 @@ record SecurityChange(BrokerConfig before, BrokerConfig after, Supplier<ClusterI
     }
   }
 
-  /** A login module's options without other users' passwords; empty where it is not enabled. */
+  /**
+   * Returns a login module's options without other users' passwords, or empty if the mechanism is
+   * not enabled.
+   */
   private static Optional<Map<String, String>> loginOf(
       BrokerConfig config, String listener, String mechanism) {
     Map<String, String> options =

@@ -30,11 +30,14 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Validates a run-time change of this broker's security settings and cordoned directories. The
- * controller can't: the files are on this machine. Any shard.
+ * Validates a dynamic change of this broker's security settings and cordoned directories. The
+ * controller cannot, because the files are on this machine. May be used from any shard.
  */
 public final class SecurityValidator {
-  /** For a controller's listener, where brokers have validated already. */
+  /**
+   * Validates nothing. Used on a controller's listener, whose requests a broker has already
+   * validated.
+   */
   public static final SecurityValidator NONE =
       new SecurityValidator(null, () -> ClusterImage.empty(""));
 
@@ -51,16 +54,16 @@ public final class SecurityValidator {
   }
 
   /**
-   * One change.
+   * One config change.
    *
-   * @param operation as IncrementalAlterConfigs numbers them
+   * @param operation the operation code of IncrementalAlterConfigs
    */
   public record Edit(String name, int operation, @Nullable String value) {
     public Edit(String name, @Nullable String value) {
       this(name, SET, value);
     }
 
-    /** Not the value, which may be a password. */
+    /** Omits the value, which may be a password. */
     @Override
     public String toString() {
       return name;
@@ -75,9 +78,9 @@ public final class SecurityValidator {
   }
 
   /**
-   * Why the changes can't be made, told on the asking shard.
+   * Completes on the calling shard with the reason why the changes are invalid, if any.
    *
-   * @param replacesAll whether what was set before is dropped
+   * @param replacesAll whether the edits replace all existing dynamic configs
    */
   public CompletionStage<Optional<Failure>> validate(
       Shard asker, List<Edit> edits, boolean replacesAll) {

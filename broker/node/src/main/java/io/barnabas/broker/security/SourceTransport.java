@@ -34,8 +34,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Connects to a link's source with the link's TLS and SASL, and never with the broker's own. They
- * are loaded off the shards, and anew now and then, since files may change.
+ * Connects to a link's source with the link's TLS and SASL settings, never with the broker's own.
+ * The settings are loaded off the shards, and reloaded periodically because their files may change.
  */
 final class SourceTransport implements Transport {
   private static final long RELOAD_NS = TimeUnit.SECONDS.toNanos(10);
@@ -47,9 +47,7 @@ final class SourceTransport implements Transport {
   private @Nullable CompletableFuture<Transport> loaded;
   private long loadedNs;
 
-  /**
-   * @param broker the settings of its properties file
-   */
+  /** {@code broker} holds the settings from the broker's properties file. */
   SourceTransport(NettyTransport plain, MirrorLink link, Map<String, String> broker) {
     this.plain = plain;
     this.link = link;
@@ -97,7 +95,7 @@ final class SourceTransport implements Transport {
     } catch (IOException e) {
       throw new CompletionException(e);
     }
-    // NettyTransport.withTls would watch the files for ever, long after the link is gone.
+    // Avoid NettyTransport.withTls, which would keep watching the files after the link is deleted.
     Transport below =
         security
             .tls()
@@ -110,7 +108,8 @@ final class SourceTransport implements Transport {
   }
 
   private Map<String, String> settings() throws IOException {
-    // Tools write to ZooKeeper past the controller's checks, and only a file may name a plugin.
+    // Validate again, because tools can write to ZooKeeper directly and bypass the controller. Only
+    // a local file may name a plugin.
     link.checkSecurity();
     Map<String, String> settings = link.security();
     String trusted = settings.get("ssl.truststore.location");
@@ -123,7 +122,10 @@ final class SourceTransport implements Transport {
     return file == null ? settings : read(file);
   }
 
-  /** The file names its servers, so that no link can send its credentials to others. */
+  /**
+   * The file must list the link's bootstrap servers, so that a link cannot send the file's
+   * credentials to other hosts.
+   */
   private Map<String, String> read(String file) throws IOException {
     String directory = broker.getOrDefault("mirror.config.dir", "");
     if (directory.isBlank()) {
@@ -146,7 +148,7 @@ final class SourceTransport implements Transport {
     return LinkSettings.split(settings.getOrDefault(LinkSettings.BOOTSTRAP_SERVERS, ""));
   }
 
-  /** Holds back what is sent until there is a transport. */
+  /** Buffers outgoing frames until the transport is loaded. */
   private static final class Deferred implements OutboundConnection {
     private final AnswerHandler handler;
     private final List<Outbound> unsent = new ArrayList<>();

@@ -29,10 +29,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Appends dead letters to their topic, wherever it is led. Who may set a group's configs needs no
- * right on that topic; so, as in Kafka, it must have the broker's prefix and say that it is one.
+ * Appends dead letters to their topic, on a local or remote leader. A user who can set a group's
+ * configs needs no permission on that topic. As in Kafka, the topic must therefore have the
+ * configured name prefix and be enabled as a dead-letter topic.
  *
- * @param started the broker's configs without those set at run time
+ * @param started the broker's static config
  */
 record DeadLetterProducer(
     Shard shard,

@@ -24,9 +24,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Opens a new leader's share partitions that hold dead letters, since no member may ever fetch from
- * them. No coordinator can list them, so it asks for each group with a dead-letter topic, one call
- * at a time. To be used on one shard.
+ * Loads a new leader's share partitions that have unwritten dead letters, because no member may
+ * ever fetch from them. Coordinators cannot list these partitions, so each group with a dead-letter
+ * topic is checked, one request at a time. Confined to one shard.
  */
 final class HeldDeadLetters implements PartitionListener {
   private static final long PAUSE_MS = 100;
@@ -78,7 +78,10 @@ final class HeldDeadLetters implements PartitionListener {
     return succeeded.thenApply(all -> onChecked(leader, all));
   }
 
-  /** One whose coordinator is away goes behind the others. */
+  /**
+   * Moves a partition to the end of the queue if its check failed, as when its coordinator is
+   * unavailable.
+   */
   private long onChecked(PartitionLeader leader, boolean succeeded) {
     TopicPartition partition = leader.log().topicPartition();
     if (pending.remove(partition, leader) && !succeeded) {
@@ -87,8 +90,11 @@ final class HeldDeadLetters implements PartitionListener {
     return succeeded ? 0 : PAUSE_MS;
   }
 
-  /** Those with a dead-letter topic. A call to a coordinator would create the state topic. */
-  @SuppressWarnings("ReferenceEquality") // configs are replaced whole
+  /**
+   * Returns the groups that have a dead-letter topic. Returns none if the share state topic does
+   * not exist, because calling a coordinator would create it.
+   */
+  @SuppressWarnings("ReferenceEquality") // the map is replaced on change
   private List<String> groups() {
     ClusterImage current = image.get();
     if (current.topics().find(InternalTopics.SHARE_STATE) == null) {
@@ -107,7 +113,10 @@ final class HeldDeadLetters implements PartitionListener {
     return groups;
   }
 
-  /** The summary comes first: a read is a write at the coordinator, and fails without state. */
+  /**
+   * Reads the summary first, because a full read causes a write at the coordinator and fails if
+   * there is no state.
+   */
   private CompletionStage<Void> check(PartitionLeader leader, String group) {
     var key =
         new SharePartitionKey(

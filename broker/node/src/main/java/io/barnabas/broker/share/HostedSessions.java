@@ -14,8 +14,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /**
- * The way to this broker's share sessions. A member's session is on the shard that its name picks,
- * whichever connection it comes by. Any shard may ask; stages complete on the asking one.
+ * Gives access to this broker's share sessions. A session's shard is chosen by hashing the group
+ * and member ids, regardless of the connection. May be used from any shard; stages complete on the
+ * calling shard.
  */
 public final class HostedSessions {
   private final List<Shard> shards;
@@ -42,9 +43,10 @@ public final class HostedSessions {
   }
 
   /**
-   * Counts a request that fetches nothing.
+   * Updates the session for a request that only acknowledges.
    *
-   * @return what is to be run after its acknowledgements: the release of a closed session's locks
+   * @return an action to run after the acknowledgements, which releases the locks if the session
+   *     was closed
    */
   public CompletionStage<Runnable> acknowledge(Call<?> call, Member member, int epoch) {
     long connectionId = call.connection().id();

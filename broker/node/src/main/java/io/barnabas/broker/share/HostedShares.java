@@ -21,7 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** All that share groups need of this broker, but for their membership. Immutable. */
+/** This broker's share group components, except for group membership. Immutable. */
 public final class HostedShares {
   private final Partitions hosted;
   private final HostedCoordinators<ShareCoordinator> coordinators;
@@ -30,10 +30,12 @@ public final class HostedShares {
   private final HostedSessions sessions;
 
   /**
-   * Begins to coordinate and to serve on the partitions that are led here and will be.
+   * Starts share coordinators and share partitions for the partitions that this broker leads, now
+   * or later.
    *
-   * @param forState reaches share coordinators on other brokers
-   * @param forDeadLetters reaches dead-letter topics; a slow one must not hold up acknowledgements
+   * @param forState connections to share coordinators on other brokers
+   * @param forDeadLetters separate connections for dead letters, so that a slow dead-letter topic
+   *     cannot delay acknowledgements
    */
   public HostedShares(
       BrokerConfig config,
@@ -75,7 +77,7 @@ public final class HostedShares {
     return coordinators;
   }
 
-  /** A shard's way to the share coordinators of the cluster. */
+  /** Returns the shard's client for the cluster's share coordinators. */
   public ShareStateAdmin states(Shard shard) {
     return states.get(shard.index());
   }
@@ -88,7 +90,7 @@ public final class HostedShares {
     return sessions;
   }
 
-  /** Asks all shards for what they count, and waits for that; not to be called on a shard. */
+  /** Collects the metrics of all shards. Blocks, so it must not be called on a shard. */
   public ShareFigures figures() {
     return ShareFigures.sum(
         hosted

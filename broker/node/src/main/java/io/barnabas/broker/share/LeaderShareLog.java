@@ -28,7 +28,7 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** A partition as one share partition reads it, through its leader. To be used on its shard. */
+/** Reads a leader's log on behalf of one share partition. Confined to the partition's shard. */
 final class LeaderShareLog implements ShareLog {
   private static final long RETRY_NS = 20_000_000;
 
@@ -84,7 +84,7 @@ final class LeaderShareLog implements ShareLog {
   @Override
   public CompletionStage<Slice> read(long offset, int maxBytes, boolean isReadCommitted) {
     int bytes = Math.min(maxBytes, memory.maxReadBytes());
-    // The wait for a remote read takes no turn: readers of local records need those.
+    // Wait for remote storage before taking a read permit, so that local reads are not blocked.
     CompletionStage<Integer> cached =
         whenRetryIsDue()
             .thenCompose(
@@ -104,13 +104,16 @@ final class LeaderShareLog implements ShareLog {
                 retryNs = failure == null ? retryNs : shard.clock().monotonicNs() + RETRY_NS);
   }
 
-  /** The fetch has other partitions, and other reads need the turn. */
+  /**
+   * Fails a read on a stalled disk, so that it blocks neither the fetch's other partitions nor
+   * other reads.
+   */
   private <T> CompletionStage<T> unlessStalled(Supplier<CompletionStage<T>> read) {
     return new DiskWait(shard, leader.log().identity().directory())
         .orFail(why -> new LogException.StorageFailure(why, null), read);
   }
 
-  /** After a storage error, members fetch again without a pause. */
+  /** Delays the next read after a storage error, because members fetch again without back-off. */
   private CompletionStage<Void> whenRetryIsDue() {
     long nowNs = shard.clock().monotonicNs();
     return nowNs >= retryNs ? Stages.done() : Stages.after(shard, (retryNs - nowNs) / 1_000_000);
@@ -138,14 +141,17 @@ final class LeaderShareLog implements ShareLog {
         .thenApply(
             read -> {
               if (read.isEmpty() && log.isRemote(offset)) {
-                // Empty would pass for a gap that compaction has left.
+                // An empty result would be mistaken for a compaction gap.
                 throw new LogException.StorageFailure("Remote storage has not answered yet", null);
               }
               return read;
             });
   }
 
-  /** The check tells the log of corruption, so that the replica is repaired. */
+  /**
+   * Verifies and loads the batches. The check reports corruption to the log, so that the replica is
+   * repaired.
+   */
   private CompletionStage<ByteBuffer> load(ReadResult read) {
     if (!(read.data() instanceof Outbound.FileBytes(FileSlice slice))) {
       return CompletableFuture.completedStage(((Outbound.Bytes) read.data()).buffer());
@@ -161,7 +167,10 @@ final class LeaderShareLog implements ShareLog {
         .thenCompose(intact -> lane.submit(_ -> load(intact)));
   }
 
-  /** The disk may fail between the check and this read; a client retries after a storage error. */
+  /**
+   * The disk may fail between the check and this read. The failure becomes a storage error, which
+   * clients retry.
+   */
   private static ByteBuffer load(FileSlice slice) {
     try {
       return slice.load();

@@ -8,8 +8,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 
 /**
- * Bounds the records that share fetches have on one shard's heap: those being read, and those that
- * wait for the rest of their response. Like conversions, they draw on the share for decompression.
+ * Limits the heap that share fetches use on one shard, for records being read and records waiting
+ * for the rest of their response. Like down-conversions, they use the decompression budget.
  */
 final class ReadMemory {
   private static final int MAX_READS = 8;
@@ -23,12 +23,15 @@ final class ReadMemory {
     reads = new Permits(shard, MAX_READS);
   }
 
-  /** Of one response too; a single batch may be larger. It falls while other shards read. */
+  /**
+   * Returns the size limit of one read and of one response, which a single batch may exceed. The
+   * limit shrinks while other shards are reading.
+   */
   int maxReadBytes() {
     return Math.clamp(memory.limitBytes() / 2 / MAX_READS, 1, 16 << 20);
   }
 
-  /** Starts a read in its turn, and tells it how many of the wanted bytes it may take. */
+  /** Starts a read once a permit is free, and passes it the number of bytes that it may read. */
   <T> CompletionStage<T> inTurn(int wantedBytes, IntFunction<CompletionStage<T>> read) {
     return reads.run(
         () -> {
@@ -38,13 +41,13 @@ final class ReadMemory {
         });
   }
 
-  /** Negative bytes are given back. */
+  /** Accounts for bytes held for a response. A negative value releases them. */
   void hold(long bytes) {
     heldBytes += bytes;
     memory.add(bytes);
   }
 
-  /** Then a fetch that has any records responds with them. */
+  /** Whether memory is so scarce that a fetch should respond with the records it already has. */
   boolean isTight() {
     return heldBytes > (long) MAX_READS * maxReadBytes();
   }

@@ -39,12 +39,15 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** The share partitions of the partitions that are led on one shard. To be used on it. */
+/** Caches the share partitions of the partitions that one shard leads. Confined to that shard. */
 final class ShardShares implements PartitionListener {
-  /** One that nobody has used between two sweeps is closed; its state is stored. */
+  /** A share partition that is unused between two sweeps is closed. Its state is already stored. */
   private static final long SWEEP_INTERVAL_MS = 60_000;
 
-  /** Nothing announces a group's new settings, or lock memory that has become free. */
+  /**
+   * Waiting fetches are polled, because no event signals changed group configs or freed lock
+   * memory.
+   */
   private static final long RECHECK_INTERVAL_MS = 500;
 
   private final ShareWorld world;
@@ -71,7 +74,7 @@ final class ShardShares implements PartitionListener {
     return readMemory;
   }
 
-  /** Of this shard's connections, by their ids. */
+  /** Returns the waits of this shard's connections, by connection id. */
   Map<Long, ShareWaits> waits() {
     return waits;
   }
@@ -84,7 +87,7 @@ final class ShardShares implements PartitionListener {
     return found;
   }
 
-  /** Begins to load it where it is not open. */
+  /** Returns the share partition, loading it if absent. */
   SharePartition open(PartitionLeader leader, SharePartitionKey key) {
     TopicPartition partition = leader.log().topicPartition();
     if (!key.topicId().equals(leader.log().identity().topicId())) {
@@ -139,8 +142,9 @@ final class ShardShares implements PartitionListener {
   }
 
   /**
-   * Only a lock is taken from memory. Loading the share partition would choose its start offset,
-   * and one that is loaded may predate a reset of the group's offsets.
+   * Looks up a record's delivery state. Only locks are read from memory, and all else from the
+   * coordinator: loading the share partition would fix its start offset, and a loaded partition may
+   * predate an offset reset.
    */
   CompletionStage<ShareRecord> record(PartitionLeader leader, SharePartitionKey key, long offset) {
     SharePartition found = find(leader.log().topicPartition(), key.groupId());
@@ -164,7 +168,7 @@ final class ShardShares implements PartitionListener {
         .orElse(new ShareRecord(ShareRecord.State.AVAILABLE, 0));
   }
 
-  /** The highest count marks finished records that were merged into one batch. */
+  /** The maximum delivery count marks finished records that were merged into one batch. */
   private static ShareRecord recordOf(StateBatch batch) {
     ShareRecord.State state =
         switch (batch.state()) {

@@ -28,7 +28,10 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Has this broker coordinate the partitions of {@code __share_group_state} that it leads. */
+/**
+ * Runs a share coordinator for each partition of {@code __share_group_state} that this broker
+ * leads.
+ */
 record ShareCoordinators(BrokerConfig config, Supplier<ClusterImage> image, StateBudget budget) {
   private static final Logger log = LoggerFactory.getLogger(ShareCoordinators.class);
 

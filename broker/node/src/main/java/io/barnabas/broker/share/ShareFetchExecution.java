@@ -25,15 +25,18 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Acquires for one ShareFetch: from one partition after the other, since a record is locked when it
- * is read. Where all have nothing it waits for one that has. While it waits for {@code
- * fetch.min.bytes} it locks nothing. To be used on the connection's shard.
+ * Acquires records for one ShareFetch. Partitions are read one at a time, because reading locks the
+ * records. If no partition has records, the fetch waits; it locks nothing while waiting for {@code
+ * fetch.min.bytes}. Confined to the connection's shard.
  */
 public final class ShareFetchExecution {
-  /** What the fetch has found; a partition that is in neither map has nothing. */
+  /** The result of the fetch. A partition that is in neither map had no records. */
   public record Result(Map<Target, Acquired> acquired, Map<Target, Failure> failures) {}
 
-  /** Too few bytes can become enough in many ways, of which a partition announces none. */
+  /**
+   * The available bytes are polled, because partitions do not signal when they reach {@code
+   * fetch.min.bytes}.
+   */
   private static final long MEASURE_INTERVAL_MS = 20;
 
   private final SharePartitions partitions;
@@ -60,9 +63,10 @@ public final class ShareFetchExecution {
   private boolean isStopped;
 
   /**
-   * A fetch that has not begun, and knows nothing of earlier ones.
+   * Creates a fetch that shares no state with earlier fetches.
    *
-   * @deprecated the broker names the call, whose connection keeps its waits
+   * @deprecated the broker passes the {@link Call} instead, so that a connection keeps its waits
+   *     between fetches
    */
   @Deprecated
   public ShareFetchExecution(SharePartitions partitions, Shard shard, Demand demand) {
@@ -70,9 +74,9 @@ public final class ShareFetchExecution {
   }
 
   /**
-   * A fetch that has not begun.
+   * Creates a fetch without starting it.
    *
-   * @param demand for all partitions together
+   * @param demand the limits for all partitions together
    */
   @Internal
   public ShareFetchExecution(SharePartitions partitions, Call<?> call, Demand demand) {
@@ -90,16 +94,17 @@ public final class ShareFetchExecution {
   }
 
   /**
-   * Completes when it has records, an error, or no more time.
+   * Completes when the fetch has records, has an error, or times out.
    *
-   * @param newInSession some of the targets
+   * @param newInSession the targets that this request added to the session
    */
   public CompletionStage<Result> start(
       List<Target> targets, List<Target> newInSession, int minBytes, long maxWaitMs) {
     this.minBytes = Math.min(minBytes, maxBytes);
     unverified.addAll(newInSession);
     mayWait = maxWaitMs > 0;
-    // A wake-up may be on its way, or another member's turn: who can't wait has to look.
+    // A fetch that cannot wait must read every partition, because a wake-up may be in flight or may
+    // have gone to another member.
     toRead.addAll(waits.begin(this, targets, it -> !mayWait || unverified.contains(it)));
     isStopped |= !mayWait || targets.isEmpty();
     if (!isStopped) {
@@ -109,13 +114,13 @@ public final class ShareFetchExecution {
     return done;
   }
 
-  /** Waits no longer. Not to be called before the start. */
+  /** Stops waiting for records. Must not be called before {@link #start}. */
   public void stop() {
     isStopped = true;
     advance();
   }
 
-  /** Ends the locks of a result that can't be sent. */
+  /** Releases the locks of a result that cannot be sent. */
   public void giveBack() {
     result
         .acquired()

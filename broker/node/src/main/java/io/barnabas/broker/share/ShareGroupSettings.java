@@ -12,13 +12,13 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** The settings of share groups, parsed once for each image. To be used on one shard. */
+/** The settings of share groups, parsed once per image. Confined to one shard. */
 final class ShareGroupSettings implements Function<String, ShareSettings> {
   private final ShareConfig config;
   private final Supplier<ClusterImage> image;
   private final ShareSettings defaults;
 
-  /** Only of groups that have settings of their own, so the image bounds it. */
+  /** Holds only groups with config overrides, so the image bounds its size. */
   private final Map<String, ShareSettings> parsed = new HashMap<>();
 
   private @Nullable ClusterImage parsedFrom;
@@ -30,7 +30,7 @@ final class ShareGroupSettings implements Function<String, ShareSettings> {
   }
 
   @Override
-  @SuppressWarnings("ReferenceEquality") // an image is replaced whole
+  @SuppressWarnings("ReferenceEquality") // the image is replaced on change
   public ShareSettings apply(String groupId) {
     ClusterImage current = image.get();
     if (current != parsedFrom) {

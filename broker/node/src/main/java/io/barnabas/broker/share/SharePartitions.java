@@ -26,8 +26,8 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
- * The way to this broker's share partitions from any shard. Stages complete on the asking one, and
- * fail with what {@link Failure} reads. Immutable.
+ * Gives any shard access to this broker's share partitions. Stages complete on the calling shard,
+ * and fail with exceptions that {@link Failure} maps to error codes. Immutable.
  */
 public final class SharePartitions {
   /** A share partition, with the name that its topic has now. */
@@ -53,9 +53,9 @@ public final class SharePartitions {
   }
 
   /**
-   * Looks a partition up.
+   * Looks up a partition.
    *
-   * @throws RefusedException where the cluster has no such topic or partition
+   * @throws RefusedException if the topic or partition does not exist
    */
   public Target resolve(String groupId, ShareSessions.Partition wanted) {
     TopicImage topic = image.get().topics().find(wanted.topicId());
@@ -92,7 +92,7 @@ public final class SharePartitions {
         });
   }
 
-  /** Those of the call's connection. */
+  /** Returns the waits of the call's connection. */
   ShareWaits waitsOf(Call<?> call) {
     Shard shard = call.shard();
     long connectionId = call.connection().id();
@@ -110,7 +110,7 @@ public final class SharePartitions {
     }
   }
 
-  /** Ends a member's locks. */
+  /** Releases a member's locks. */
   void release(ShareSessions.Member member, List<ShareSessions.Partition> fetched) {
     for (ShareSessions.Partition partition : fetched) {
       TopicImage topic = image.get().topics().find(partition.topicId());
@@ -124,7 +124,7 @@ public final class SharePartitions {
   }
 
   /**
-   * Locks what can be delivered now.
+   * Acquires the records that can be delivered now.
    *
    * @param isNewInSession see {@link SharePartition#verify}
    */
@@ -150,7 +150,10 @@ public final class SharePartitions {
     return partition;
   }
 
-  /** Fails unless this broker leads it. One that is not loaded has no locks. */
+  /**
+   * Counts the share partition's unfinished deliveries, which are none if it is not loaded. Fails
+   * unless this broker leads the partition.
+   */
   public CompletionStage<ShareDeliveries> deliveries(Shard asker, Target target) {
     return partitions.<ShareDeliveries>ask(
         asker,
@@ -181,7 +184,7 @@ public final class SharePartitions {
         leader -> ownerOf(target).open(leader, target.key()).whenAvailable(ticket));
   }
 
-  /** Tells a share partition something, if it is open. */
+  /** Runs an action on a share partition, if it is loaded. */
   void tell(String groupId, TopicPartition partition, Consumer<SharePartition> message) {
     partitions.order(
         partition,

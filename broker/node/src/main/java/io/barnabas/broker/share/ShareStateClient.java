@@ -35,12 +35,18 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Takes one shard's calls to the share coordinator of their key, on this broker or another. */
+/**
+ * Routes one shard's share state requests to the right share coordinator, on this broker or
+ * another.
+ */
 final class ShareStateClient implements ShareStateStore, ShareStateAdmin {
   private static final Backoff RETRY = new Backoff(20, 250);
   private static final long PATIENCE_MS = 5_000;
 
-  /** The last is for a coordinator whose metadata is behind ours. */
+  /**
+   * UNKNOWN_TOPIC_OR_PARTITION is retried because the coordinator's metadata may be behind this
+   * broker's.
+   */
   private static final Set<ErrorCode> RETRIED =
       Set.of(
           ErrorCode.NOT_COORDINATOR,

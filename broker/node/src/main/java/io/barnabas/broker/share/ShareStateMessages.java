@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** Translates between share state and the requests with which brokers pass it on. */
+/** Converts between share state and the inter-broker requests that carry it. */
 public final class ShareStateMessages {
   private ShareStateMessages() {}
 
@@ -142,9 +142,9 @@ public final class ShareStateMessages {
   }
 
   /**
-   * Passes what another broker has answered without an error.
+   * Checks the error code in another broker's response.
    *
-   * @throws RefusedException with its error otherwise
+   * @throws RefusedException unless the code is NONE
    */
   static void requireSuccess(short errorCode, @Nullable String message) {
     ErrorCode error =
@@ -154,7 +154,7 @@ public final class ShareStateMessages {
     }
   }
 
-  /** One partition was asked for, and so there is one result. */
+  /** Returns the single result of a request for one partition. */
   static <T> T only(List<T> results) {
     if (results.size() != 1) {
       throw new RefusedException(

@@ -13,8 +13,9 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A connection's waits at share partitions. They outlast the fetch that began them, so a partition
- * with nothing to deliver costs no message. To be used on the connection's shard.
+ * Tracks the share partitions on which a connection is waiting for records. A wait outlives the
+ * fetch that started it, so later fetches send no message to a partition with nothing to deliver.
+ * Confined to the connection's shard.
  */
 final class ShareWaits {
   private final SharePartitions partitions;
@@ -35,7 +36,10 @@ final class ShareWaits {
     this.shard = shard;
   }
 
-  /** Returns the targets that the fetch has to read. It hears of the others when they wake. */
+  /**
+   * Returns the targets that the fetch must read now. The other targets wake the fetch when they
+   * have records.
+   */
   List<Target> begin(ShareFetchExecution fetch, List<Target> targets, Predicate<Target> mustRead) {
     ShareFetchExecution earlier = current;
     current = fetch;
@@ -55,7 +59,10 @@ final class ShareWaits {
     return due;
   }
 
-  /** Waits where the fetch has found nothing, unless a later fetch has taken over. */
+  /**
+   * Starts waiting on a partition in which the fetch found no records, unless a later fetch has
+   * replaced it.
+   */
   void add(ShareFetchExecution fetch, Target target) {
     if (!fetch.equals(current)) {
       return;
@@ -81,7 +88,7 @@ final class ShareWaits {
     }
   }
 
-  /** From now on no wait outlasts its fetch. */
+  /** After this call, waits end together with their fetch. */
   ShareWaits close() {
     isClosed = true;
     if (current == null) {

@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 
-/** Has the controller create topics, with one request for all on this shard who want the same. */
+/**
+ * Asks the controller to create topics. Concurrent callers on this shard share one request per
+ * topic.
+ */
 final class TopicCreation {
   private final Shard shard;
   private final ControllerClient controller;
@@ -22,7 +25,7 @@ final class TopicCreation {
     this.controller = controller;
   }
 
-  /** Completes when the topic exists, which this broker may not know yet. */
+  /** Completes when the topic exists, although it may not be in this broker's metadata yet. */
   CompletionStage<Void> create(CreatableTopic topic) {
     return underWay.computeIfAbsent(
         topic.name(),

@@ -1,4 +1,6 @@
-/** Share partitions and share coordinators on this broker, and the ways between them (KIP-932). */
+/**
+ * This broker's share partitions and share coordinators, and the routing between them (KIP-932).
+ */
 @NullMarked
 package io.barnabas.broker.share;
 

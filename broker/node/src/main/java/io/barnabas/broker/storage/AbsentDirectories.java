@@ -28,15 +28,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Looks after the log directories that the start has not opened, until each has returned, is
- * replaced or is given up. To be used on the home shard.
+ * Watches the log directories that could not be opened at startup, until each has returned, been
+ * replaced or been given up. Confined to the home shard.
  */
 @Internal
 public final class AbsentDirectories {
   private static final Logger log = LoggerFactory.getLogger(AbsentDirectories.class);
   private static final long LOOK_EVERY_MS = 1_000;
 
-  /** Time for a late mount, and for peers that start too, before replicas are fetched again. */
+  /**
+   * How many checks to wait before fetching replicas again, to allow for a late mount and for peers
+   * that are also starting.
+   */
   private static final int PATIENT_LOOKS = 10;
 
   private final Shard home;
@@ -49,12 +52,12 @@ public final class AbsentDirectories {
   private CompletionStage<Void> attaching = Stages.done();
   private int looks;
 
-  /** The running broker. */
+  /** Callbacks into the running broker. */
   public interface Host {
     /** Hosts the partitions of a directory that has just been opened. */
     void use(LogDirectory directory, Set<TopicPartition> found);
 
-    /** Hosts those of the offline partitions that need not wait any longer. */
+    /** Hosts the offline partitions that {@code isReady} accepts. */
     void resume(Predicate<TopicPartition> isReady);
   }
 
@@ -68,7 +71,10 @@ public final class AbsentDirectories {
     this.room = new RefetchRoom(home, tasks, logDirs, others);
   }
 
-  /** Decides what needs the metadata; to be called before any partition is hosted. */
+  /**
+   * Makes the decisions about directories that depend on the cluster metadata. Must be called
+   * before any partition is hosted.
+   */
   public CompletionStage<Void> settle() {
     DirectorySurvey first = opening.survey();
     boolean isComplete = absent().isEmpty();
@@ -100,7 +106,7 @@ public final class AbsentDirectories {
     return given.get().all().filter(it -> !logDirs.has(it)).toList();
   }
 
-  /** A directory that is about to be replaced is no error. */
+  /** Logs each offline directory once, unless a directory is about to be replaced. */
   private void report() {
     if (!dispensable().isEmpty()) {
       return;
@@ -142,8 +148,9 @@ public final class AbsentDirectories {
   }
 
   /**
-   * A directory that has only failed still has its replicas. Peers that went down with this node
-   * seem to have their disks until their sessions expire.
+   * Whether to fetch the replica again from its peers. Never true while a directory has failed,
+   * because that directory still has its replicas. The initial wait matters because peers that went
+   * down with this node appear to have their disks until their sessions expire.
    */
   private boolean isFetchedAgain(TopicPartition partition) {
     return (looks > PATIENT_LOOKS || (opening.unopened().isEmpty() && !hasStandIn()))
@@ -161,7 +168,7 @@ public final class AbsentDirectories {
     boolean isDue =
         switch (opening.survey().verdict(path)) {
           case OWN, NEW -> true;
-          // Taken for a replaced disk only where a mistake loses nothing.
+          // Treat the directory as a replaced disk only if a wrong guess would lose no data.
           case MISSING, UNDECIDED ->
               !absent().isEmpty() && absent().stream().allMatch(this::isFetchedAgain);
           case UNREADABLE, FOREIGN, GIVEN_UP, UNMOUNTED -> false;
@@ -190,7 +197,7 @@ public final class AbsentDirectories {
                     host));
   }
 
-  /** Begins again if the metadata change meanwhile: no log of a deleted topic may be hosted. */
+  /** Starts over if the metadata changes meanwhile, so that no log of a deleted topic is hosted. */
   private CompletionStage<Void> adopt(OwnedDirectory owned, List<TopicPartition> found, Host host) {
     StrayLogs strays = new StrayLogs(home, logDirs, given.get());
     return strays
@@ -211,7 +218,10 @@ public final class AbsentDirectories {
     return new LeftFutureLogs(home, logDirs, given.get()).settle();
   }
 
-  /** Completes when no directory is half open. A survey may hang on a disk, and is not awaited. */
+  /**
+   * Completes when no directory is being opened. Does not wait for a running survey, which may hang
+   * on a disk.
+   */
   public CompletionStage<Void> close() {
     tasks.close();
     return Stages.settled(attaching);

@@ -33,8 +33,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Knows which log directories may have lost records before this start. To be used on the home
- * shard.
+ * Tracks which log directories may have lost records before this start. Confined to the home shard.
  */
 public final class DirectoryLosses {
   private static final Logger LOG = LoggerFactory.getLogger(DirectoryLosses.class);
@@ -55,7 +54,10 @@ public final class DirectoryLosses {
     this.logDirs = logDirs;
   }
 
-  /** Goes by the journals, and by whether each directory is the one that the last run left. */
+  /**
+   * Detects losses from the journals, and by checking that each directory is as the broker's last
+   * run left it.
+   */
   public CompletionStage<?> assess(@Nullable BrokerRegistration lastRun) {
     assessedRun = lastRun;
     logDirs.journals().byDirectory().forEach((path, journal) -> losses.put(path, journal.loss()));
@@ -65,7 +67,9 @@ public final class DirectoryLosses {
         : Stages.each(home, logDirs.owned(), 1, it -> assess(it, lastRun));
   }
 
-  /** Assesses a directory that is opened late, and makes it part of this run. */
+  /**
+   * Assesses a directory that is opened after startup, and writes this run's incarnation into it.
+   */
   CompletionStage<Void> join(OwnedDirectory late) {
     Path path = late.path();
     return mark(path, Objects.requireNonNull(logDirs.journals().byDirectory().get(path)).loss())
@@ -76,7 +80,7 @@ public final class DirectoryLosses {
   private CompletionStage<Void> assess(OwnedDirectory owned, BrokerRegistration lastRun) {
     LogDirectory directory = owned.directory();
     Path path = directory.path();
-    // The id that it had in the last run; one that was shared has been replaced since.
+    // Use the directory's id from the last run, because a duplicate id has been replaced since.
     Uuid id = directory.metaProperties().flatMap(MetaProperties::directoryId).orElse(owned.id());
     if (!lastRun.logDirs().contains(id)) {
       return logDirs.directoryIds().containsAll(lastRun.logDirs())
@@ -86,7 +90,7 @@ public final class DirectoryLosses {
     if (!lastRun.features().contains(INCARNATION_FILE)) {
       return CompletableFuture.completedStage(null);
     }
-    // A snapshot from the last run has its incarnation, but not its end.
+    // A disk snapshot from the last run has the right incarnation, but lacks the clean shutdown.
     DataLoss unfinished =
         lastRun.isInControlledShutdown() && !directory.wasCleanShutdown()
             ? DataLoss.possible(path + " has not seen the broker's last shutdown")
@@ -111,8 +115,9 @@ public final class DirectoryLosses {
   }
 
   /**
-   * Writes a run's incarnation into all directories, before it registers. Completes with the
-   * features that tell the next start to look for it: none if a full disk has refused it.
+   * Writes this run's incarnation id into all directories, before the broker registers. Completes
+   * with the registration feature that tells the next start to check the id, or with no feature if
+   * a write failed, as on a full disk.
    */
   @Internal
   public CompletionStage<List<FeatureRange>> beginRun(long previousEpoch, Uuid incarnation) {
@@ -131,7 +136,10 @@ public final class DirectoryLosses {
         outcome((_, failure) -> failure == null ? List.of(INCARNATION_FILE) : List.of()));
   }
 
-  /** The registration that the directories were compared with; they prove no later one. */
+  /**
+   * Returns the registration that the directories were checked against. The check says nothing
+   * about later registrations.
+   */
   @Internal
   public @Nullable BrokerRegistration assessedRun() {
     return assessedRun;
@@ -145,7 +153,7 @@ public final class DirectoryLosses {
     return losses.isEmpty();
   }
 
-  /** Removes the markers as soon as every log has been compared with its replicas. */
+  /** Removes the data loss markers as soon as every log has been compared with its replicas. */
   public void clearWhenSettled(Partitions partitions) {
     if (!losses.isEmpty()) {
       tasks
@@ -160,13 +168,16 @@ public final class DirectoryLosses {
         .thenApply(doubts -> doubts.contains(true) ? LOOK_EVERY_MS : clear());
   }
 
-  /** A marker that stays only costs the next start a comparison. */
+  /** Failures are harmless: a leftover marker only causes another comparison at the next start. */
   private long clear() {
     losses.keySet().forEach(it -> Stages.watch(lane(it).submit(new DataLossMarker(it)::clear)));
     return Task.IDLE;
   }
 
-  /** To be called before the logs are closed: a shard without logs has none in doubt. */
+  /**
+   * Must be called before the logs are closed. A shard without logs reports no log in doubt, so the
+   * markers would be removed too early.
+   */
   public void close() {
     tasks.close();
   }

@@ -6,16 +6,22 @@ import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Judges a log directory by one sync time a second. To be used on the home shard. */
+/**
+ * Decides whether a log directory is slow, from one sync time per second. Confined to the home
+ * shard.
+ */
 final class DiskSpeed {
   private static final Logger log = LoggerFactory.getLogger(DiskSpeed.class);
 
-  /** A replica leaves for peers that are five times as fast, and stays out while they are twice. */
+  /**
+   * A replica leaves the ISR if its peers are five times as fast, and stays out while they are
+   * twice as fast.
+   */
   private static final int LEAVE_FACTOR = 5;
 
   private static final int STAY_FACTOR = 2;
 
-  /** So many fast syncs make up for a slow one, on a disk that was found slow. */
+  /** On a disk marked as slow, each slow sync cancels this many fast syncs. */
   private static final int SETBACK = 5;
 
   private static final int MAX_DOUBLINGS = 4;
@@ -25,7 +31,7 @@ final class DiskSpeed {
   private final long timeoutChecks;
   private final RecentSyncs recent = new RecentSyncs();
 
-  /** How many fast syncs would clear it. */
+  /** The number of fast syncs needed until the disk counts as healthy. */
   private long doubt;
 
   private long lastSlowMs;
@@ -34,14 +40,15 @@ final class DiskSpeed {
   private volatile boolean isSlow;
 
   /**
-   * @param timeoutChecks half as many slow syncs make it slow, and so many fast ones well again
+   * A disk is marked as slow after {@code timeoutChecks / 2} slow syncs, and as healthy again after
+   * {@code timeoutChecks} fast syncs.
    */
   DiskSpeed(Path path, long timeoutChecks) {
     this.path = path;
     this.timeoutChecks = Math.max(1, timeoutChecks);
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   boolean isSlow() {
     return isSlow;
   }
@@ -77,7 +84,9 @@ final class DiskSpeed {
   }
 
   /**
-   * @param isOut whether the replica on this disk is suspended already
+   * Compares this disk with a peer's.
+   *
+   * @param isOut whether the replica on this disk is already suspended
    */
   boolean isFarSlowerThan(RecentSyncs peer, boolean isOut) {
     return isOut

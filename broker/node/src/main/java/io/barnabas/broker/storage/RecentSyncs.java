@@ -3,7 +3,7 @@ package io.barnabas.broker.storage;
 import java.util.ArrayDeque;
 import java.util.Collections;
 
-/** The last few sync times of a disk. One alone may be a hiccup, or out of date. */
+/** The last few sync times of a disk. A single sample could be an outlier or stale. */
 final class RecentSyncs {
   static final int COUNT = 4;
 
@@ -16,12 +16,12 @@ final class RecentSyncs {
     }
   }
 
-  /** 0 until there are enough. */
+  /** Returns 0 until there are {@link #COUNT} samples. */
   long fastestMs() {
     return timesMs.size() < COUNT ? 0 : Collections.min(timesMs);
   }
 
-  /** {@link Long#MAX_VALUE} until there are enough. */
+  /** Returns {@link Long#MAX_VALUE} until there are {@link #COUNT} samples. */
   long slowestMs() {
     return timesMs.size() < COUNT ? Long.MAX_VALUE : Collections.max(timesMs);
   }

@@ -22,9 +22,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Finds a place for the replicas of a missing directory. A disk that replaces it takes all. The
- * others give half of their free space, or the missing disk would stop their partitions too. To be
- * used on the home shard.
+ * Chooses new directories for the replicas of a missing directory. A replacement disk takes all of
+ * them. Other disks offer only half of their free space, so that they do not fill up and stop their
+ * own partitions. Confined to the home shard.
  */
 final class RefetchRoom {
   private static final Logger log = LoggerFactory.getLogger(RefetchRoom.class);
@@ -37,7 +37,10 @@ final class RefetchRoom {
   private final Task measuring;
   private final Set<Integer> unasked = new TreeSet<>();
 
-  /** Leaders that tell no sizes: replicating needs ClusterAction, but asking needs Describe. */
+  /**
+   * Leaders that deny DescribeLogDirs. That request needs Describe, while replication needs only
+   * ClusterAction.
+   */
   private final Set<Integer> refusing = new TreeSet<>();
 
   private final Map<TopicPartition, Long> sizes = new HashMap<>();
@@ -52,7 +55,10 @@ final class RefetchRoom {
     this.measuring = tasks.loop("replica sizes", Backoff.fixed(RETRY_MS), this::measure);
   }
 
-  /** Chooses a replica's directory; false if its size is not known yet, or none has the room. */
+  /**
+   * Chooses a replica's directory. Returns false if the replica's size is not known yet, or no
+   * directory has room.
+   */
   boolean reserve(TopicPartition partition) {
     List<LogDirectory> fit = logDirs.directories().stream().filter(logDirs::takesNewLogs).toList();
     List<LogDirectory> replacements = fit.stream().filter(this::isReplacement).toList();
@@ -63,7 +69,8 @@ final class RefetchRoom {
     boolean isUntold = refusing.contains(others.leaderOf(partition).orElse(-1));
     LogDirectory roomiest =
         fit.stream().max(Comparator.comparingLong(this::spareBytes)).orElse(null);
-    // An untold size counts as a tenth of what is spare: it always fits, and the disks take turns.
+    // If the leader denies the size, assume a tenth of the spare space, so that the replica always
+    // fits and replicas spread over the disks.
     Long bytes =
         isUntold && roomiest != null
             ? Long.valueOf(Math.max(0, spareBytes(roomiest)) / 10)

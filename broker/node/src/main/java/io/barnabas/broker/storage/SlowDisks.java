@@ -29,15 +29,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 
 /**
- * Finds the replicas whose disk is far slower than their peers'. It rests until a write is slow.
- * Then this broker and the others time the same small sync, in which distance, throttles and the
- * size of writes have no part. To be used on the home shard.
+ * Finds replicas whose disk is far slower than their peers' disks. Does nothing until a write is
+ * slow. Then this broker and its peers time an identical small sync, which is unaffected by network
+ * distance, throttles and write sizes. Confined to the home shard.
  */
 @Internal
 public final class SlowDisks {
   private static final long CHECK_MS = 1_000;
 
-  /** Stands for the slowest directory of a broker, where the metadata do not name a replica's. */
+  /**
+   * The key for a broker's slowest directory, used if the metadata does not name a replica's
+   * directory.
+   */
   private static final String ANY = "";
 
   private final BrokerConfig config;
@@ -50,7 +53,9 @@ public final class SlowDisks {
   private final Map<Path, Watched> directories = new ConcurrentSkipListMap<>();
   private final Set<Path> suspects = ConcurrentHashMap.newKeySet();
 
-  /** By broker and directory id. Kafka's brokers and those before 0.4 tell of none. */
+  /**
+   * Keyed by broker and directory id. Kafka brokers and releases before 0.4.0 report no sync times.
+   */
   private final Map<Integer, Map<String, RecentSyncs>> peers = new HashMap<>();
 
   private final Set<Integer> asked = new HashSet<>();
@@ -82,7 +87,7 @@ public final class SlowDisks {
         path, new Watched(path, directory.id(), new SyncProbe(home, tasks, path), speed));
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   public void onSlowWrite(Path directory) {
     if (suspects.add(directory)) {
       home.execute(
@@ -93,19 +98,24 @@ public final class SlowDisks {
     }
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   public boolean isSlow(Path directory) {
     Watched watched = directories.get(directory);
     return watched != null && watched.speed().isSlow();
   }
 
-  /** However many ask, the disks get two syncs a second at most. Any thread. */
+  /**
+   * Triggers at most two probe syncs per second, however often it is called. May be called from any
+   * thread.
+   */
   private SyncTimes syncTimes() {
     home.execute(() -> probes.runWithin(CHECK_MS / 2));
     return new SyncTimes(directories.values().stream().map(this::status).toList());
   }
 
-  /** A write that never ends is never reported as slow, so a hang counts too. */
+  /**
+   * Reports a hung directory as slow too, because a write that never completes yields no timing.
+   */
   private SyncTimes.Directory status(Watched it) {
     long timeoutMs = config.storage().diskTimeoutMs();
     boolean hangs =
@@ -117,7 +127,7 @@ public final class SlowDisks {
         it.path().toString());
   }
 
-  /** A directory that fails may be the mount point of a disk that is gone. */
+  /** Skips a failed directory, because it may be the bare mount point of a missing disk. */
   private void probe(Path directory) {
     Watched watched = directories.get(directory);
     if (watched != null && !tasks.isClosed() && local.logDirWatch().isUsable(directory)) {
@@ -174,12 +184,18 @@ public final class SlowDisks {
     timesMs.forEach((id, ms) -> known.computeIfAbsent(id, _ -> new RecentSyncs()).add(ms));
   }
 
-  /** Goes up whenever {@link #holdsBack} may say something else of the same image. */
+  /**
+   * Returns a counter that increases whenever the result of {@link #holdsBack} may change for the
+   * same image.
+   */
   long changes() {
     return changes;
   }
 
-  /** Whether a partition is better off without its replica in a directory here. */
+  /**
+   * Whether the local replica in this directory slows its partition enough that it should leave the
+   * ISR.
+   */
   boolean holdsBack(Path directory, ClusterImage image, TopicImage topic, int number) {
     Watched own = directories.get(directory);
     if (own == null || !own.speed().isSlow()) {
@@ -192,7 +208,8 @@ public final class SlowDisks {
       Map<String, RecentSyncs> known = peers.getOrDefault(id, Map.of());
       RecentSyncs peer = known.getOrDefault(replicas.directoryOf(id).toString(), known.get(ANY));
       if (peer == null && id != self) {
-        return false; // it may be Kafka, whose leaders take a suspended replica back at once
+        // The peer may run Kafka, whose leaders add a suspended replica back to the ISR at once.
+        return false;
       }
       if (peer != null && own.speed().isFarSlowerThan(peer, replicas.isOffline(self))) {
         faster.add(id);
@@ -201,7 +218,10 @@ public final class SlowDisks {
     return new Elections(config, image).canSpare(topic, number, self, faster::contains);
   }
 
-  /** The metadata that say so may take long to pass the slow disk, and clients would wait. */
+  /**
+   * Tells the leader directly that it was replaced, because clients would otherwise wait until the
+   * metadata change is written to the slow disk.
+   */
   void onDeposed(TopicPartition partition, int leaderEpoch) {
     local
         .partitions()

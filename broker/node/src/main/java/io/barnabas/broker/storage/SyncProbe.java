@@ -15,8 +15,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Times the sync of one byte in a log directory. It has a thread of its own while it is in use, so
- * it measures the device and not our queues. To be used on the home shard.
+ * Times the sync of one byte in a log directory. Uses a dedicated thread while active, so that it
+ * measures the device and not our queues. Confined to the home shard.
  */
 final class SyncProbe {
   private static final long NOT_RUNNING = Long.MIN_VALUE;
@@ -35,18 +35,27 @@ final class SyncProbe {
     this.directory = directory;
   }
 
-  /** Of the last sync, or of the one under way if that has lasted longer. Any thread. */
+  /**
+   * Returns the duration of the last sync, or of the running sync if that is longer. May be called
+   * from any thread.
+   */
   long syncMs() {
     return Math.max(runningMs(), lastMs);
   }
 
-  /** Of the sync under way; 0 without one. Any thread. */
+  /**
+   * Returns how long the current sync has been running, or 0 if there is none. May be called from
+   * any thread.
+   */
   long runningMs() {
     long sinceNs = beganNs;
     return sinceNs == NOT_RUNNING ? 0 : msSince(sinceNs);
   }
 
-  /** Unless one is under way. A disk that fails is not slow: {@link LogDirWatch} sees to it. */
+  /**
+   * Starts a sync unless one is running. A failed sync counts as 0 ms, because {@link LogDirWatch}
+   * handles disk failures.
+   */
   void start() {
     if (beganNs != NOT_RUNNING) {
       return;

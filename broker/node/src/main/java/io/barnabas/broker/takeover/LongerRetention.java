@@ -29,8 +29,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the records of a Kafka that may have had a longer retention than the default. That was in
- * its own settings, and a broker without them would delete old records within minutes. Blocking.
+ * Protects the records taken over from a Kafka node whose retention may have been longer than the
+ * default. That retention was set in Kafka's properties file, and a broker started without the file
+ * would delete old records within minutes. The methods block.
  */
 record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
   private static final Logger log = LoggerFactory.getLogger(LongerRetention.class);
@@ -39,9 +40,12 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
       List.of("log.retention.ms", "log.retention.minutes", "log.retention.hours");
   private static final long DEFAULT_MS = Duration.ofDays(7).toMillis();
 
-  /** The image with unlimited retention in place of the default, if any record is older. */
+  /**
+   * Returns the image with unlimited retention instead of the default, if any record is older than
+   * the default retention.
+   */
   ClusterImage keptIn(ClusterImage image, List<DirectorySummary> directories) throws IOException {
-    // Every file of a KRaft node has this setting, and the shipped one does not.
+    // A KRaft node's properties file always has process.roles, and our default file does not.
     if (config.layers().statics().containsKey("process.roles")) {
       return image;
     }
@@ -72,7 +76,7 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
     return delta.applyUpTo(image.offset());
   }
 
-  /** A retention that is set wins, also where it equals the default. */
+  /** An explicit retention setting is respected, even if it equals the default. */
   private boolean setsRetention(ClusterImage image) {
     ConfigLayers layers = EffectiveConfig.of(config, image).layers();
     return Stream.of(layers.statics(), layers.dynamicDefault(), layers.dynamicBroker())
@@ -89,7 +93,10 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
         && !image.configs(ConfigResource.ofTopic(topic)).containsKey(RETENTION);
   }
 
-  /** Compaction leaves empty segments. A batch of unknown age counts as old. */
+  /**
+   * Whether the log's first batch is older than the default retention, or of unknown age. Skips
+   * segments that compaction has emptied.
+   */
   private boolean beginsOld(Path folder) throws IOException {
     for (long base : SegmentPatch.logFiles(volume, folder).keySet()) {
       try (VolumeFile file = volume.open(new SegmentPaths(folder, base).log(), OpenMode.READ)) {

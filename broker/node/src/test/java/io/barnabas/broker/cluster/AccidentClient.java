@@ -24,7 +24,7 @@ record AccidentClient(ReplicatedTopic topic) {
     return topic.cluster.connect(4).<FindCoordinatorResponse>ask(3, request).nodeId();
   }
 
-  /** Returns the topic's id. */
+  /** Joins the share group with the given offset reset strategy, and returns the topic's id. */
   Uuid share(String reset) {
     var setting = new AlterableConfig().name("share.auto.offset.reset").value(reset);
     var group = new AlterConfigsResource().resourceType(GROUP_RESOURCE).resourceName(GROUP);

@@ -18,13 +18,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A refused connection fences a dead broker, and no live one. All times are simulated ones. */
+/**
+ * Checks that refused connections fence a dead broker, but never a live broker. Time is simulated.
+ */
 @Tag("slow")
 class BrokerProbeTest {
   private static final long MS_NS = 1_000_000;
   private static final List<Integer> NODES = List.of(1, 2, 3);
 
-  /** Nobody listens there, as at a port that only the Docker host has. */
+  /** A port on which nothing listens, like a port that is mapped only on a Docker host. */
   private static final int UNMAPPED = 30_000;
 
   private final Warnings warnings = new Warnings();
@@ -192,7 +194,7 @@ class BrokerProbeTest {
     assertThat(warnings.with("Broker 4 is fenced")).isEmpty();
   }
 
-  /** Broker 5 stands for a proxy in front of broker 4. */
+  /** Broker 5 acts as a proxy in front of broker 4. */
   @Test
   void aListenerThatBeganToRefuseDoesNotOutweighTheFirstHeartbeatAfterAnElection() {
     SimulatedQuorum cluster = withObservers(11_005, Map.of());
@@ -203,7 +205,7 @@ class BrokerProbeTest {
     assertThat(warnings.with("Broker 4 is fenced")).isEmpty();
   }
 
-  /** Broker 1 advertises the port of broker 3, which stands for a proxy that goes away. */
+  /** Broker 1 advertises the port of broker 3, which acts as a proxy that goes down. */
   @Test
   void aRefusalDoesNotOutweighHeartbeats() {
     SimulatedCluster cluster = new SimulatedCluster(7);
@@ -211,7 +213,7 @@ class BrokerProbeTest {
     cluster.await(cluster.begin(1, listeners(1, 11_003, "")));
     cluster.world().runFor(2_000 * MS_NS);
     cluster.kill(3);
-    // The connection by which it fetches metadata times out, and is closed.
+    // Broker 1's connection for metadata fetches times out and is closed.
     cluster.stallSyncs(CONTROLLER, 5_000 * MS_NS);
     cluster.world().runFor(12_000 * MS_NS);
 

@@ -9,7 +9,7 @@ import java.util.List;
 final class BrokerSetting {
   private BrokerSetting() {}
 
-  /** Returns the error message, if any. An empty name of the broker means the whole cluster. */
+  /** Returns the error message, if any. An empty {@code broker} sets the cluster-wide default. */
   static String set(WireClient client, String broker, String name, String value) {
     var resource =
         new IncrementalAlterConfigsRequest.AlterConfigsResource()

@@ -30,7 +30,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * While the state of a log is open, clients are told nothing that makes them skip or share work.
+ * Checks that while a log's state is uncertain, no response makes clients skip records or duplicate
+ * work.
  */
 @Tag("slow")
 class ClientsInAccidentsTest {
@@ -169,7 +170,9 @@ class ClientsInAccidentsTest {
     return client.ask(1, request.memberEpoch(epoch));
   }
 
-  /** Broker 1 coordinates alone, and lacks the commit of {@link #GROUP}. */
+  /**
+   * Leaves broker 1 as the coordinator and only live replica, without the commit of {@link #GROUP}.
+   */
   private void loseFirstSegmentOfOffsets() throws IOException {
     topic.create("__consumer_offsets", Map.of("segment.ms", "1000"));
     for (String group : List.of(GROUP, "later")) {
@@ -203,7 +206,7 @@ class ClientsInAccidentsTest {
     return response.topics().getFirst().partitions().getFirst();
   }
 
-  /** Broker 1 leads alone, and lacks offsets 0 to 2. */
+  /** Leaves broker 1 as the leader and only live replica, without offsets 0 to 2. */
   private void loseFirstSegment() throws IOException {
     topic.produce(3);
     topic.pass(2);

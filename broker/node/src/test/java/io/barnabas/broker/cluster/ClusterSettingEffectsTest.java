@@ -26,7 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Settings that decide how long something takes between nodes, in simulated time. */
+/** Tests the settings that affect timing between nodes, in simulated time. */
 @Tag("slow")
 class ClusterSettingEffectsTest {
   private static final long MS_NS = 1_000_000;
@@ -80,7 +80,7 @@ class ClusterSettingEffectsTest {
     assertThat(topic.partition().isr().contains(2)).isEqualTo(staysInSync);
   }
 
-  /** In the second voter's place is something that hangs up, or says nothing. */
+  /** Counts the requests to a fake second voter, which closes the connection or never responds. */
   private static int requestsIn10s(String line, boolean hangsUp) {
     SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 2);
     AtomicInteger requests = new AtomicInteger();
@@ -148,7 +148,10 @@ class ClusterSettingEffectsTest {
     return msUntilOutOfSync(topic, node);
   }
 
-  /** In a segment that nobody reads, after the first pass over it. */
+  /**
+   * Measures how long it takes to detect corruption in an unread segment that was already verified
+   * once.
+   */
   private static long findCorruption(Map<String, String> settings) {
     ReplicatedTopic topic = new ReplicatedTopic(Map.of(), settings);
     topic.produce(2);
@@ -170,7 +173,10 @@ class ClusterSettingEffectsTest {
         () -> topic.cluster.await(() -> !topic.partition().isr().contains(node)));
   }
 
-  /** The successor that the leader names first reaches no other, so the second has its turn. */
+  /**
+   * The resigning leader's preferred successor cannot reach the other voters, so its second choice
+   * is elected.
+   */
   private static long resign(Map<String, String> settings) {
     SimulatedQuorum quorum = SimulatedQuorum.ofVoters(7, 5);
     var started = IntStream.rangeClosed(1, 5).mapToObj(it -> quorum.begin(it, settings)).toList();

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** Is the one member of the share group "g", and tells what it is given. */
+/** Acts as the only member of the share group "g", and reports what is delivered to it. */
 final class DeliveryProbe {
   private static final byte RELEASE = 2;
   private static final byte REJECT = 3;
@@ -55,7 +55,9 @@ final class DeliveryProbe {
     };
   }
 
-  /** One record, or three batches of several. */
+  /**
+   * Produces one record if {@code records} is 1, and otherwise up to three batches of that size.
+   */
   private void produce(int records) {
     for (int i = 0; i < Math.min(3, records); i++) {
       RecordBatchBuilder batch = new RecordBatchBuilder();
@@ -90,7 +92,7 @@ final class DeliveryProbe {
     return all.topics().stream().anyMatch(it -> it.name().equals("dead.t"));
   }
 
-  /** Asks the share coordinator itself, because a share partition would try again. */
+  /** Calls the share coordinator directly, because a share partition would retry. */
   private ErrorCode writeOnSlowDisk() {
     var topic =
         new InitializeShareGroupStateRequest.InitializeStateData()

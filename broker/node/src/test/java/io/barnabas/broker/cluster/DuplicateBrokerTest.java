@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A second process has the id of a live broker. All times are simulated ones. */
+/** Tests a second process that uses a live broker's id. Time is simulated. */
 @Tag("slow")
 class DuplicateBrokerTest {
   private static final long MS_NS = 1_000_000;
@@ -68,7 +68,10 @@ class DuplicateBrokerTest {
     return second;
   }
 
-  /** A client whose request waited there would try the next broker only after its time-out. */
+  /**
+   * If the duplicate accepted connections, a client would try the next broker only after its
+   * request timed out.
+   */
   @Test
   void theOtherRefusesConnectionsWhileItWaitsForTheId() throws IOException {
     CompletableFuture<Broker> second = startWithDuplicate(false, 2);
@@ -161,7 +164,8 @@ class DuplicateBrokerTest {
 
     assertThat(registration.apply(2)).isEqualTo(ErrorCode.NONE);
     assertThat(registration.apply(1)).isEqualTo(ErrorCode.DUPLICATE_BROKER_REGISTRATION);
-    // One that asks again lives, and the other may have died during its start.
+    // A process that retries its registration is alive, while its rival may have died during
+    // startup.
     assertThat(registration.apply(1)).isEqualTo(ErrorCode.NONE);
   }
 
@@ -243,7 +247,7 @@ class DuplicateBrokerTest {
     if (hearsOfIt) {
       topic.cluster.link(node, CONTROLLER).heal();
     }
-    topic.pass(15); // an empty broker waits for its disk first
+    topic.pass(15); // a broker without data first waits for its disk to return
     assertThat(topic.partition().isr()).hasSize(3);
     return topic;
   }

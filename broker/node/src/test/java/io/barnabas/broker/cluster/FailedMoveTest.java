@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A disk fails briefly, at one step after the other of a move between log directories. */
+/** Makes a disk fail briefly at successive steps of a move between log directories. */
 @Tag("slow")
 class FailedMoveTest {
   private static final List<Path> BOTH =

@@ -228,7 +228,7 @@ class FailureDomainTest {
     keepsWriting(leader);
   }
 
-  /** An empty log is copied and closed without its disk. */
+  /** Copying and closing an empty log needs no I/O on its own disk. */
   @Test
   void aMoveFromAHungDiskHoldsNoThreadOfTheGoodOne() {
     start(1);

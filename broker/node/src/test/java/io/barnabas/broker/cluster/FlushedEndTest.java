@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A log's end that has left the journal, and is in no checkpoint yet, is not taken for torn. */
+/**
+ * Checks that the tail of a log is not mistaken for a torn write when it has left the journal but
+ * is not yet in a checkpoint.
+ */
 @Tag("slow")
 class FlushedEndTest {
   private static final Path FLUSHED = SimulatedBroker.LOG_DIR.resolve("journal-flushed-offsets");

@@ -14,9 +14,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Shows what the members of groups see without a setting and with it. */
+/** Compares what group members observe with and without each setting. */
 class GroupSettingEffectsTest {
-  /** Each bound, and a group's own value that only this bound or only its default allows. */
+  /**
+   * Each line has a broker-level bound, a group config, and whether the bound allows or refuses
+   * that config. The default bound does the opposite.
+   */
   private static final String BOUNDS =
 """
 group.consumer.max.assignment.interval.ms=2000 consumer.assignment.interval.ms=2001 refuses

@@ -20,8 +20,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * A replica whose disk keeps it from serving leaves the ISR, and comes back with the disk. Times
- * are simulated.
+ * Checks that a replica with an unusable disk leaves the ISR, and rejoins when the disk recovers.
+ * Time is simulated.
  */
 @Tag("slow")
 class HandOverTest {
@@ -84,7 +84,8 @@ class HandOverTest {
   void whenItsDiskHangs() {
     topic.cluster.stallSyncs(1, 45 * SECOND_NS);
     topic.cluster.connect(1).send(9, Topics.request(-1, "t", Map.of(0, topic.nextBatch())));
-    topic.acknowledged.add("value-0005"); // never answered, but the followers have it
+    // The write gets no response, but the followers have the record.
+    topic.acknowledged.add("value-0005");
     assertOutWithin(1, 12);
 
     topic.assertHealed();

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** All times are simulated ones. */
+/** Tests clusters in which a node hangs. Time is simulated. */
 @Tag("slow")
 class HungNodeTest {
   private static final long MS_NS = 1_000_000;
@@ -45,7 +45,9 @@ class HungNodeTest {
     warnings.close();
   }
 
-  /** Partition n - 1 is led by node n, and then by the next. */
+  /**
+   * Creates a topic whose partition n - 1 is led by node n, with the next node as its successor.
+   */
   private static void createTopic(WireClient client) {
     List<CreatableReplicaAssignment> assignments =
         NODES.stream()
@@ -284,7 +286,10 @@ class HungNodeTest {
     assertThat(named).containsSubsequence(2, 1, 3, 1);
   }
 
-  /** No controller is elected then. Kafka's leaders go on taking writes, however slowly. */
+  /**
+   * These delays prevent any controller election. Kafka's leaders still accept writes in this case,
+   * although slowly.
+   */
   @ParameterizedTest
   @CsvSource({"1500, 0", "0, 1900"})
   void leadersLearnThatTheirFollowersAreOnlySlow(int linkMs, int syncMs) {

@@ -29,8 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Two of three nodes are down, so there is no controller. The last serves what it leads, as Kafka
- * does. Node 1 leads all partitions at first. All times are simulated ones.
+ * Two of three nodes are down, so there is no controller. As in Kafka, the last node keeps serving
+ * the partitions that it leads. Node 1 initially leads all partitions. Time is simulated.
  */
 @Tag("slow")
 class LastNodeTest {
@@ -95,7 +95,7 @@ class LastNodeTest {
     }
   }
 
-  /** As a client would, which retries. */
+  /** Retries at first, as a real client would. */
   private void assertServes(int node, long committedOffset) {
     WireClient client = cluster.connect(node);
     long startNs = cluster.world().nowNs();
@@ -211,7 +211,10 @@ class LastNodeTest {
     assertServes(1, 472);
   }
 
-  /** The new coordinator has the last commit, but has not heard that it was committed. */
+  /**
+   * The new coordinator's log has the last offset commit, but its high watermark does not cover it
+   * yet.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 2, 3, 4})
   void aCoordinatorThatTakesOverAloneServesTheLastCommit(int seed) {

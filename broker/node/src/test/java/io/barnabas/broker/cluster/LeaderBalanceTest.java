@@ -14,7 +14,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Broker 1 is preferred by twelve partitions, and loses the leadership of one in a restart. */
+/** Broker 1 is the preferred leader of twelve partitions, and loses one leadership in a restart. */
 class LeaderBalanceTest {
   @ParameterizedTest
   @CsvSource({

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Measures a log without a setting and with it. Topic and broker names are tried alike. */
+/**
+ * Measures a log with and without each setting, under both its topic-level and its broker-level
+ * name.
+ */
 class LogSettingEffectsTest {
   private static final long MINUTE_MS = 60_000;
   private static final long WEEK_MS = 7 * 24 * 60 * MINUTE_MS;

@@ -17,12 +17,15 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** A replica that can't prove its journal neither leads nor makes others truncate. */
+/**
+ * Checks that a replica with a lost or corrupt journal neither leads nor makes other replicas
+ * truncate.
+ */
 @Tag("slow")
 class LostJournalTest {
   private static final Path JOURNAL = SimulatedBroker.LOG_DIR.resolve("1.journal");
 
-  /** Each of the 20 records is a commit of one block. */
+  /** Each of the 20 records occupies one journal block. */
   static Stream<Arguments> damages() {
     return Stream.of(
             "flip 12",
@@ -100,7 +103,10 @@ class LostJournalTest {
     assertThat(topic.read(1)).isEqualTo(topic.acknowledged);
   }
 
-  /** Nothing on the leader's disk tells of the loss, and it commits before a follower does. */
+  /**
+   * The leader's disk shows no sign of the loss, and the leader commits new records before a
+   * follower can reveal it.
+   */
   @ParameterizedTest
   @CsvSource({"false, 1", "true, 0"})
   void aFollowerKeepsCommittedRecordsAsideUnlessUncleanElectionsAreAllowed(String unclean, int kept)

@@ -14,7 +14,7 @@ import io.barnabas.protocol.message.StreamsGroupHeartbeatResponse;
 import java.util.List;
 
 /**
- * Has members join the group "g", and tells what they then see.
+ * Joins members to the group "g", and reports what they observe.
  *
  * @param type consumer, share or streams
  */
@@ -59,7 +59,7 @@ record MemberProbe(SettingTrial trial, String type) {
     return standbys == null ? 0 : standbys.size();
   }
 
-  /** Each match is recorded in the offsets topic; a heartbeat alone is not. */
+  /** Each regex evaluation writes to the offsets topic, while a plain heartbeat does not. */
   private boolean isPatternMatchedAgain() {
     var request =
         new ConsumerGroupHeartbeatRequest()

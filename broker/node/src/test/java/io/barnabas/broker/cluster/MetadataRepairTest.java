@@ -73,7 +73,7 @@ class MetadataRepairTest {
     cluster.volume(node).restart();
   }
 
-  /** A broker repeats a request whose response it has missed, and then finds the topic there. */
+  /** Accepts TOPIC_ALREADY_EXISTS, because a broker retries a request whose response was lost. */
   private void create(int node) {
     created.add("topic-" + created.size());
     var topic =

@@ -17,7 +17,7 @@ import io.barnabas.replication.Brokers;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
-/** Requests whose answer depends on which node asks, or is meant. */
+/** Tests requests whose response depends on the sending node or the intended recipient. */
 class NodeRequestsTest {
   private static SimulatedQuorum quorum() {
     SimulatedQuorum cluster = SimulatedQuorum.ofVoters(7, 3);

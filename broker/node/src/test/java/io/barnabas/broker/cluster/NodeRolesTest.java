@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** What brokers, followers and a controller in a process of its own answer, as Kafka's do. */
+/** Checks that brokers, followers and a dedicated controller respond as Kafka's do. */
 class NodeRolesTest {
   private final SimulatedCluster cluster = new SimulatedCluster(3);
 

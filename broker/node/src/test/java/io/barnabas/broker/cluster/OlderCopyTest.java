@@ -37,7 +37,7 @@ class OlderCopyTest {
       topic.assertHealed();
     }
     topic.produce(6);
-    topic.pass(7); // for the checkpoint of the high watermark
+    topic.pass(7); // waits for the high watermark checkpoint
     if (end.equals("stop")) {
       topic.stop(3, 2, 1);
     } else {

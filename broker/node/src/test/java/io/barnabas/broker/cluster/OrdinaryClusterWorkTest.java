@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators do to the nodes of a Kafka cluster trips no guard. */
+/** Checks that routine operations on the nodes of a Kafka cluster trigger no safeguard. */
 @Tag("slow")
 class OrdinaryClusterWorkTest {
   private static final String OFFSETS = "__consumer_offsets";

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Followers sync a batch while their leader does. All times are simulated ones. */
+/** Checks that followers sync a batch in parallel with their leader. Time is simulated. */
 class ParallelSyncTest {
   private static final long SYNC_NS = 200_000_000;
   private static final int VERSION = 9;
@@ -61,7 +61,7 @@ class ParallelSyncTest {
           .allMatch(it -> it.partitionResponses().getFirst().errorCode() == 0);
       tookNs[i] = cluster.world().nowNs() - startNs;
     }
-    Arrays.sort(tookNs); // simulated disks and links stall now and then
+    Arrays.sort(tookNs); // use the median: simulated disks and links sometimes stall
     assertThat(tookNs[tookNs.length / 2]).isBetween(SYNC_NS, SYNC_NS * 14 / 10);
   }
 
@@ -116,7 +116,7 @@ class ParallelSyncTest {
     assertThat(topic.tryProduce()).isEqualTo(ErrorCode.KAFKA_STORAGE_ERROR);
 
     cluster.start(CONTROLLER);
-    topic.acknowledged.add("value-0003"); // the next leader has it
+    topic.acknowledged.add("value-0003"); // the next leader has this record
     topic.assertHealed();
     assertThat(topic.partition().leaderEpoch()).isPositive();
   }
@@ -184,7 +184,7 @@ class ParallelSyncTest {
     assertThat(result).isCompletedWithValue(ErrorCode.NOT_LEADER_OR_FOLLOWER);
   }
 
-  /** As after a crash that the controller has not noticed yet. */
+  /** Simulates a leader that restarts after a crash that the controller has not noticed yet. */
   private ClusterMember startUnregisteredCopyOfLeader() throws IOException {
     SimulatedVolume disk = cluster.world().newVolume(SimulatedBroker.ROOT);
     for (Map.Entry<Path, byte[]> file : topic.backUp(1).entrySet()) {

@@ -65,7 +65,7 @@ final class ReplicatedTopic {
     create(name, topicConfigs);
   }
 
-  /** Another topic, on the same brokers. */
+  /** Creates a topic with one partition on brokers 1 to 3. */
   void create(String name, Map<String, String> topicConfigs) {
     CreatableTopic topic =
         new CreatableTopic()
@@ -87,7 +87,7 @@ final class ReplicatedTopic {
     return new ReplicatedTopic(Map.of("min.insync.replicas", "" + replicas), Map.of());
   }
 
-  /** For the brokers that start from now on. */
+  /** Sets a config for brokers that start after this call. */
   void set(String setting, String value) {
     settings.put(setting, value);
   }
@@ -98,7 +98,7 @@ final class ReplicatedTopic {
     }
   }
 
-  /** Cuts the power of one after the other; the controller notices each. */
+  /** Powers off the brokers one by one, and waits for each to be fenced. */
   void kill(int... nodes) {
     for (int node : nodes) {
       cluster.kill(node);
@@ -114,7 +114,10 @@ final class ReplicatedTopic {
     }
   }
 
-  /** A broker does not, and the power cut would leave a test nothing to damage. */
+  /**
+   * A broker does not sync its snapshots, so the simulated power loss would otherwise leave none
+   * for a test to corrupt.
+   */
   private static void syncSnapshots(SimulatedVolume volume) {
     try {
       for (Path file : volume.fileSizes().keySet()) {
@@ -140,7 +143,7 @@ final class ReplicatedTopic {
     return image.topics().find(name).partitions().getFirst();
   }
 
-  /** Of another topic. */
+  /** Returns the first partition of the given topic that the node leads. */
   int partitionLedBy(String topic, int node) {
     return image.topics().find(topic).partitions().stream()
         .map(PartitionImage::leader)
@@ -188,7 +191,10 @@ final class ReplicatedTopic {
     return response.responses().getFirst().partitions().getFirst();
   }
 
-  /** What a replica serves before its first error; no batch of it may be corrupt. */
+  /**
+   * Returns the values that a replica serves before its first error, and asserts that no batch is
+   * corrupt.
+   */
   List<String> read(int node) {
     return read(node, 0);
   }
@@ -210,19 +216,22 @@ final class ReplicatedTopic {
     }
   }
 
-  /** All three are in sync, take a record, and have all that was acknowledged. */
+  /**
+   * Asserts that all three replicas are in sync, accept a new record, and have every acknowledged
+   * record.
+   */
   void assertHealed() {
     pass(4);
     cluster.await(() -> partition().isr().size() == 3);
     pass(1);
     produce(1);
-    pass(2); // followers hear of the high watermark with a later fetch
+    pass(2); // followers learn the high watermark from a later fetch
     for (int node = 1; node <= 3; node++) {
       assertThat(read(node)).as("broker %d", node).isEqualTo(acknowledged);
     }
   }
 
-  /** The disk of a broker, which may be off. */
+  /** Returns a broker's disk, even if the broker is powered off. */
   SimulatedVolume disk(int node) {
     SimulatedVolume volume = cluster.volume(node);
     if (volume.isCrashed()) {
@@ -259,6 +268,8 @@ final class ReplicatedTopic {
   }
 
   /**
+   * Corrupts or deletes a file.
+   *
    * @param how "delete", "flip POSITION" or "truncate SIZE"; a negative number counts from the end
    */
   void damage(int node, Path file, String how) throws IOException {

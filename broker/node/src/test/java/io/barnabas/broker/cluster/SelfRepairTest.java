@@ -21,7 +21,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Three segments of ten batches each, of 81 bytes; broker 1 is the last to stop and the first to
+ * The log has three segments of ten 81-byte batches. Broker 1 is the last to stop and the first to
  * start.
  */
 @Tag("slow")
@@ -175,7 +175,10 @@ class SelfRepairTest {
     assertThat(topic.fetch(1, 7).errorCode()).isNotZero();
   }
 
-  /** Broker 2 was the last in sync. Broker 1 has a longer log, with other records from offset 5. */
+  /**
+   * Leaves broker 2 as the last in-sync replica, and broker 1 with a longer log that diverges at
+   * offset 5.
+   */
   private static ReplicatedTopic diverged(String name) {
     ReplicatedTopic topic = new ReplicatedTopic(name, Map.of("segment.ms", "1000"), Map.of());
     topic.produce(5);

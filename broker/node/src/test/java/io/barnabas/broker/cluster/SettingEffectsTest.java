@@ -23,7 +23,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Shows what a client sees without a setting, with it in the file, and with it set at run time. */
+/**
+ * Compares what a client observes when a setting is absent, set statically, and set dynamically.
+ */
 @Tag("slow")
 class SettingEffectsTest {
   @ParameterizedTest
@@ -76,7 +78,7 @@ producer.id.expiration.ms | 1000 | sequence gap after 11 min | OUT_OF_ORDER_SEQU
     }
   }
 
-  /** These act only together with another setting. */
+  /** These settings take effect only in combination with another setting. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -111,7 +113,7 @@ log.cleanup.policy=compact | log.cleaner.min.compaction.lag.ms=86400000000 | old
         .isEqualTo(isAllowed);
   }
 
-  /** People write the largest number for "never" and "no limit"; no deadline may overflow. */
+  /** Users write Long.MAX_VALUE to mean "never" or "no limit", so no deadline may overflow. */
   @Test
   void theLargestTimeMeansNever() {
     List<String> broken = new ArrayList<>();

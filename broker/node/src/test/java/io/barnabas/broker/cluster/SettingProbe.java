@@ -33,7 +33,9 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Does something to a broker that has a topic "t", and tells what a client then sees. */
+/**
+ * Runs a named scenario against a broker that has a topic "t", and reports what a client observes.
+ */
 record SettingProbe(SimulatedBroker broker, Clock clock) {
   private static final long HOUR_MS = 3_600_000;
 
@@ -195,7 +197,7 @@ record SettingProbe(SimulatedBroker broker, Clock clock) {
     return ErrorCode.forCode(heartbeat("b", "uniform").errorCode());
   }
 
-  /** Each record is old enough to have a segment of its own. */
+  /** The timestamps are far enough apart that each record gets its own segment. */
   private long oldestOfOneKey() {
     for (int weeks = 4; weeks >= 0; weeks -= 2) {
       long timeMs = clock.wallMs() - weeks * 168 * HOUR_MS;

@@ -24,8 +24,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * A new broker with a topic "t". A setting is given to the broker, the topic or the group "g",
- * whichever has one of that name.
+ * A new broker with a topic "t". Each setting is applied to the broker, the topic or the group "g",
+ * depending on its name.
  */
 record SettingTrial(SimulatedBroker broker, Uuid topicId) {
   static final byte TOPIC = 2;
@@ -33,7 +33,9 @@ record SettingTrial(SimulatedBroker broker, Uuid topicId) {
   static final byte GROUP = 32;
 
   /**
-   * @param settings as name=value, with spaces between them; the broker's are in its file
+   * Starts a trial.
+   *
+   * @param settings space-separated name=value pairs; broker settings are set statically
    */
   static SettingTrial with(String settings) {
     SimulatedBroker broker =
@@ -50,7 +52,10 @@ record SettingTrial(SimulatedBroker broker, Uuid topicId) {
     return trial;
   }
 
-  /** One with a setting from its start, and for a dynamic broker setting one that gets it later. */
+  /**
+   * Returns a trial that starts with the setting and, for a dynamic broker setting, a second trial
+   * that sets it at run time.
+   */
   static List<SettingTrial> eachWay(String beside, String line) {
     SettingTrial inFile = with(beside + " " + line);
     if (!isBrokers(line)
@@ -89,7 +94,9 @@ record SettingTrial(SimulatedBroker broker, Uuid topicId) {
     return broker.connect().ask(version, request);
   }
 
-  /** Has the topic of a kind of coordinator created and loaded. */
+  /**
+   * Sends FindCoordinator, and waits until the coordinator's internal topic is created and loaded.
+   */
   void findCoordinator(int type, String key) {
     ask(6, new FindCoordinatorRequest().keyType((byte) type).coordinatorKeys(List.of(key)));
     broker.runForMs(1_000);

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No replica gives up its copy before another is known to have a better one. */
+/**
+ * Checks that no replica discards its copy until another replica is known to have a better copy.
+ */
 @Tag("slow")
 class SharedDamageTest {
   private final ReplicatedTopic topic =
@@ -30,7 +32,7 @@ class SharedDamageTest {
     topic.stop(3, 2, 1);
   }
 
-  /** Writes go on without further elections, and every replica has them. */
+  /** Asserts that writes continue without further elections and reach every replica. */
   private void assertSettled(int from, int... nodes) throws IOException {
     int epoch = topic.partition().leaderEpoch();
     assertThat(topic.partition().isr()).hasSize(nodes.length);

@@ -31,7 +31,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Three nodes that are controllers too, and lead a partition each. All times are simulated. */
+/**
+ * Three combined broker and controller nodes, each of which leads a partition. Time is simulated.
+ */
 @Tag("slow")
 class SlowReplicaTest {
   private static final long MS_NS = 1_000_000;
@@ -112,7 +114,7 @@ class SlowReplicaTest {
     assertThat(partitions()).allMatch(it -> it.partitionEpoch() == 0);
   }
 
-  /** One of the three is the active controller. */
+  /** Slows each node in turn, so that the active controller is covered too. */
   @ParameterizedTest
   @CsvSource({
     "1,300", "2,300", "3,300", "1,1000", "2,1000", "3,1000", "1,2000", "2,2000", "3,2000", "1,5000",

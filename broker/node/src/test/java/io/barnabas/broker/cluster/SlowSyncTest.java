@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Controllers on slow disks and links. All times are simulated ones. */
+/** Tests controllers on slow disks and links. Time is simulated. */
 @Tag("slow")
 class SlowSyncTest {
   private static final long MS_NS = 1_000_000;
@@ -45,7 +45,7 @@ class SlowSyncTest {
     return response.topics().getFirst().partitions().getFirst();
   }
 
-  /** The sync times are those of the two nodes that are left. */
+  /** The first two parameters are the sync times of the two surviving nodes. */
   @ParameterizedTest
   @CsvSource({"300, 300, 15000", "0, 300, 15000", "0, 500, 20000", "600, 600, 30000"})
   void aControllerIsElectedAndCommits(int firstMs, int secondMs, int limitMs) {
@@ -80,7 +80,7 @@ class SlowSyncTest {
     assertThat(warnings.with("is fenced")).isEmpty();
   }
 
-  /** With Kafka's fetch timeout, a leader lasts up to a round trip of 1.5 s. */
+  /** With Kafka's fetch timeout, a leader survives round trips of up to 1.5 s. */
   @ParameterizedTest
   @ValueSource(ints = {300, 500})
   void slowLinksDeposeNobody(int eachWayMs) {

@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damage that no peer can repair meets deletions, more damage, or a peer that dies. */
+/**
+ * Combines corruption that no peer can repair with deletions, further corruption, or the death of a
+ * peer.
+ */
 @Tag("slow")
 class StackedDamageTest {
   private static final Path SECOND_SEGMENT = FOLDER.resolve("00000000000000000010.log");

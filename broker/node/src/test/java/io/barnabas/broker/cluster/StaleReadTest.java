@@ -64,12 +64,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Node 1 leads all partitions at first, and node 2 after it. All times are simulated ones. */
+/** Node 1 initially leads all partitions, and node 2 succeeds it. Time is simulated. */
 @Tag("slow")
 class StaleReadTest {
   private static final long MS_NS = 1_000_000;
 
-  /** A stall of the network would pass for a read that has waited. */
+  /** A random network stall would be mistaken for a delayed read. */
   private static final Delays NO_STALLS = new Delays(20_000, 500_000, 300_000, 0, 0);
 
   private static final List<Integer> NODES = List.of(1, 2, 3);
@@ -128,7 +128,7 @@ class StaleReadTest {
     reads.forEach(read -> assertThat(read.error(old)).as("%s", read).isEqualTo(read.refusal()));
   }
 
-  /** The successor is an eligible leader replica (KIP-966), which the ISR does not name. */
+  /** The successor is an eligible leader replica (KIP-966) outside the ISR. */
   @Test
   void theLastReplicaInSyncAnswersUntilItIsReplaced() {
     SimulatedCluster cluster = start(Map.of("min.insync.replicas", "2"));
@@ -163,7 +163,7 @@ class StaleReadTest {
     }
   }
 
-  /** It lacks no record, so it stays in the ISR. */
+  /** The disconnected follower has every record, so it stays in the ISR. */
   @Test
   void theControllerStandsInForAFollowerThatCannotReachTheLeader() {
     SimulatedCluster cluster = start(Map.of());
@@ -290,7 +290,10 @@ class StaleReadTest {
             (ListTransactionsResponse it) -> it.errorCode()));
   }
 
-  /** The latest offset, that of the largest timestamp, and one by time. */
+  /**
+   * Returns ListOffsets requests for the latest offset, the maximum timestamp, and a given
+   * timestamp.
+   */
   private static List<Read<?>> partitionReads() {
     List<Read<?>> reads = new ArrayList<>();
     for (long timestamp : List.of(-1L, -3L, Long.MAX_VALUE)) {
@@ -312,7 +315,7 @@ class StaleReadTest {
     return new ConsumerGroupHeartbeatRequest().groupId("live").memberId("one").memberEpoch(epoch);
   }
 
-  /** Three brokers and a controller apart, with the offset 472 committed. */
+  /** Starts three brokers and a dedicated controller, and commits offset 472. */
   private static SimulatedCluster start(Map<String, String> settings) {
     SimulatedCluster cluster = new SimulatedCluster(7, NO_STALLS);
     NODES.forEach(node -> cluster.await(cluster.begin(node, settings)));

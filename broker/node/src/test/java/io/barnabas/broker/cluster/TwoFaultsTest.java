@@ -19,7 +19,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Damage meets other damage, or replicas that are behind. */
+/** Combines corruption with further corruption, or with lagging replicas. */
 @Tag("slow")
 class TwoFaultsTest {
   /** Broker 3 has every record, but left the ISR first and is not eligible. */
@@ -75,7 +75,10 @@ class TwoFaultsTest {
     topic.cluster.await(() -> topic.partition().isr().size() == 3);
   }
 
-  /** The others are not eligible, but have the segment. Consumers give up at CORRUPT_MESSAGE. */
+  /**
+   * The other replicas are not eligible to lead, but have the segment. Consumers do not retry
+   * CORRUPT_MESSAGE.
+   */
   @Test
   void readersOfACorruptLastCopyRetryWhileAPeerMayReturn() throws IOException {
     ReplicatedTopic topic = new ReplicatedTopic(Map.of("segment.ms", "1000"), Map.of());
@@ -166,7 +169,7 @@ class TwoFaultsTest {
         .isZero();
   }
 
-  /** Broker 3 has nothing yet. It must not lead with a log that begins behind the loss. */
+  /** Broker 3 is still empty. It must not lead with a log that starts after the lost segment. */
   @Test
   void aLastCopyThatLostItsFirstSegmentDoesNotHaveFollowersDeleteTheirs() throws IOException {
     ReplicatedTopic topic = new ReplicatedTopic(Map.of("segment.ms", "1000"), Map.of());

@@ -50,7 +50,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.NullSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The longest names, and requests that ask for the same thing again and again. */
+/** Tests names of maximum length, and requests with many duplicate entries. */
 class NamesAndListsTest {
   private static final String LONGEST = "x".repeat(Short.MAX_VALUE);
 

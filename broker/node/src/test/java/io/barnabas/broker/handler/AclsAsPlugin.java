@@ -18,7 +18,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** Decides by the stored ACLs, but as a plugin does: later, and only where it is consulted. */
+/**
+ * Authorizes by the stored ACLs, but behaves like a plugin: asynchronously, and only inside {@link
+ * #consult}.
+ */
 final class AclsAsPlugin implements ExternalAuthorizer {
   private final Authorizer standard = new Authorizer(Set.of(), false);
   private final Supplier<ClusterImage> image;

@@ -111,7 +111,7 @@ class ActivePartitionsTest {
   @Test
   void aFailedReplicaLeavesTheOthersIdle() {
     takeChanges();
-    // Only a visit finds out that a log has changed in this way.
+    // Append to the logs directly, so that only a periodic check can notice the change.
     for (PartitionLog log : partitions.logs()) {
       var batch = new RecordBatchBuilder().add(0, null, ByteBuffer.allocate(1));
       log.append(batch.build(), 0, AppendOrigin.CLIENT);
@@ -119,7 +119,7 @@ class ActivePartitionsTest {
     pass(10);
     PartitionLog failed = partitions.logs().getFirst();
     failed.takeOffline(new IOException("a bad sector"));
-    volume.setHung(true); // so that it does not open again
+    volume.setHung(true); // keeps the failed log from reopening
     pass(3);
 
     assertThat(faults.all()).containsOnlyKeys(failed.topicPartition());

@@ -8,7 +8,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CheckPeriodTest {
   private static final long TIMEOUT_MS = 10_000;
 
-  /** The figures of the manual. One more check passes if the one before saw a write complete. */
+  /**
+   * The expected values are those in the manual. Detection takes one extra check if the previous
+   * check saw a write complete.
+   */
   @ParameterizedTest
   @CsvSource({"0, 1, 11", "19999, 1, 11", "20000, 2, 14", "50000, 5, 20", "100000, 10, 30"})
   void morePartitionsDelayTheNoticeOfAHungDiskAndNeverHastenIt(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A single broker has nobody to fetch from. */
+/** Tests corruption on a single broker, which has no peer to repair from. */
 class CorruptOnlyReplicaTest {
   private static final Path SEGMENT =
       SimulatedBroker.LOG_DIR.resolve("bad-0/00000000000000000000.log");

@@ -22,7 +22,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 
-/** The periodic work of a shard's partitions, with a defect in it. */
+/** Checks that the periodic work on a shard's partitions survives an unexpected exception. */
 class HousekeepingTest {
   private static final long PERIOD_MS = 10_000;
   private static final long MS_NS = 1_000_000;
@@ -69,7 +69,7 @@ class HousekeepingTest {
     assertThat(Defects.drain()).isEmpty();
   }
 
-  /** Its clock throws when that method reads it. */
+  /** Returns a shard whose clock throws when the named method reads it. */
   private Shard shardThatFailsIn(String method) {
     Clock clock =
         proxy(

@@ -15,7 +15,10 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LateReplicaTest {
-  /** It would take records that no close flushes, and the next start would skip the journal. */
+  /**
+   * Such a log would accept records that the shutdown never flushes, and the next start would skip
+   * the journal.
+   */
   @Test
   void aPartitionThatComesDuringTheShutdownGetsNoLog() {
     SimulatedWorld world = new SimulatedWorld(1);
@@ -36,7 +39,9 @@ class LateReplicaTest {
     assertThat(volume.exists(late.folder())).isFalse();
   }
 
-  /** The files are written whole, and a kill may come before the last time. */
+  /**
+   * Checkpoint files are rewritten in full, and the process may be killed before the final rewrite.
+   */
   @Test
   void aCheckpointDuringTheShutdownLeavesNoLogOut() {
     SimulatedWorld world = new SimulatedWorld(1);

@@ -9,7 +9,7 @@ import java.util.Map;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The transports that a node asks for when it starts. Nothing is connected. */
+/** Tests the transports that a node creates at startup, without opening connections. */
 class SecuredNetworkTest {
   @ParameterizedTest
   @CsvSource({

@@ -205,7 +205,10 @@ class SecurityPluginsTest {
     }
   }
 
-  /** Kafka starts with any module in the file, and refuses logins by the other mechanisms. */
+  /**
+   * Kafka starts with any login module in the JAAS file, and fails authentication for mechanisms
+   * that have no module.
+   */
   @Test
   void plainWithoutItsLoginModuleAcceptsNobody(@TempDir Path folder) throws IOException {
     BrokerConfig config = config("sasl.enabled.mechanisms=SCRAM-SHA-512,PLAIN");

@@ -33,7 +33,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Nodes in this process, whose trust store is PKCS12 and whose certificate is of another host. */
+/** Runs in-process nodes with a PKCS12 trust store and a certificate issued for another host. */
 @Timeout(120)
 @Tag("slow")
 class TlsSettingEffectsTest {

@@ -78,7 +78,7 @@ class SimulatedShareGroupTest {
       return this;
     }
 
-    /** Acknowledges in the first partition. */
+    /** Builds a fetch for all partitions, with the acknowledgements in partition 0. */
     ShareFetchRequest request(int maxWaitMs, AcknowledgementBatch... acks) {
       var partitions =
           IntStream.range(0, PARTITIONS)
@@ -103,7 +103,7 @@ class SimulatedShareGroupTest {
     }
   }
 
-  /** Each as partition:first-last/count. */
+  /** Formats each acquired range as partition:firstOffset-lastOffset/deliveryCount. */
   private static List<String> deliveries(ShareFetchResponse response) {
     assertThat(response.errorCode()).isZero();
     List<String> all = new ArrayList<>();
@@ -352,7 +352,7 @@ class SimulatedShareGroupTest {
     assertThat(new Member("b").fetch(5_000)).containsExactly("0:0-0/1", "0:2-2/1");
   }
 
-  /** Reads of the segment find the batch, verify it and load it. */
+  /** A fetch reads the segment three times: to find, verify and load the batch. */
   @Test
   void whicheverReadFailsTheMemberHearsOfAStorageError() {
     produce(0, 3);

@@ -128,7 +128,7 @@ class MissingDiskInQuorumTest {
     assertThat(quorum.volume(1).exists(B.resolve("three-1"))).isFalse();
   }
 
-  /** Node 3 joins without being formatted, has one log directory, and loses it. */
+  /** Starts node 3 unformatted with a single log directory, and then unmounts that directory. */
   private Mounts unmountOnlyDirectory(Path metadata) throws IOException {
     quorum = SimulatedQuorum.growing(3);
     settings.putAll(Map.of("log.dirs", A.toString(), "metadata.log.dir", metadata.toString()));
@@ -195,7 +195,7 @@ class MissingDiskInQuorumTest {
     startBesideController();
     kill(2).unmount(A);
     runFor(15);
-    assertThat(produce("three", 0)).isEqualTo(1); // which broker 2 lacks
+    assertThat(produce("three", 0)).isEqualTo(1); // broker 2 misses this record
     kill(3).unmount(A);
     kill(4).unmount(A);
     startBrokers(2, 3, 4);
@@ -317,7 +317,7 @@ class MissingDiskInQuorumTest {
 
     create("one", 1);
     assertThat(produce("three", 1)).isEqualTo(1);
-    kill(1).mount(B); // it was only unmounted
+    kill(1).mount(B); // the old disk was only unmounted
     start(1);
     awaitFullIsr();
     assertThat(List.of(produce("one", 0), produce("one", 1))).containsOnly(1L);

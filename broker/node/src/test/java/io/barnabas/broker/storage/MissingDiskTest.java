@@ -33,7 +33,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The life of a single broker's disks. Partition 0 is on A, with the metadata log, and 1 on B. */
+/**
+ * Tests adding, losing and replacing a single broker's disks. Partition 0 and the metadata log are
+ * on A, and partition 1 is on B.
+ */
 @Tag("slow")
 class MissingDiskTest {
   private static final long REFUSED = -1;
@@ -406,7 +409,7 @@ class MissingDiskTest {
     volume.delete(A.resolve(".kafka_cleanshutdown"));
     mounts.dropRosters();
     volume.move(A.resolve("orders-0"), B.resolve("orders-0"));
-    mounts.format(A, B); // an id that is not registered
+    mounts.format(A, B); // gives A an unregistered directory id
     mounts.unmount(B);
     broker.start();
 

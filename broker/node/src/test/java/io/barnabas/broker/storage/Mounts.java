@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.UnaryOperator;
 
-/** What an operator does to the two disks of a simulated machine. */
+/** Simulates an operator's actions on a machine's disks. */
 record Mounts(Volume volume) {
   static final Path A = SimulatedBroker.LOG_DIR;
   static final Path B = SimulatedBroker.ROOT.resolve("b");
@@ -32,7 +32,7 @@ record Mounts(Volume volume) {
     volume.syncDirectory(SimulatedBroker.ROOT);
   }
 
-  /** As Kafka's tool does, which takes any empty folder. */
+  /** Formats a directory like Kafka's storage tool, which accepts any empty folder. */
   void format(Path path, Path like) throws IOException {
     MetaProperties other = MetaProperties.read(volume, like).orElseThrow();
     volume.replace(
@@ -41,7 +41,7 @@ record Mounts(Volume volume) {
             .encode());
   }
 
-  /** As {@code cp -r from/* to} does: without hidden files, and with new modification times. */
+  /** Copies like {@code cp -r from/* to}: without hidden files, and with new modification times. */
   void copy(Path from, Path to) throws IOException {
     volume.createDirectoriesDurably(to);
     for (Volume.Entry entry : volume.list(from)) {
@@ -53,7 +53,7 @@ record Mounts(Volume volume) {
     }
   }
 
-  /** As {@code rm -r path/*} does, which leaves hidden files. */
+  /** Deletes like {@code rm -r path/*}, which leaves hidden files. */
   void empty(Path path) throws IOException {
     for (Volume.Entry entry : volume.list(path)) {
       if (entry.isFolder()) {
@@ -65,7 +65,7 @@ record Mounts(Volume volume) {
     volume.syncDirectory(path);
   }
 
-  /** As Kafka and 0.3.0 leave the directories. */
+  /** Deletes the {@code log-directories} files, which Kafka and 0.3.0 do not write. */
   void dropRosters() throws IOException {
     for (Path path : List.of(A, B, C)) {
       volume.delete(path.resolve("log-directories"));

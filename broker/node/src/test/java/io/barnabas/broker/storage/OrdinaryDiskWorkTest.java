@@ -24,7 +24,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What operators do to the disks of a single Kafka broker trips no guard. */
+/** Checks that routine operations on a single Kafka broker's disks trigger no safeguard. */
 @Tag("slow")
 class OrdinaryDiskWorkTest {
   private static final int MB = 1 << 20;
@@ -313,7 +313,7 @@ class OrdinaryDiskWorkTest {
     assertThat(produce()).containsOnly(1L);
   }
 
-  /** The broker has all its partitions on A. */
+  /** Moves all partitions to A, and unmounts B. */
   private void emptyAndRemoveSecondDisk() throws IOException {
     broker.volume().setMount(B, new Mount(B, true));
     fillAndStop(BOTH);
@@ -372,7 +372,7 @@ class OrdinaryDiskWorkTest {
     }
   }
 
-  /** The copy of a running broker may have a later checkpoint than metadata log. */
+  /** In a copy of a running broker's disk, the checkpoint may be newer than the metadata log. */
   @Test
   void aCopyThatLacksTheLastMetadataStartsAsItsRefusalSays() throws IOException {
     Path metadata = A.resolve("__cluster_metadata-0");

@@ -45,7 +45,7 @@ class TwoPassCopyTest {
   private static final Path ORDERS = DATA.resolve("orders-0");
   private static final Path ASIDE = DATA.resolve("orders-0.stale-stray");
 
-  /** Three of these fill a segment. */
+  /** Three batches of this size fill a segment. */
   private static final int LARGE = 300_000;
 
   private final SimulatedBroker broker =
@@ -113,7 +113,9 @@ class TwoPassCopyTest {
     }
   }
 
-  /** Returns what the original served. */
+  /**
+   * Copies the disk once more and mounts the copy. Returns the batches that the original served.
+   */
   private List<String> lastPass(boolean isClean) throws IOException {
     List<String> original = served();
     if (isClean) {
@@ -191,7 +193,7 @@ class TwoPassCopyTest {
     assertThat(volume.fileSizes().keySet()).anyMatch(it -> it.toString().contains(".stale"));
   }
 
-  /** Leaves the original mounted and stopped. */
+  /** Runs a broker on the copy, and then mounts the original again without starting it. */
   private void tryTheCopy(boolean isStopped) throws IOException {
     Map<Path, Copied> original = files();
     mount(copy);
@@ -277,7 +279,10 @@ class TwoPassCopyTest {
     assertThat(broker.failedStart()).hasMessageContaining("rsync --delete");
   }
 
-  /** Kafka and earlier releases leave the inventory as it is, and write a mark of their own. */
+  /**
+   * Kafka and earlier releases do not update the inventory, and write their own clean shutdown
+   * marker.
+   */
   @Test
   void anInventoryFromBeforeARollbackIsNotBelieved() throws IOException {
     begin(3);

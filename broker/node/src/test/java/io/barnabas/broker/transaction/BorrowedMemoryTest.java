@@ -88,7 +88,7 @@ class BorrowedMemoryTest {
     return cluster.process(node).shards().getFirst().stateMemory().of(kind);
   }
 
-  /** As long as a UUID. */
+  /** Returns a name with the length of a UUID. */
   private static String name(int number) {
     return "%036d".formatted(number);
   }
@@ -129,7 +129,7 @@ class BorrowedMemoryTest {
     return Topics.error(new Topics(client).produce("orders", 0, Topics.batch(producerId, 0)));
   }
 
-  /** How many are accepted before the first is refused. */
+  /** Returns how many entries are accepted before the first is rejected. */
   private static int fill(IntFunction<ErrorCode> add, ErrorCode refusal) {
     int count = 0;
     ErrorCode error = add.apply(0);

@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A broker with a heap of 100 MB, and clients that bring very long names. */
+/** Tests a broker with a 100 MB heap against clients that use very long names. */
 @Tag("slow")
 class CoordinatorMemoryTest {
   private static final String LONG = "x".repeat(30_000);

@@ -14,9 +14,9 @@ import io.barnabas.protocol.message.DeleteAclsRequest;
 import io.barnabas.protocol.message.DescribeAclsResponse;
 
 /**
- * Passes the administration of ACLs to an authorizer plugin, which keeps them itself.
+ * Passes ACL requests to an authorizer plugin, which stores the ACLs itself.
  *
- * @param builtIn answers without a plugin, and refuses those who may not
+ * @param builtIn handles the request if there is no plugin, and rejects unauthorized clients
  */
 @Internal
 public record PluginAclHandler<Q extends Message>(AccessControl access, ApiHandler<Q> builtIn)

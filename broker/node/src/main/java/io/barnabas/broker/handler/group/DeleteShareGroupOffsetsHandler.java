@@ -17,7 +17,7 @@ import io.barnabas.protocol.message.DeleteShareGroupOffsetsResponse.DeleteShareG
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** Deletes what an empty share group has consumed of some topics. */
+/** Deletes an empty share group's offsets for the given topics. */
 public record DeleteShareGroupOffsetsHandler(
     HostedCoordinators<GroupCoordinator> coordinators, ProtocolGate gate)
     implements ApiHandler<DeleteShareGroupOffsetsRequest> {

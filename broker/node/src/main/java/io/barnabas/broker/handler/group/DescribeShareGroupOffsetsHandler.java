@@ -43,7 +43,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the start offsets of share groups, and how many records each has yet to finish. */
+/** Returns the start offsets and lag of share groups. */
 public record DescribeShareGroupOffsetsHandler(
     HostedCoordinators<GroupCoordinator> coordinators,
     ProtocolGate gate,
@@ -77,7 +77,10 @@ public record DescribeShareGroupOffsetsHandler(
         .thenApply(group -> group.groupId(groupId));
   }
 
-  /** Where none are named: all for which the group has state, and which the client may see. */
+  /**
+   * If the request names no topics, returns all topics for which the group has state and that the
+   * client may describe.
+   */
   private CompletionStage<List<DescribeShareGroupOffsetsRequestTopic>> topicsOf(
       Call<DescribeShareGroupOffsetsRequest> call, DescribeShareGroupOffsetsRequestGroup asked) {
     if (asked.topics() != null) {
@@ -139,7 +142,7 @@ public record DescribeShareGroupOffsetsHandler(
                     .partitions(all));
   }
 
-  /** As in Kafka, a partition that is not there has no offset, which is no error. */
+  /** As in Kafka, an unknown partition gets no offset and no error. */
   private CompletionStage<DescribeShareGroupOffsetsResponsePartition> partition(
       Call<DescribeShareGroupOffsetsRequest> call,
       String groupId,
@@ -162,7 +165,10 @@ public record DescribeShareGroupOffsetsHandler(
             (it, fields) -> it.unknownTaggedFields(fields));
   }
 
-  /** Nothing unless the console asks, and this broker leads the partition. */
+  /**
+   * Returns no fields unless the request comes from the console and this broker leads the
+   * partition.
+   */
   private CompletionStage<List<RawTaggedField>> deliveries(
       Call<DescribeShareGroupOffsetsRequest> call, SharePartitions.Target target) {
     if (led.isEmpty() || !isOfConsole(call)) {
@@ -188,8 +194,8 @@ public record DescribeShareGroupOffsetsHandler(
   }
 
   /**
-   * Kafka has no start offset before the first acknowledgement. Our leaders store one earlier,
-   * without a count of finished records, and only the console is told of it.
+   * Kafka reports no start offset before the first acknowledgement. Our leaders store a start
+   * offset earlier, without a delivery-complete count, and only the console sees that early offset.
    */
   private CompletionStage<DescribeShareGroupOffsetsResponsePartition> progress(
       Call<DescribeShareGroupOffsetsRequest> call,

@@ -7,7 +7,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import java.util.stream.Stream;
 
-/** What the handlers of share and streams groups check alike. */
+/** Checks shared by the handlers of share groups and streams groups. */
 final class GroupChecks {
   private GroupChecks() {}
 
@@ -17,7 +17,7 @@ final class GroupChecks {
     }
   }
 
-  /** A group is no way to learn of topics that the client may not see. */
+  /** Prevents a group description from revealing topics that the client may not describe. */
   static void requireSeen(Rights rights, Stream<String> topics) {
     if (!topics.distinct().allMatch(topic -> rights.cover(TOPIC, topic))) {
       throw new RefusedException(

@@ -17,7 +17,7 @@ import io.barnabas.protocol.message.ShareGroupDescribeResponse.DescribedGroup;
 import io.barnabas.protocol.message.ShareGroupDescribeResponse.TopicPartitions;
 import java.util.concurrent.CompletionStage;
 
-/** Has the coordinators of share groups describe them. */
+/** Routes ShareGroupDescribe to the groups' coordinators. */
 public record ShareGroupDescribeHandler(
     HostedCoordinators<GroupCoordinator> coordinators, ProtocolGate gate)
     implements ApiHandler<ShareGroupDescribeRequest> {

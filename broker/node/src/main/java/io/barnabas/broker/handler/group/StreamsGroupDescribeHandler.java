@@ -21,11 +21,11 @@ import java.util.Objects;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** Has the coordinators of streams groups describe them. */
+/** Routes StreamsGroupDescribe to the groups' coordinators. */
 public record StreamsGroupDescribeHandler(
     HostedCoordinators<GroupCoordinator> coordinators, ProtocolGate gate)
     implements ApiHandler<StreamsGroupDescribeRequest> {
-  /** Kafka says the same without a plugin that keeps descriptions (KIP-1331). */
+  /** Kafka returns the same status if no plugin stores topology descriptions (KIP-1331). */
   private static final byte DESCRIPTION_NOT_STORED = 1;
 
   @Override

@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Passes the heartbeats of streams groups (KIP-1071) on to their coordinators, and has internal
- * topics created with the member's rights and quota.
+ * Routes streams group heartbeats (KIP-1071) to their coordinators, and creates missing internal
+ * topics under the member's permissions and quota.
  */
 public record StreamsGroupHeartbeatHandler(
     HostedCoordinators<GroupCoordinator> coordinators,
@@ -103,7 +103,10 @@ public record StreamsGroupHeartbeatHandler(
     }
   }
 
-  /** Completes once the controller is asked: a slow one must not cost the member its session. */
+  /**
+   * Does not wait for the controller's response, so that a slow controller cannot make the member's
+   * session expire.
+   */
   private CompletionStage<Void> create(
       Call<StreamsGroupHeartbeatRequest> call, List<CreatableTopic> missing) {
     if (missing.isEmpty()) {

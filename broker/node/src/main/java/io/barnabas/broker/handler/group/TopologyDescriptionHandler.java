@@ -11,8 +11,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses descriptions of topologies, as Kafka does without a plugin that keeps them (KIP-1331).
- * Members send one only when a heartbeat's response asks for it, and none does.
+ * Rejects topology descriptions, as Kafka does if no plugin stores them (KIP-1331). Members send a
+ * description only when a heartbeat response requests it, which never happens here.
  */
 public record TopologyDescriptionHandler(ProtocolGate gate)
     implements ApiHandler<StreamsGroupTopologyDescriptionUpdateRequest> {

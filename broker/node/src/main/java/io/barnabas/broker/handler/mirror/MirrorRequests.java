@@ -41,17 +41,19 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the mirroring requests that are not for the controller, on the shard of their connection.
+ * Handles the mirroring requests that do not go to the controller. Runs on the connection's shard.
  *
- * @param progress of the partitions of a link that it leads
- * @param reports of the links that it coordinates
+ * @param progress returns the progress of a link's partitions that this broker leads
+ * @param reports returns the reports of the links that this broker coordinates
  */
 public record MirrorRequests(
     BiFunction<Shard, String, CompletionStage<List<MirrorProgress>>> progress,
     Supplier<List<LinkReport>> reports,
     Cuts cuts,
     Answers answers) {
-  /** Of a node without the feature, which knows only what the metadata holds. */
+  /**
+   * Used by a node without the mirroring feature, which can describe only what is in the metadata.
+   */
   public static final MirrorRequests NONE =
       new MirrorRequests(
           (_, _) -> CompletableFuture.completedStage(List.of()),
@@ -65,7 +67,7 @@ public record MirrorRequests(
     CompletionStage<?> run(Shard asker, String link, MirrorCommand command);
   }
 
-  /** Looks at a link's clusters. */
+  /** Handles requests that inspect a link's two clusters. */
   @FunctionalInterface
   public interface Answers {
     CompletionStage<? extends MirrorAnswer> answer(
@@ -78,8 +80,8 @@ public record MirrorRequests(
   }
 
   /**
-   * A link creates topics and ACLs, which is more than a setting does. Brokers describe links to
-   * each other.
+   * Changing a link needs Alter as well as AlterConfigs, because a link creates topics and ACLs.
+   * For describing links ClusterAction is enough, because brokers query each other.
    */
   public static boolean areAllowed(Rights rights) {
     return rights.operationOn(ResourceType.CLUSTER) == Operation.ALTER_CONFIGS
@@ -94,7 +96,7 @@ public record MirrorRequests(
   }
 
   /**
-   * Answers a request for one link resource, which bounds the response.
+   * Handles a request for exactly one link resource. The limit of one bounds the response size.
    *
    * @return false, with nothing done, for any other request
    */
@@ -132,7 +134,7 @@ public record MirrorRequests(
         .exceptionally(
             Failure.told(
                 why -> {
-                  // That code is left to nodes that do not know the resource type.
+                  // INVALID_REQUEST is reserved for nodes that do not know the resource type.
                   boolean isInvalid = why.error() == ErrorCode.INVALID_REQUEST;
                   ErrorCode error = isInvalid ? ErrorCode.UNSUPPORTED_VERSION : why.error();
                   return result.errorCode(error.code()).errorMessage(why.message());
@@ -174,7 +176,7 @@ public record MirrorRequests(
   }
 
   /**
-   * Carries out a failback or recovery that is alone in its request.
+   * Runs a failback, recovery or rewind that is the only resource in its request.
    *
    * @return false, with nothing done, for any other request
    */
@@ -208,7 +210,7 @@ public record MirrorRequests(
     return true;
   }
 
-  /** Names each command of a request in the audit log. */
+  /** Writes each mirror command of a request to the audit log. */
   public static void audit(Rights rights, IncrementalAlterConfigsRequest request) {
     for (AlterConfigsResource resource : request.resources()) {
       MirrorCommand command = request.validateOnly() ? null : commandIn(resource);

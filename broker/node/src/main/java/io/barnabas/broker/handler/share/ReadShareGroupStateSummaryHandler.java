@@ -13,7 +13,7 @@ import io.barnabas.protocol.message.ReadShareGroupStateSummaryResponse.ReadState
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.concurrent.CompletionStage;
 
-/** Tells another broker how far share partitions have come. */
+/** Returns the state summaries of share partitions to another broker. */
 public record ReadShareGroupStateSummaryHandler(HostedCoordinators<ShareCoordinator> coordinators)
     implements ApiHandler<ReadShareGroupStateSummaryRequest> {
   @Override

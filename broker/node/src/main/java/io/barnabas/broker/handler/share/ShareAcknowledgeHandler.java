@@ -24,7 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** Takes a member's acknowledgements, and answers when they are committed. */
+/** Applies a member's acknowledgements, and responds when they are committed. */
 public record ShareAcknowledgeHandler(
     HostedShares shares, ProtocolGate gate, Supplier<ClusterImage> image, ListenerNames listeners)
     implements ApiHandler<ShareAcknowledgeRequest> {

@@ -28,12 +28,18 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** What ShareFetch and ShareAcknowledge have in common: who asks, and its acknowledgements. */
+/**
+ * The logic shared by ShareFetch and ShareAcknowledge: validating the member and applying its
+ * acknowledgements.
+ */
 record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member member) {
   private static final int MAX_MEMBER_ID_LENGTH = 36;
   static final Failure NO_ERROR = new Failure(ErrorCode.NONE, null);
 
-  /** Runs an action for a client that is served, may read for the group, and names a member. */
+  /**
+   * Runs the action if share groups are enabled, the client has Read on the group, and the member
+   * id is valid.
+   */
   static <T> CompletionStage<T> ifValid(
       Call<?> call,
       ProtocolGate gate,
@@ -67,9 +73,9 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
   }
 
   /**
-   * Looks up a partition that the client may read.
+   * Looks up a partition.
    *
-   * @throws RefusedException where it may not, or there is none
+   * @throws RefusedException if the partition does not exist or the client may not read it
    */
   Target resolve(Partition partition) {
     if (!call.rights().allowTopic(null, partition.topicId())) {
@@ -78,7 +84,7 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
     return partitions.resolve(member.groupId(), partition);
   }
 
-  /** Completes with each partition's outcome, when all that succeed are committed. */
+  /** Completes with each partition's outcome once all successful acknowledgements are committed. */
   CompletionStage<Map<Partition, Failure>> acknowledge(
       Map<Partition, List<AckRange.Batch>> batches, boolean mayRenew) {
     Map<Partition, Failure> outcomes = new LinkedHashMap<>();

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Collects the response to a ShareFetch. A partition without news is left out. */
+/** Builds a ShareFetch response. Partitions with nothing to report are omitted. */
 final class ShareFetchAnswer {
   private final ShareCall share;
   private final Map<Partition, PartitionData> results = new LinkedHashMap<>();

@@ -30,9 +30,10 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
 /**
- * Takes a member's acknowledgements and, when they are committed, locks records for it.
+ * Applies a member's acknowledgements and, once they are committed, acquires records for the
+ * member.
  *
- * @param maxBytes of a response, but for its first batch
+ * @param maxBytes the response size limit, which only the first batch may exceed
  */
 public record ShareFetchHandler(
     HostedShares shares,

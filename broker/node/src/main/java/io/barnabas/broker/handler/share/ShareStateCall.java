@@ -14,11 +14,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Puts each partition of another broker's request to the share coordinator of its key. */
+/** Routes each partition of another broker's share state request to its share coordinator. */
 record ShareStateCall(
     Call<?> call, HostedCoordinators<ShareCoordinator> coordinators, String groupId) {
 
-  /** The results of all topics, in order. Kafka has none for one that names nothing. */
+  /**
+   * Collects the results of all topics, in order. As in Kafka, an empty group id or a topic without
+   * partitions gets no result.
+   */
   <T, P, A, R> CompletionStage<List<R>> each(
       List<T> topics,
       Function<T, List<P>> partitions,
@@ -34,9 +37,9 @@ record ShareStateCall(
   }
 
   /**
-   * Asks about one partition.
+   * Runs an operation at one partition's coordinator.
    *
-   * @param refused makes the result of an error code and its message
+   * @param refused builds a result from an error code and message
    */
   <R> CompletionStage<R> ask(
       Uuid topicId,

@@ -1,4 +1,7 @@
-/** The APIs with which share consumers fetch and acknowledge, and brokers keep their state. */
+/**
+ * Handlers for share consumers' fetches and acknowledgements, and for inter-broker share state
+ * requests.
+ */
 @NullMarked
 package io.barnabas.broker.handler.share;
 

@@ -26,7 +26,7 @@ public final class TokenGroups {
             .results()
             .map(it -> it.group(1).strip())
             .toList();
-    // Otherwise one token could be verified, and another give the groups.
+    // With two tokens, one could be verified while the other supplies the groups.
     if (tokens.size() != 1) {
       throw new LoginRefusedException("An OAUTHBEARER message must have exactly one token");
     }

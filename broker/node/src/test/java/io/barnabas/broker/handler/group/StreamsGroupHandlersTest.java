@@ -58,7 +58,7 @@ class StreamsGroupHandlersTest {
     broker.runForMs(1_000);
   }
 
-  /** Joins, or joins again, and lets what follows from it happen. */
+  /** Joins or rejoins the group, and waits for the effects. */
   private StreamsGroupHeartbeatResponse join() {
     Subtopology counting =
         new Subtopology()

@@ -133,7 +133,10 @@ class SigningKeysTest {
     return token.getCompactSerialization();
   }
 
-  /** One fetch may be under way; the third begins when the second has been applied. */
+  /**
+   * Waits for three fetches: the first may already be running, and the third starts only after the
+   * second was applied.
+   */
   private void publishAndAwait(String keys) throws InterruptedException {
     published = keys;
     requests.drainPermits();
@@ -238,7 +241,7 @@ class SigningKeysTest {
         .contains("Bearer eyA.b.c\u0001pool=7\u0001");
   }
 
-  /** A first pause as long as all attempts may take leaves room for one retry. */
+  /** An initial back-off equal to the maximum allows at most one retry. */
   @Test
   void theFirstPauseDecidesHowOftenAProviderIsAsked() {
     published = UNAVAILABLE;
@@ -278,7 +281,10 @@ class SigningKeysTest {
         .containsExactly("Basic YW5uOnB3", "grant_type=client_credentials&scope=read+write");
   }
 
-  /** Linux ignores those who connect to a full backlog. The default would outlast the test. */
+  /**
+   * Linux ignores connection attempts while the backlog is full. The default connect timeout would
+   * exceed the test's timeout.
+   */
   @Test
   @EnabledOnOs(OS.LINUX)
   @Timeout(9)
