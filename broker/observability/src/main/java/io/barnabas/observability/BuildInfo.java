@@ -10,10 +10,10 @@ import java.io.UncheckedIOException;
 import java.util.Properties;
 
 /**
- * Which build this is.
+ * Identifies this build.
  *
- * @param commit as {@code build/commit} prints it
- * @param kafkaVersion the release of Apache Kafka whose protocol it speaks
+ * @param commit the commit, as {@code build/commit} prints it
+ * @param kafkaVersion the Apache Kafka release whose protocol this build implements
  */
 @Internal
 public record BuildInfo(String version, String commit, String kafkaVersion) {
@@ -32,14 +32,14 @@ public record BuildInfo(String version, String commit, String kafkaVersion) {
     }
   }
 
-  /** An IDE's build, or a shaded jar, may lack the resource. That is no reason not to start. */
+  /** Returns "unknown" if the resource is missing, as it may be in an IDE build or a shaded jar. */
   private static String resource(String name) throws IOException {
     try (InputStream in = BuildInfo.class.getResourceAsStream(name)) {
       return in == null ? "unknown" : new String(in.readAllBytes(), UTF_8);
     }
   }
 
-  /** Such as {@code 0.3.0, commit 0b32389a}. */
+  /** Returns text such as {@code 0.3.0, commit 0b32389a}. */
   public String versionAndCommit() {
     return version + ", commit " + commit;
   }

@@ -14,28 +14,28 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A page of a bucket's restore points. It travels as {@link RemoteStatus} does, to those whose
- * tagged field says {@code points UNTIL_MS}. Times are of the brokers' clocks, and -1 stands for
+ * A page of a bucket's restore points. Sent in the same tagged field as {@link RemoteStatus}, if
+ * the request's field says {@code points UNTIL_MS}. Times are by the brokers' clocks, and -1 means
  * none.
  *
- * @param points the newest first
- * @param gaps of the newest partial point; like the troubles, they may name any topic
+ * @param points the restore points, newest first
+ * @param gaps the gaps of the newest partial point; like {@code troubles}, they may name any topic
  */
 @Internal
 public record BackupStatus(
     Summary summary, List<Point> points, List<String> gaps, List<String> troubles) {
   /**
-   * Of all points.
+   * A summary of all restore points.
    *
    * @param count -1 if the bucket could not be listed
    * @param completeMs the time of the newest complete point
-   * @param partialMs that of the newest partial one
+   * @param partialMs the time of the newest partial point
    */
   public record Summary(long nowMs, long count, long oldestMs, long completeMs, long partialMs) {}
 
   public record Point(long timeMs, boolean isComplete) {}
 
-  /** Empty from a broker without a bucket, one of 0.3.0, or Kafka's. */
+  /** Returns empty if the broker has no bucket, or runs 0.3.0 or Apache Kafka. */
   public static Optional<BackupStatus> ask(Cluster cluster, long untilMs) {
     var request =
         new DescribeLogDirsRequest()
@@ -50,7 +50,9 @@ public record BackupStatus(
     return field("points " + Math.clamp(untilMs, 0, 999_999_999_999_999_999L));
   }
 
-  /** Up to what time a request wants points, if it wants any. */
+  /**
+   * Returns the time up to which a request asks for restore points, or empty if it asks for none.
+   */
   public static Optional<Long> askedIn(List<RawTaggedField> fields) {
     return lines(
             fields.stream().filter(it -> it.bytes().remaining() < 1024).toList(),

@@ -3,10 +3,10 @@ package io.barnabas.console.figures;
 import java.util.List;
 
 /**
- * The faults of a cluster at one moment, as seen from one place.
+ * A snapshot of a cluster's faults, as one observer sees them.
  *
- * @param controllerId the active controller, -1 if there is none or it is not known
- * @param brokersDown fenced or unreachable
+ * @param controllerId the active controller, or -1 if there is none or it is unknown
+ * @param brokersDown brokers that are fenced or unreachable
  * @param controllersDown voters that no longer fetch from the active controller
  */
 public record ClusterHealth(

@@ -3,12 +3,14 @@ package io.barnabas.console.figures;
 import io.barnabas.environment.Internal;
 
 /**
- * One broker's share of a link: the partitions that it leads, and its work as coordinator.
+ * A link's metrics on one broker, covering the partitions that the broker leads and its work as
+ * link coordinator.
  *
- * @param lagOffsets behind the source's last known ends; paused partitions do not count
- * @param maxLagMs since a partition that is not paused last had everything
- * @param failure of one failed partition; empty if there is none
- * @param problem of the link or else of one partition; empty if there is none
+ * @param lagOffsets the total lag behind the source's last known end offsets, excluding paused
+ *     partitions
+ * @param maxLagMs the longest time since an unpaused partition was caught up
+ * @param failure the error of one failed partition; empty if there is none
+ * @param problem a problem of the link, or else of one partition; empty if there is none
  */
 @Internal
 public record MirrorFigures(

@@ -7,8 +7,8 @@ import java.util.Map;
 /**
  * The metrics of a node that only JMX and Prometheus show.
  *
- * @param isBroker false for a dedicated controller, which has no broker's metrics
- * @param fetches the Fetch requests once more, as FetchConsumer and FetchFollower
+ * @param isBroker false for a dedicated controller, which has no broker metrics
+ * @param fetches the Fetch request metrics, split into FetchConsumer and FetchFollower
  */
 public record NodeMetrics(
     boolean isBroker, Map<String, RequestFigures> fetches, List<MetricSource> sources) {

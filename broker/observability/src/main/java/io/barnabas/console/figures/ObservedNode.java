@@ -2,21 +2,21 @@ package io.barnabas.console.figures;
 
 import java.util.Set;
 
-/** What a node knows of its cluster without asking another. Any thread but a shard's may call. */
+/** A node's local view of its cluster. May be called from any thread except a shard's. */
 public interface ObservedNode {
   int nodeId();
 
-  /** Whether it is a cluster by itself, with neither a quorum nor ZooKeeper. */
+  /** Whether this node is a single-node cluster, with neither a quorum nor ZooKeeper. */
   boolean isStandalone();
 
   /** How many controllers have registered; none with ZooKeeper. */
   int controllers();
 
-  /** False for a node that is only a controller: it serves no client. */
+  /** False for a dedicated controller, which serves no clients. */
   boolean isBroker();
 
   /**
-   * The faults that its own state shows.
+   * Returns the faults that this node's own state shows.
    *
    * @param unreachable brokers to count as down although they are not fenced
    */

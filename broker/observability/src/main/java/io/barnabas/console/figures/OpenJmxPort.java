@@ -11,7 +11,9 @@ public final class OpenJmxPort {
 
   private OpenJmxPort() {}
 
-  /** Empty unless these system properties let other machines in without a login. */
+  /**
+   * Returns a warning if these system properties allow remote JMX access without authentication.
+   */
   public static Optional<String> warning(Properties system) {
     String port = system.getProperty(JMX + "port");
     boolean needsPassword = Boolean.parseBoolean(system.getProperty(JMX + "authenticate", "true"));

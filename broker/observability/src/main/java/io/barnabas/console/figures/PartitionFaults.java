@@ -7,17 +7,19 @@ import java.util.Set;
 import java.util.function.ToIntFunction;
 
 /**
- * The partitions that lack a leader or replicas. An offline one is counted as nothing else.
+ * The partitions that lack a leader or in-sync replicas. An offline partition is counted only as
+ * offline.
  *
- * @param underMinIsr those that refuse {@code acks=all}; they are under-replicated too
+ * @param underMinIsr the partitions that reject {@code acks=all}; they also count as
+ *     under-replicated
  */
 public record PartitionFaults(Affected offline, Affected underMinIsr, Affected underReplicated) {
   private static final int MAX_EXAMPLES = 5;
 
   /**
-   * Those with one fault.
+   * The partitions with one kind of fault.
    *
-   * @param examples the first few, as {@code topic-0}
+   * @param examples the first few partitions, as {@code topic-0}
    */
   public record Affected(int count, List<String> examples) {}
 
@@ -30,8 +32,11 @@ public record PartitionFaults(Affected offline, Affected underMinIsr, Affected u
     private final Counter underReplicated = new Counter();
 
     /**
-     * @param down brokers that count for nothing: without a quorum, the metadata still lists them
-     * @param minIsr of a topic; asked only for one that is under-replicated
+     * Creates an empty tally.
+     *
+     * @param down brokers to treat as down even if the metadata lists them, as it does without a
+     *     quorum
+     * @param minIsr returns a topic's min.insync.replicas; called only for under-replicated topics
      */
     public Tally(Collection<Integer> down, ToIntFunction<String> minIsr) {
       this.down = Set.copyOf(down);
@@ -39,7 +44,7 @@ public record PartitionFaults(Affected offline, Affected underMinIsr, Affected u
     }
 
     /**
-     * Counts one.
+     * Counts one partition.
      *
      * @param leader negative if there is none
      */

@@ -13,18 +13,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * What a broker tells of its remote storage. Kafka's protocol has no place for it, so it is a
- * tagged field of DescribeLogDirs, sent only to those who ask with the same tag.
+ * A broker's remote storage status. Kafka's protocol has no field for it, so it is a tagged field
+ * of the DescribeLogDirs response, sent only if the request has the same tag.
  *
- * @param troubles causes by topic, of a few topics; the empty name stands for the whole bucket
- * @param sizeBytes of the tiered partitions that were asked about, by their names, such as {@code
- *     orders-0}
+ * @param troubles the errors of a few topics, by topic name; the empty name means the whole bucket
+ * @param sizeBytes the remote sizes of the requested tiered partitions, keyed like {@code orders-0}
  */
 @Internal
 public record RemoteStatus(Map<String, String> troubles, Map<String, Long> sizeBytes) {
   public static final int TAG = 10_000;
 
-  /** Empty from a broker without a bucket, or Kafka's. */
+  /** Returns empty if the broker has no bucket or runs Apache Kafka. */
   public static Optional<RemoteStatus> ask(
       Cluster cluster, int broker, List<DescribeLogDirsRequest.DescribableLogDirTopic> topics) {
     var request =
@@ -40,7 +39,9 @@ public record RemoteStatus(Map<String, String> troubles, Map<String, Long> sizeB
         .map(RemoteStatus::decode);
   }
 
-  /** Lines of a kind, a name and a value, so that readers can pass over what they do not know. */
+  /**
+   * Encodes each entry as a line {@code kind name value}, so that readers can skip unknown kinds.
+   */
   public RawTaggedField encode() {
     StringBuilder lines = new StringBuilder();
     troubles.forEach(

@@ -1,11 +1,11 @@
 package io.barnabas.console.figures;
 
 /**
- * What is wrong with this broker's replicas.
+ * Counts of this broker's faulty replicas.
  *
- * @param corrupt how many are corrupt, may be incomplete, or are being fetched again
- * @param unwritable how many are on a disk that is full, hangs or has failed
- * @param corruptions how often corruption or a loss was found since the start
+ * @param corrupt replicas that are corrupt, may be incomplete, or are being fetched again
+ * @param unwritable replicas on a full, hung or failed disk
+ * @param corruptions how often corruption or data loss was found since startup
  */
 public record ReplicaFigures(int corrupt, int unwritable, long corruptions) {
   public static final ReplicaFigures HEALTHY = new ReplicaFigures(0, 0, 0);

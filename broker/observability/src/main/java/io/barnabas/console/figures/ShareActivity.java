@@ -1,12 +1,13 @@
 package io.barnabas.console.figures;
 
 /**
- * What has happened to the records of share groups, in records unless it says requests.
+ * Share group activity counters. All count records, except {@code deadLetterRequests} and {@code
+ * deadLetterFailures}.
  *
- * @param redelivered acquired with a delivery count above 1
- * @param givenUp rejected, or failed as often as their group allows
- * @param deadLetters written to a dead-letter topic
- * @param deadLetterFailures attempts to write some that failed; each is repeated
+ * @param redelivered records acquired with a delivery count above 1
+ * @param givenUp records that were rejected or reached their group's delivery limit
+ * @param deadLetters records written to a dead-letter topic
+ * @param deadLetterFailures failed attempts to write dead letters, each of which is retried
  */
 public record ShareActivity(
     long accepted,

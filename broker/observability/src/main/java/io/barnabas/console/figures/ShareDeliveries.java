@@ -4,8 +4,9 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 
 /**
- * What only the leader knows of a share partition. It adds this to its partitions in a
- * DescribeShareGroupOffsets response if the request has the field {@link #TAG}, which Kafka skips.
+ * A share partition's delivery counts, which only its leader knows. The leader adds them to a
+ * DescribeShareGroupOffsets response if the request has the tagged field {@link #TAG}, which Kafka
+ * ignores.
  *
  * @see SharePartitionFigures
  */
@@ -24,7 +25,7 @@ public record ShareDeliveries(long inFlight, long retrying, long archiving, bool
         .flip();
   }
 
-  /** A later release may append to it. */
+  /** Ignores trailing bytes, because a later release may append fields. */
   public static Optional<ShareDeliveries> of(ByteBuffer field) {
     ByteBuffer bytes = field.duplicate();
     return bytes.remaining() < BYTES

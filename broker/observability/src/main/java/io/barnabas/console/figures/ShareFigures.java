@@ -4,12 +4,12 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Share groups on one broker at one moment.
+ * A snapshot of one broker's share group metrics.
  *
- * @param sessionPartitions of all sessions together
- * @param lockBytes the heap that is reserved for share partitions and their unfinished records
- * @param activity since the broker's start
- * @param partitions those that are led here, and in use or with work left
+ * @param sessionPartitions the number of partitions in all share sessions
+ * @param lockBytes the heap reserved for share partitions and their unfinished records
+ * @param activity the counters since the broker started
+ * @param partitions the share partitions led by this broker that are in use or have pending work
  */
 public record ShareFigures(
     long sessions,
@@ -19,7 +19,7 @@ public record ShareFigures(
     List<SharePartitionFigures> partitions) {
   public static final ShareFigures NONE = new ShareFigures(0, 0, 0, ShareActivity.NONE, List.of());
 
-  /** The same without the share partitions that are not to be shown. */
+  /** Returns a copy with only the share partitions that match the filter. */
   public ShareFigures only(Predicate<SharePartitionFigures> isShown) {
     return new ShareFigures(
         sessions,

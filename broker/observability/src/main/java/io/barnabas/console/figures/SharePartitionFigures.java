@@ -1,14 +1,14 @@
 package io.barnabas.console.figures;
 
 /**
- * One share group's offsets in a partition that this broker leads, by what they wait for.
+ * A share group's record counts by state, in one partition that this broker leads.
  *
- * @param waiting for their first delivery
- * @param inFlight locked by a member
- * @param retrying for another delivery
- * @param archiving for their dead letter to be written
+ * @param waiting records awaiting their first delivery
+ * @param inFlight records locked by a member
+ * @param retrying records awaiting redelivery
+ * @param archiving records whose dead letter is not written yet
  * @param isBlocked whether a dead letter has failed repeatedly and is still not written
- * @param activity since this broker loaded the share partition
+ * @param activity the counters since this broker loaded the share partition
  */
 public record SharePartitionFigures(
     String group,

@@ -19,14 +19,14 @@ public record ShareRecord(State state, int deliveries) {
   public static final ShareRecord FINISHED = new ShareRecord(State.FINISHED, -1);
   public static final ShareRecord UNKNOWN = new ShareRecord(State.UNKNOWN, -1);
 
-  /** The states of KIP-932 and KIP-1191, and two for what is not stored. */
+  /** The states of KIP-932 and KIP-1191, plus two for records whose exact state is not stored. */
   public enum State {
     AVAILABLE,
     ACQUIRED,
     ACKNOWLEDGED,
     ARCHIVING,
     ARCHIVED,
-    /** Acknowledged, archived or skipped; which of them is no longer stored. */
+    /** Acknowledged, archived or skipped. The exact state is no longer stored. */
     FINISHED,
     UNKNOWN
   }

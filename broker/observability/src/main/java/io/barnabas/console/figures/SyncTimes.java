@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Collectors;
 
 /**
- * How long a sync takes in a broker's log directories. As {@link RemoteStatus}, it is a tagged
- * field of DescribeLogDirs. A request gets the last measurement, and starts the next.
+ * The sync times of a broker's log directories. Like {@link RemoteStatus}, this is a tagged field
+ * of DescribeLogDirs. A request returns the last measurement and starts a new one.
  */
 @Internal
 public record SyncTimes(List<Directory> directories) {
@@ -20,7 +20,8 @@ public record SyncTimes(List<Directory> directories) {
   /**
    * One log directory.
    *
-   * @param isSlow whether it hangs or has been slow for a while, whatever other brokers' do
+   * @param isSlow whether the directory is hung or has been slow for a while, regardless of other
+   *     brokers' disks
    */
   public record Directory(String id, long syncMs, boolean isSlow, String path) {}
 
@@ -44,7 +45,10 @@ public record SyncTimes(List<Directory> directories) {
             List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(lines))));
   }
 
-  /** No directories from Kafka, and from Barnabas before 0.4. Lines of another form are skipped. */
+  /**
+   * Parses a response, skipping malformed lines. Kafka and releases before 0.4.0 report no
+   * directories.
+   */
   public static SyncTimes in(DescribeLogDirsResponse response) {
     return new SyncTimes(
         response.unknownTaggedFields().stream()

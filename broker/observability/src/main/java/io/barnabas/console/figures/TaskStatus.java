@@ -15,21 +15,22 @@ import java.util.OptionalInt;
 import java.util.stream.Stream;
 
 /**
- * What a node tells of its process and tasks. As {@link RemoteStatus}, it is a tagged field: of
- * DescribeCluster, which controllers serve too. The request's field has the node's id.
+ * The status of a node's process and background tasks. Sent as a tagged field of DescribeCluster,
+ * because controllers serve that API too. The request's field holds the node's id.
  *
- * @param lines a sentence each, after {@link #PAST} if it is over, or after {@link #RISK}
+ * @param lines one sentence per finding, prefixed with {@link #PAST} if the problem is over, or
+ *     with {@link #RISK}
  */
 @Internal
 public record TaskStatus(List<String> lines) {
   public static final String PAST = "past ";
 
-  /** Begins a line about a setting, which is no failure. */
+  /** The prefix of a line that reports a risky setting rather than a failure. */
   public static final String RISK = "risk: ";
 
   private static final int TAG = 10_000;
 
-  /** Includes one more risk, if the node knows of one. */
+  /** Collects this process's status, and adds the given risk if present. */
   public static TaskStatus ofThisProcess(Optional<String> risk) {
     return new TaskStatus(
         Stream.of(
@@ -74,7 +75,7 @@ public record TaskStatus(List<String> lines) {
             List.of(new RawTaggedField(TAG, UTF_8.encode(String.join("\n", lines)))));
   }
 
-  /** Empty from Kafka, and from Barnabas before 0.4. */
+  /** Returns empty for responses from Kafka and from releases before 0.4.0. */
   public static Optional<TaskStatus> in(DescribeClusterResponse response) {
     return fieldIn(response.unknownTaggedFields())
         .map(it -> new TaskStatus(UTF_8.decode(it).toString().lines().toList()));

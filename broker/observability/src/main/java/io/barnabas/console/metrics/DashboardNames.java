@@ -4,13 +4,14 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Second names of metrics. Strimzi's rules for jmx_exporter, which most of our names follow, and
- * Confluent's differ; a metric that a stock dashboard reads by another name is served under both.
+ * Aliases of Prometheus metric names. Most of our names follow Strimzi's jmx_exporter rules, which
+ * differ from Confluent's. A metric that a stock dashboard reads under another name is served under
+ * both names.
  */
 final class DashboardNames {
   private static final String TOPICS = "kafka_server_brokertopicmetrics_";
 
-  /** Confluent keeps the MBean's PerSec. */
+  /** Meters for which Confluent's names keep the MBean's PerSec suffix. */
   private static final Set<String> METERS =
       Set.of(
           TOPICS + "bytesin_total",

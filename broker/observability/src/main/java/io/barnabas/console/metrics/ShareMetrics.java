@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 
-/** Tells the metrics of share groups, under the names of Kafka's MBeans where it has them. */
+/** Reports the share group metrics, under Kafka's MBean names where Kafka has them. */
 record ShareMetrics(ShareFigures figures, MetricSink sink) {
   private static final String SERVER = "kafka.server";
   private static final String OURS = "barnabas";

@@ -14,10 +14,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A client whose records have failed a topic's schema validation. A broker lists them when a
- * DescribeProducers request has a tagged field.
+ * A client whose records have failed a topic's schema validation. A broker lists such clients when
+ * a DescribeProducers request has a tagged field.
  *
- * @param fault that of its latest invalid batch
+ * @param fault the validation error of the client's latest invalid batch
  */
 @Internal
 public record FailingClient(

@@ -18,7 +18,7 @@ import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /**
- * Makes HTTP servers of the JDK.
+ * Creates the JDK's built-in HTTP servers.
  *
  * @deprecated Barnabas no longer uses them
  */
@@ -30,8 +30,8 @@ public final class JdkServers {
   private JdkServers() {}
 
   /**
-   * To be called before each server is made. The JDK reads these properties once, for the first,
-   * and applies them to each server by itself.
+   * Must be called before creating any server. The JDK reads these properties once, when the first
+   * server is created, and applies the limits to each server separately.
    */
   public static void configure(ResourceBudget budget) {
     // A request may need a client of its own, with a selector and sockets.
@@ -43,13 +43,13 @@ public final class JdkServers {
             64 << 10,
             "sun.net.httpserver.maxReqTime",
             300,
-            // Or a body that follows its headers waits for a delayed ACK.
+            // Without nodelay, a body sent after its headers waits for a delayed ACK.
             "sun.net.httpserver.nodelay",
             true)
         .forEach((name, value) -> System.getProperties().putIfAbsent(name, value.toString()));
   }
 
-  /** Of each server, once {@link #configure} has run. */
+  /** Returns the connection limit per server. Valid after {@link #configure}. */
   public static int maxConnections() {
     int set = Integer.getInteger(MAX_CONNECTIONS, 0);
     return set > 0 ? set : Integer.MAX_VALUE;
@@ -60,9 +60,9 @@ public final class JdkServers {
   }
 
   /**
-   * An HTTPS server.
+   * Creates an HTTPS server.
    *
-   * @param parameters asked for each new connection
+   * @param parameters called for each new connection
    */
   public static HttpServer encrypted(
       InetSocketAddress address, SSLContext context, Supplier<SSLParameters> parameters)
@@ -90,7 +90,9 @@ public final class JdkServers {
             address.getPort());
   }
 
-  /** -1 for a chunked body. The server has refused a length that is no number. */
+  /**
+   * Returns -1 for a chunked body. The server has already rejected a non-numeric Content-Length.
+   */
   public static long bodyLength(HttpExchange exchange) {
     Headers headers = exchange.getRequestHeaders();
     return headers.containsKey("Transfer-Encoding")

@@ -9,9 +9,9 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Disconnects a visitor who stops reading, and would hold its turn for ever.
+ * Disconnects a client that stops reading, which would otherwise hold its request slot forever.
  *
- * @deprecated for servers of the JDK, which Barnabas no longer uses
+ * @deprecated for the JDK's HTTP servers, which Barnabas no longer uses
  */
 @Deprecated
 public final class TimedOutputStream extends FilterOutputStream {

@@ -8,12 +8,11 @@ import java.util.function.BiConsumer;
 import java.util.function.UnaryOperator;
 
 /**
- * Refuses what other web sites make a visitor's browser ask for, and tells the browser to run and
- * load nothing but our own files.
+ * Rejects cross-site requests, and tells browsers to load and run only this server's own files.
  *
- * @param address that the server listens on
- * @param publicOrigin of its public URL, empty without one
- * @param server the prefix of its settings
+ * @param address the address that the server listens on
+ * @param publicOrigin the origin of the server's public URL; empty if none is set
+ * @param server the prefix of the server's settings
  */
 public record BrowserGuard(InetAddress address, String publicOrigin, String server) {
   private static final Set<String> OWN_NAMES = Set.of("localhost", "127.0.0.1", "[::1]");
@@ -22,9 +21,9 @@ public record BrowserGuard(InetAddress address, String publicOrigin, String serv
           + " font-src 'self'; connect-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
 
   /**
-   * Why a request is refused.
+   * Returns the reason to reject a request, if any.
    *
-   * @param header gives the first value, empty for none
+   * @param header returns a header's first value, or "" if it is absent
    */
   public Optional<String> refusal(boolean isRead, UnaryOperator<String> header) {
     String host = header.apply("Host");
@@ -32,11 +31,10 @@ public record BrowserGuard(InetAddress address, String publicOrigin, String serv
       return Optional.of("the request names no host");
     }
     if (address.isLoopbackAddress() && !isOwnName(host, address) && !isPublicName(host)) {
-      // A name of somebody else's that leads here is how a web site gets at what only this
-      // machine may reach (DNS rebinding).
+      // Prevent DNS rebinding, where a web site points its own host name at the loopback address.
       return Optional.of("this address is not known here: " + host + hint());
     }
-    // Who follows a link on another page comes from there, and may look.
+    // Allow read-only navigation, so that links from other sites work.
     boolean follows = isRead && header.apply("Sec-Fetch-Mode").equals("navigate");
     return follows || isSameOrigin(host, header)
         ? Optional.empty()
@@ -48,8 +46,9 @@ public record BrowserGuard(InetAddress address, String publicOrigin, String serv
   }
 
   /**
-   * A proxy may have replaced Host. Then the browser's own word counts, which it gives only over
-   * HTTPS, or a header that it lets no other site set without CORS, which is never granted.
+   * A proxy may have rewritten Host, so two other headers are trusted too: Sec-Fetch-Site, which
+   * browsers send only over HTTPS, and X-Requested-With, which other sites cannot set because this
+   * server never allows CORS.
    */
   private boolean isSameOrigin(String host, UnaryOperator<String> header) {
     String origin = header.apply("Origin");
@@ -63,7 +62,7 @@ public record BrowserGuard(InetAddress address, String publicOrigin, String serv
     };
   }
 
-  /** Also without an origin. */
+  /** Also true if {@code origin} is empty. */
   public static boolean isOriginOfHost(String origin, String host) {
     return origin.isEmpty() || authority(origin).equals(host);
   }

@@ -5,12 +5,14 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Counts wrong passwords of the current minute, so that nobody can try them by the thousand. */
+/** Counts the failed logins of the current minute, to limit password guessing. */
 public final class FailedLogins {
   private static final int MAX_OF_ONE = 10;
   private static final int MAX_OF_ALL = 100;
 
-  /** Only a caller that goes by {@link #areTooManyOf} alone gets this far. */
+  /**
+   * Bounds the map for callers that check only {@link #areTooManyOf} and ignore the global limit.
+   */
   private static final int MAX_ADDRESSES = 10_000;
 
   private final InstantSource clock;
@@ -22,12 +24,15 @@ public final class FailedLogins {
     this.clock = clock;
   }
 
-  /** Whether somebody at this address has to wait for the next minute. */
+  /**
+   * Whether logins from this address are blocked until the next minute, by its own limit or the
+   * global limit.
+   */
   public synchronized boolean areTooMany(String address) {
     return areTooManyOf(address) || all >= MAX_OF_ALL;
   }
 
-  /** The same by its own failures alone. */
+  /** Whether this address has reached its own limit, ignoring the global limit. */
   public synchronized boolean areTooManyOf(String address) {
     long now = TimeUnit.MILLISECONDS.toMinutes(clock.millis());
     if (now != minute) {

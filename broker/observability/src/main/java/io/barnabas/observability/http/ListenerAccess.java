@@ -15,14 +15,17 @@ import java.util.Optional;
 import javax.net.ssl.SSLSession;
 
 /**
- * The users of one listener, and the broker's ACLs, quotas and audit log. Any thread but a shard's
- * may call.
+ * Gives access to one listener's users, and to the broker's ACLs, quotas and audit log. May be
+ * called from any thread except a shard's.
  */
 public interface ListenerAccess {
-  /** The client id that the proxy's users have in quotas, and the proxy itself at other nodes. */
+  /**
+   * The client id used for the quotas of HTTP proxy users, and for the proxy's connections to other
+   * nodes.
+   */
   String PROXY_CLIENT_ID = "barnabas-http";
 
-  /** With what was set at run time. */
+  /** Returns the broker's config, including dynamic changes. */
   BrokerConfig config();
 
   boolean isCompacted(String topic);
@@ -33,14 +36,17 @@ public interface ListenerAccess {
     return "";
   }
 
-  /** The same object until this node's metadata of the topic changes; empty if it has none. */
+  /**
+   * Returns an object that stays the same until this node's metadata for the topic changes, or
+   * empty if the topic is unknown.
+   */
   default Optional<Object> topicStamp(String topic) {
     return Optional.empty();
   }
 
   /**
-   * Up to where partition 0 is a copy from another cluster: {@code Long.MAX_VALUE} until the
-   * topic's promotion, and 0 if it never was a mirror.
+   * Returns the offset up to which partition 0 was mirrored from another cluster: {@code
+   * Long.MAX_VALUE} until the topic is promoted, and 0 if it was never a mirror.
    */
   @Internal
   default long mirroredEndOffset(String topic) {
@@ -53,16 +59,19 @@ public interface ListenerAccess {
     return 0;
   }
 
-  /** Whether this is the user's password. It may take milliseconds. */
+  /** Checks the user's password, which may take milliseconds. */
   boolean accepts(String user, String password);
 
-  /** Something that changes when a user's password changes or goes. */
+  /** Returns a value that changes when the user's password is changed or removed. */
   Object stampOf(String user);
 
-  /** Refuses every token while the listener has no OAUTHBEARER. */
+  /** Returns a verifier that rejects every token unless the listener has OAUTHBEARER enabled. */
   TokenVerifier tokens();
 
-  /** What authenticates a caller in place of the methods above, where plugins have a say. */
+  /**
+   * If the listener has authentication plugins, returns the authenticator to use instead of {@link
+   * #accepts} and {@link #tokens}.
+   */
   @Internal
   default Optional<PluginLogins> pluginLogins(InetAddress address, Optional<SSLSession> tls) {
     return Optional.empty();
@@ -85,15 +94,16 @@ public interface ListenerAccess {
   void audit(AuditEvent.Kind kind, Requester who, String what);
 
   /**
-   * Counts an amount against a quota, together with the user's Kafka clients on this node.
+   * Charges an amount to a quota that is shared with the user's Kafka clients on this node.
    *
-   * @return how long the user is to wait, in milliseconds
+   * @return the throttle time in milliseconds
    */
   int charge(Requester who, String clientId, QuotaKey quota, double amount);
 
   /**
-   * A new client, which the caller closes. It may do everything on this node, and is this broker on
-   * the others: whoever uses it for a user checks the ACLs first.
+   * Creates a client, which the caller must close. The client has all permissions on this node and
+   * authenticates as this broker on other nodes, so check a user's ACLs before acting for that
+   * user.
    *
    * @param patienceMs how long a call waits for a partition without a leader
    */

@@ -4,13 +4,15 @@ import io.barnabas.environment.Internal;
 import io.barnabas.protocol.Principal;
 import java.util.Optional;
 
-/** Authenticates HTTP callers through a listener's plugins. It blocks, and remembers nothing. */
+/**
+ * Authenticates HTTP callers through a listener's plugins. The methods block, and cache nothing.
+ */
 @Internal
 public interface PluginLogins {
   /**
-   * A caller. Plugins know it by this very instance of its principal.
+   * An authenticated caller. Plugins recognize the caller by the identity of this principal object.
    *
-   * @param expiresAtMs when its credentials end
+   * @param expiresAtMs when the caller's credentials expire
    */
   record Login(Principal principal, long expiresAtMs) {}
 
@@ -18,6 +20,6 @@ public interface PluginLogins {
 
   Optional<Login> byToken(String token);
 
-  /** At a listener without SASL. */
+  /** Identifies the caller by its connection, on a listener without SASL. */
   Login byConnection();
 }

@@ -3,13 +3,16 @@ package io.barnabas.observability.logging;
 import io.barnabas.environment.Internal;
 import org.slf4j.LoggerFactory;
 
-/** SLF4J's logger factory is one of these where it drops lines instead of waiting for a disk. */
+/** Implemented by an SLF4J logger factory that drops lines instead of waiting for the disk. */
 @Internal
 public interface DroppedLines {
-  /** Of server.log and audit.log, since the start. Any thread. */
+  /**
+   * Returns the number of lines dropped from server.log and audit.log since startup. May be called
+   * from any thread.
+   */
   long droppedLines();
 
-  /** Zero where the broker runs in an application that does the logging. */
+  /** Returns 0 if the broker is embedded in an application with its own logging. */
   static long ofProcess() {
     return LoggerFactory.getILoggerFactory() instanceof DroppedLines own ? own.droppedLines() : 0;
   }

@@ -2,7 +2,7 @@ package io.barnabas.observability.logging;
 
 import org.jspecify.annotations.Nullable;
 
-/** One call of a logger. Its texts may hold anything that a client has sent. */
+/** One logging call. Its strings may contain arbitrary client input. */
 public record LogEvent(
     long timeMs,
     LogLevel level,

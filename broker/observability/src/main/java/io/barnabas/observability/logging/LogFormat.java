@@ -10,15 +10,15 @@ import java.util.HexFormat;
 import java.util.Locale;
 
 /**
- * Turns events into lines. No text in an event can begin a line or steer a terminal: such
- * characters are escaped, and every line of a stack trace is indented.
+ * Formats log events. Control characters are escaped and stack trace lines are indented, so that an
+ * event's text cannot forge a log line or control a terminal.
  */
 public enum LogFormat {
   TEXT,
-  /** One object a line. */
+  /** One JSON object per line. */
   JSON;
 
-  /** Of a message, and of a stack trace. */
+  /** The length limit for a message, and separately for a stack trace. */
   static final int MAX_CHARS = 16_384;
 
   private static final DateTimeFormatter LOCAL_TIME =
@@ -28,7 +28,7 @@ public enum LogFormat {
       DateTimeFormatter.ofPattern("yyyy-MM-dd'T'HH:mm:ss.SSSX", Locale.ROOT)
           .withZone(ZoneOffset.UTC);
 
-  /** The event with its line end. */
+  /** Formats the event, including the trailing newline. */
   public String line(LogEvent event) {
     return switch (this) {
       case TEXT -> text(event);

@@ -19,7 +19,7 @@ public enum LogLevel {
     return Stream.of(values()).filter(level -> level.name().equals(name)).findFirst();
   }
 
-  /** Whether a logger at this level writes an event of that one. */
+  /** Whether a logger at this level writes events at the given level. */
   public boolean admits(LogLevel event) {
     return compareTo(event) <= 0;
   }

@@ -8,20 +8,20 @@ import java.util.TreeMap;
 import org.slf4j.LoggerFactory;
 
 /**
- * The loggers of a process and their levels. A logger without a level of its own has that of the
- * nearest package above it, or the root's. Any thread.
+ * The loggers of a process and their levels. A logger without its own level inherits from its
+ * nearest ancestor, up to the root. Thread-safe.
  */
 public final class LogLevels {
   public static final String ROOT = "root";
 
-  /** The logger of audit events. It always writes them. */
+  /** The name of the audit logger, which cannot be silenced. */
   public static final String AUDIT = "audit";
 
   private final Map<String, LogLevel> configured =
       new HashMap<>(Map.of(ROOT, LogLevel.INFO, AUDIT, LogLevel.INFO));
   private final Map<String, Threshold> loggers = new TreeMap<>();
 
-  /** SLF4J's logger factory is one of these where the process's levels can be changed. */
+  /** Implemented by an SLF4J logger factory whose levels can be changed at run time. */
   public interface Owner {
     LogLevels levels();
   }
@@ -44,14 +44,17 @@ public final class LogLevels {
     register(AUDIT);
   }
 
-  /** Those of this process; empty where the broker runs in an application that does the logging. */
+  /**
+   * Returns this process's levels, or empty if the broker is embedded in an application with its
+   * own logging.
+   */
   public static Optional<LogLevels> ofProcess() {
     return LoggerFactory.getILoggerFactory() instanceof Owner owner
         ? Optional.of(owner.levels())
         : Optional.empty();
   }
 
-  /** Makes a logger known, and the packages above it. */
+  /** Registers a logger and its parent packages. */
   public synchronized Threshold register(String name) {
     Threshold known = loggers.get(name);
     if (known == null) {
@@ -73,15 +76,15 @@ public final class LogLevels {
     return all;
   }
 
-  /** Whether the level may be set: audit events are never to be switched off. */
+  /** Whether the level may be set. The audit logger cannot be switched off. */
   public static boolean isAllowed(String name, LogLevel level) {
     return !name.equals(AUDIT) || level.admits(LogLevel.INFO);
   }
 
   /**
-   * Sets the level of a logger, and of those below it that have none.
+   * Sets the level of a logger, and of its descendants that have no level of their own.
    *
-   * @throws IllegalArgumentException unless it {@link #isAllowed}
+   * @throws IllegalArgumentException if {@link #isAllowed} is false
    */
   public synchronized void set(String name, LogLevel level) {
     if (!isAllowed(name, level)) {
@@ -92,7 +95,7 @@ public final class LogLevels {
     refresh();
   }
 
-  /** Has a logger inherit its level again. The root and the audit logger go back to INFO. */
+  /** Makes a logger inherit its level again. The root and audit loggers return to INFO. */
   public synchronized void unset(String name) {
     configured.remove(name);
     configured.putIfAbsent(ROOT, LogLevel.INFO);

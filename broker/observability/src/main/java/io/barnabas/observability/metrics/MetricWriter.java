@@ -4,8 +4,8 @@ import io.barnabas.environment.Internal;
 import java.util.List;
 
 /**
- * Takes metrics for JMX or Prometheus. All series of one name must follow each other. Labels are
- * names and values in turn, in the order of Kafka's MBeans.
+ * Receives metrics for JMX or Prometheus. All series with the same name must be written
+ * consecutively. Labels are alternating names and values, in the order of Kafka's MBeans.
  */
 public interface MetricWriter {
   void gauge(MetricType type, String name, Number value, String... labels);
@@ -14,21 +14,21 @@ public interface MetricWriter {
   void text(MetricType type, String name, String value);
 
   /**
-   * A count since the start, with its rates.
+   * Writes a count since startup, with its rates.
    *
-   * @param unit what is counted, as Kafka's EventType says it
+   * @param unit the unit, as in Kafka's EventType attribute
    */
   void meter(MetricType type, String name, long count, String unit);
 
-  /** One of several meters of a name. A writer that has no labels for meters leaves it out. */
+  /** Writes a meter with labels. A writer that does not support labelled meters ignores it. */
   @Internal
   default void meter(MetricType type, String name, long count, String unit, List<String> labels) {}
 
   /**
-   * The share of time that something takes, which Kafka has as a meter of nanoseconds.
+   * Writes a fraction of time, which Kafka exposes as a meter of nanoseconds.
    *
-   * @param totalNs since the start
-   * @param recent from 0 to 1
+   * @param totalNs the total since startup
+   * @param recent the recent fraction, from 0 to 1
    */
   @Internal
   default void timeShare(MetricType type, String name, long totalNs, double recent) {
@@ -38,12 +38,16 @@ public interface MetricWriter {
   void histogram(MetricType type, String name, Samples samples, String... labels);
 
   /**
-   * One attribute of an MBean that has no {@code name}, as Kafka's newer metrics are.
+   * Writes one attribute of an MBean without a {@code name} key, in the style of Kafka's newer
+   * metrics.
    *
-   * @param value a number or a text
+   * @param value a number or a string
    */
   void attribute(MetricType type, String attribute, Object value, String... labels);
 
-  /** The attributes {@code stem-count} and {@code stem-rate} of such an MBean. */
+  /**
+   * Writes the attributes {@code stem-count} and {@code stem-rate} of an MBean without a {@code
+   * name} key.
+   */
   void countAndRate(MetricType type, String stem, long count);
 }

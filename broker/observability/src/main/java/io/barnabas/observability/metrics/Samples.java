@@ -3,11 +3,12 @@ package io.barnabas.observability.metrics;
 import org.HdrHistogram.Histogram;
 
 /**
- * A distribution at one moment.
+ * A snapshot of a distribution.
  *
- * @param count how many samples there were since the start
- * @param recent those of the last one to two minutes; not to be changed
- * @param perUnit how many recorded units make one that is reported: 1000 for microseconds as ms
+ * @param count the number of samples since startup
+ * @param recent the samples of the last one to two minutes; must not be modified
+ * @param perUnit recorded units per reported unit, such as 1000 to report microseconds as
+ *     milliseconds
  */
 public record Samples(long count, Histogram recent, double perUnit) {
   public Samples plus(Samples other) {
