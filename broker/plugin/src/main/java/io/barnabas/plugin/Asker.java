@@ -3,7 +3,7 @@ package io.barnabas.plugin;
 import io.barnabas.metadata.acl.Requester;
 import io.barnabas.protocol.ApiKey;
 
-/** Who sent a request, and its header, as plugins are told. */
+/** A request's sender and header, as passed to plugins. */
 public record Asker(
     Requester requester,
     int port,
@@ -13,7 +13,7 @@ public record Asker(
     String clientId,
     String software,
     String softwareVersion) {
-  /** For a question that comes with no request of Kafka's protocol. */
+  /** Creates the context for an authorization check that does not come from a Kafka request. */
   public static Asker of(Requester requester, ApiKey api, String clientId) {
     return new Asker(requester, 0, api, api.highestVersion(), 0, clientId, "", "");
   }

@@ -22,9 +22,12 @@ import org.apache.kafka.common.config.ConfigDef;
 import org.apache.kafka.common.security.auth.AuthenticateCallbackHandler;
 import org.jspecify.annotations.Nullable;
 
-/** Runs a client's callback handlers and its login module, as Kafka's clients do. Any thread. */
+/** Runs a client's callback handlers and login module, as Kafka's clients do. Thread-safe. */
 public final class ClientLoginPlugins implements LoginPlugins {
-  /** More than a cluster may have links. Beyond it, the longest unused is closed. */
+  /**
+   * Exceeds the maximum number of mirror links. Beyond this limit, the least recently used login is
+   * closed.
+   */
   private static final int MAX_OPEN = 128;
 
   private static final SequencedMap<List<Object>, Opened> OPEN = new LinkedHashMap<>();
@@ -94,7 +97,7 @@ public final class ClientLoginPlugins implements LoginPlugins {
     return plugin.start(
         () -> {
           AuthenticateCallbackHandler handler = plugin.create(AuthenticateCallbackHandler.class);
-          // Kafka's own settings come with their types and defaults.
+          // Pass Kafka's own settings as typed values, with their defaults.
           Map<String, Object> configs = new HashMap<>(settings);
           ConfigDef known = new ConfigDef().withClientSaslSupport().withClientSslSupport();
           configs.putAll(new AbstractConfig(known, settings, false).values());

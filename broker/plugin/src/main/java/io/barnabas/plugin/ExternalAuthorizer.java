@@ -10,7 +10,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
-/** An authorizer that may block. What fails, fails with {@link RefusedException}. */
+/** An authorizer that may block. All failures are reported as {@link RefusedException}. */
 public interface ExternalAuthorizer {
   /**
    * One permission that a request needs.
@@ -20,7 +20,7 @@ public interface ExternalAuthorizer {
   record Question(
       Operation operation, ResourceType type, String name, int references, Audit audit) {}
 
-  /** Which decisions belong into the authorizer's audit log. */
+  /** Which decisions the authorizer writes to its audit log. */
   enum Audit {
     ALL,
     ALLOWED,
@@ -28,23 +28,24 @@ public interface ExternalAuthorizer {
   }
 
   /**
-   * Runs work where it may call {@link #allows} and {@link #allowsSome}; completes by {@code back}.
+   * Runs work on a thread that may call {@link #allows} and {@link #allowsSome}. Completes on
+   * {@code back}.
    */
   <T> CompletionStage<T> consult(Executor back, Supplier<T> work);
 
   /** Whether the calling code runs in {@link #consult}. */
   boolean isConsulted();
 
-  /** One answer for each question. */
+  /** Returns one decision per requested permission, in order. */
   boolean[] allows(Asker asker, List<Question> questions);
 
-  /** Whether there can be a resource of the type on which the operation is allowed. */
+  /** Whether the operation is allowed on at least one possible resource of the type. */
   boolean allowsSome(Asker asker, Operation operation, ResourceType type);
 
-  /** Answers CreateAcls, DeleteAcls or DescribeAcls, whose permission has been checked. */
+  /** Handles an already authorized CreateAcls, DeleteAcls or DescribeAcls request. */
   CompletionStage<Message> administer(Asker asker, Message request, Executor back);
 
-  /** Decides for an HTTP caller, as for the Kafka request that does the same. Blocks. */
+  /** Authorizes an HTTP caller as if it had sent the equivalent Kafka request. Blocks. */
   default boolean allowsOverHttp(
       Requester who, String clientId, Operation operation, ResourceType type, String name) {
     ApiKey api =

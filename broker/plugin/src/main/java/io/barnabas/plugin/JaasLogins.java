@@ -26,10 +26,11 @@ import org.apache.kafka.common.security.oauthbearer.OAuthBearerToken;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Logs this process in at others, with what its login module gets from a login callback handler.
+ * Authenticates this process's outgoing connections, with credentials that its JAAS login module
+ * gets from a login callback handler.
  */
 final class JaasLogins extends Configuration implements ClientLogins {
-  /** Of a token's life, as Kafka's default. */
+  /** The fraction of a token's lifetime after which it is refreshed, as in Kafka's default. */
   private static final double REFRESH_AFTER = 0.8;
 
   private final Plugin plugin;
@@ -43,9 +44,7 @@ final class JaasLogins extends Configuration implements ClientLogins {
 
   private record Account(ClientLogins logins, long refreshAtMs, long expiresAtMs) {}
 
-  /**
-   * @param exchanges null where the mechanism's own client takes the credentials
-   */
+  /** {@code exchanges} is null if the built-in SASL client of the mechanism is used. */
   JaasLogins(
       Plugin plugin,
       String mechanism,
@@ -64,7 +63,7 @@ final class JaasLogins extends Configuration implements ClientLogins {
     return new AppConfigurationEntry[] {jaas};
   }
 
-  /** A token that is still valid is used while the next is fetched, and if that fails. */
+  /** Keeps using a valid token while its refresh is running or has failed. */
   @Override
   public synchronized CompletionStage<ClientExchange> begin(String host) {
     long nowMs = System.currentTimeMillis();

@@ -51,7 +51,7 @@ import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 
-/** The class of {@code authorizer.class.name}. */
+/** Runs the plugin named by {@code authorizer.class.name}. */
 final class KafkaAuthorizer implements ExternalAuthorizer {
   private static final String TRIAL = "__start_check";
 
@@ -115,7 +115,10 @@ final class KafkaAuthorizer implements ExternalAuthorizer {
         });
   }
 
-  /** A library that is missing, or of another version, shows only at the first decision. */
+  /**
+   * Makes a trial call, because a missing or incompatible library would otherwise be noticed only
+   * at the first request.
+   */
   private void tryOut() {
     var who = Requester.of(Principal.parse("User:" + TRIAL), InetAddress.getLoopbackAddress());
     var topic = new ResourcePattern(typeOf(ResourceType.TOPIC), TRIAL, PatternType.LITERAL);
@@ -126,7 +129,7 @@ final class KafkaAuthorizer implements ExternalAuthorizer {
               List.of(new Action(AclOperation.DESCRIBE, topic, 1, false, false)))
           .forEach(_ -> {});
     } catch (Throwable e) {
-      // Anything else may pass, or be due to the made-up principal.
+      // Ignore other errors, which may be transient or caused by the made-up principal.
       if (Plugin.causesOf(e).stream().anyMatch(it -> it instanceof LinkageError)) {
         throw e;
       }
@@ -143,7 +146,10 @@ final class KafkaAuthorizer implements ExternalAuthorizer {
     return Plugin.isOwnThread();
   }
 
-  /** One that has not loaded its rules might allow too much. Kafka keeps the listener closed. */
+  /**
+   * Throws until the authorizer is ready for the listener, because without its rules it might allow
+   * too much. Kafka keeps the listener closed instead.
+   */
   private RequestContext contextOf(Asker asker) {
     RequestContext context = peers.contextOf(asker);
     CompletableFuture<Void> ready = listeners.join().get(context.listenerName());
@@ -211,7 +217,7 @@ final class KafkaAuthorizer implements ExternalAuthorizer {
         });
   }
 
-  /** Scala and Kotlin each have an error of that name. */
+  /** Matches by simple name, because Scala and Kotlin each have their own NotImplementedError. */
   private static boolean meansNotImplemented(Throwable failure) {
     return failure instanceof UnsupportedOperationException
         || failure.getClass().getSimpleName().matches("NotImplemented(Error|Exception)");

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.kafka.common.config.provider.ConfigProvider;
 
-/** Runs a class of {@code config.providers.ALIAS.class}. */
+/** Runs the plugin named by {@code config.providers.ALIAS.class}. */
 public final class KafkaConfigProviders implements ProviderPlugins {
   @Override
   public Map<String, Map<String, String>> read(

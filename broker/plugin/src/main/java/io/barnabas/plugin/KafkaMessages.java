@@ -17,11 +17,11 @@ import org.apache.kafka.common.protocol.MessageUtil;
 import org.apache.kafka.common.requests.AbstractRequest;
 import org.apache.kafka.common.utils.Utils;
 
-/** Translates between our messages and Kafka's, by way of their bytes. */
+/** Converts between our message classes and Kafka's, by serializing and parsing. */
 public final class KafkaMessages {
   private KafkaMessages() {}
 
-  /** A copy, in the newest version. */
+  /** Copies a request into Kafka's class, using the highest API version. */
   static AbstractRequest theirs(ApiKey api, Message request) {
     return theirs(api, api.highestVersion(), request);
   }
@@ -48,7 +48,10 @@ public final class KafkaMessages {
         api, version, MessageUtil.toByteBufferAccessor(response, version).buffer());
   }
 
-  /** What Kafka answers when a plugin throws; empty where no response would show the error. */
+  /**
+   * Returns the response that Kafka sends when a plugin throws, or empty if the response cannot
+   * carry the error.
+   */
   public static Optional<Message> errorResponse(ApiKey api, short version, Message request) {
     try {
       return Optional.ofNullable(

@@ -26,13 +26,17 @@ import org.apache.kafka.server.policy.AlterConfigPolicy;
 import org.apache.kafka.server.policy.CreateTopicPolicy;
 
 /**
- * The classes of {@code create.topic.policy.class.name} and {@code alter.config.policy.class.name}.
+ * Runs the plugins named by {@code create.topic.policy.class.name} and {@code
+ * alter.config.policy.class.name}.
  */
 record KafkaPolicies(
     Optional<Loaded<CreateTopicPolicy>> topics, Optional<Loaded<AlterConfigPolicy>> configs)
     implements ChangePolicy {
   /**
-   * @param turn Kafka's controller calls a policy on one thread, so it need not be thread-safe
+   * A loaded policy.
+   *
+   * @param turn serializes the calls: Kafka's controller uses a single thread, so a policy need not
+   *     be thread-safe
    */
   record Loaded<P>(Plugin plugin, P policy, Lock turn) {
     CompletionStage<?> ask(Executor back, Consumer<P> question) {

@@ -40,7 +40,7 @@ import org.apache.kafka.common.security.auth.SecurityProtocol;
 import org.apache.kafka.common.security.auth.SslAuthenticationContext;
 import org.apache.kafka.common.security.authenticator.DefaultKafkaPrincipalBuilder;
 
-/** The callback handlers and the principal builder of one listener. Any thread. */
+/** The callback handlers and the principal builder of one listener. Thread-safe. */
 public final class ListenerPlugins {
   private final Listener listener;
   private final Peers peers;
@@ -48,7 +48,10 @@ public final class ListenerPlugins {
   private final Map<String, Handler> handlers = new HashMap<>();
   private final Map<String, ClientLogins> logins = new HashMap<>();
 
-  /** Kafka makes one for each connection, so an instance need not be thread-safe. */
+  /**
+   * Creates a principal builder for each use. Kafka creates one per connection, so a builder need
+   * not be thread-safe.
+   */
   private record Builder(
       Plugin plugin, Class<? extends KafkaPrincipalBuilder> type, Map<String, Object> configs) {
     <T> T use(Function<KafkaPrincipalBuilder, T> work) throws Exception {
@@ -62,7 +65,10 @@ public final class ListenerPlugins {
     }
   }
 
-  /** Kafka's SASL servers turn whatever a handler throws into a refusal, so it is counted here. */
+  /**
+   * Counts a callback handler's exceptions, because Kafka's SASL servers turn them all into
+   * authentication failures.
+   */
   private record Handler(Plugin plugin, CallbackHandler instance) implements SaslServers.Callbacks {
     @Override
     public void handle(Callback[] callbacks) throws IOException, UnsupportedCallbackException {
@@ -151,7 +157,10 @@ public final class ListenerPlugins {
         });
   }
 
-  /** As in Kafka: known settings have their types and this listener's values, others are text. */
+  /**
+   * As in Kafka, known settings are typed and have this listener's values, and all other settings
+   * are strings.
+   */
   private Map<String, Object> configs(PluginSettings settings) {
     Map<String, Object> configs = new HashMap<>(settings.originals());
     configs.putAll(settings.typedValues());
@@ -169,12 +178,15 @@ public final class ListenerPlugins {
     return SecurityProtocol.forName(listener.protocol().name());
   }
 
-  /** Whether a plugin has a say in who this listener's clients are. */
+  /** Whether a plugin takes part in authenticating this listener's clients. */
   public boolean authenticates() {
     return builder.isPresent() || !handlers.isEmpty();
   }
 
-  /** How this node logs in at others, if a login callback handler says so. */
+  /**
+   * Returns the logins for this node's outgoing connections, if a login callback handler is
+   * configured.
+   */
   public Optional<ClientLogins> logins(String mechanism) {
     return Optional.ofNullable(logins.get(mechanism));
   }
@@ -183,7 +195,7 @@ public final class ListenerPlugins {
     return peers.knows(principal) ? principal : peers.add(Peers.plain(principal), this);
   }
 
-  /** Has the builder name a client that does not log in. */
+  /** Calls the principal builder for a client that does not use SASL. */
   public CompletionStage<Principal> identify(Origin origin, Executor back) {
     AuthenticationContext context =
         origin
@@ -196,10 +208,10 @@ public final class ListenerPlugins {
   }
 
   /**
-   * Begins a login; empty where no plugin has a part in the mechanism.
+   * Starts a SASL exchange, or returns empty if no plugin takes part in the mechanism.
    *
-   * @param builtIn checks the credentials unless a handler does
-   * @param tokens does so for OAUTHBEARER
+   * @param builtIn checks the credentials if there is no callback handler
+   * @param tokens replaces {@code builtIn} for OAUTHBEARER
    */
   public Optional<PluginExchange> begin(
       String mechanism, ServerExchange builtIn, TokenVerifier tokens, Origin origin) {

@@ -20,10 +20,9 @@ import org.apache.kafka.common.utils.Utils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps what only plugins know of a client: its listener, and the principal object of a builder,
- * which may hold a token or groups. Each login has an instance of {@link Principal} of its own, and
- * that instance is the key. So it must be passed on, never copied, and its entry goes when it is
- * collected. Any thread.
+ * Stores the client details that only plugins need: the listener, and the principal builder's
+ * object, which may hold a token or groups. Entries are weakly keyed by the identity of each
+ * login's {@link Principal}, so callers must pass that instance on and never copy it. Thread-safe.
  */
 public final class Peers {
   private final Map<Key, Peer> peers = new ConcurrentHashMap<>();
@@ -51,9 +50,7 @@ public final class Peers {
     }
   }
 
-  /**
-   * @param mainListener stands for the listener of clients in this process
-   */
+  /** {@code mainListener} is the listener reported for in-process clients. */
   Peers(Supplier<ListenerPlugins> mainListener) {
     this.mainListener = mainListener;
   }
@@ -86,7 +83,7 @@ public final class Peers {
     return new KafkaPrincipal(principal.type(), principal.name(), principal.isDelegate());
   }
 
-  /** Kafka's own class, to which plugins cast the interface. */
+  /** Returns Kafka's concrete RequestContext, because plugins cast the interface to that class. */
   RequestContext contextOf(Asker asker) {
     Peer peer = of(asker.requester().principal());
     return new RequestContext(
@@ -105,13 +102,19 @@ public final class Peers {
         false);
   }
 
-  /** A principal for an envelope, by the builder of its listener (KIP-590). */
+  /**
+   * Serializes a principal for an Envelope request, with its listener's principal builder
+   * (KIP-590).
+   */
   public CompletionStage<ByteBuffer> serialize(Principal principal, Executor back) {
     Peer peer = of(principal);
     return peer.listener().withBuilder(back, it -> ByteBuffer.wrap(it.serialize(peer.principal())));
   }
 
-  /** The principal in an envelope, by the builder of the listener at which its carrier came in. */
+  /**
+   * Deserializes an Envelope request's principal, with the principal builder of the listener that
+   * received the envelope.
+   */
   public CompletionStage<Principal> deserialize(ByteBuffer lent, Principal carrier, Executor back) {
     byte[] bytes = Utils.toArray(lent);
     ListenerPlugins listener = of(carrier).listener();

@@ -42,14 +42,17 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One plugin class and the threads that run its code. A call that throws fails with {@link
- * RefusedException} UNKNOWN_SERVER_ERROR, and one that misses its deadline with REQUEST_TIMED_OUT.
- * Any thread.
+ * One plugin class and the threads that run its code. A call fails with a {@link RefusedException}:
+ * UNKNOWN_SERVER_ERROR if the plugin throws, or REQUEST_TIMED_OUT if it misses the deadline.
+ * Thread-safe.
  */
 final class Plugin implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Plugin.class);
 
-  /** Platform threads: a plugin that spins must not take the carriers of the HTTP servers. */
+  /**
+   * Plugins run on platform threads, so that a spinning plugin cannot occupy the carriers of the
+   * HTTP servers' virtual threads.
+   */
   private static final int MAX_THREADS = 256;
 
   private static final long MIN_START_MS = 120_000;
@@ -88,7 +91,9 @@ final class Plugin implements AutoCloseable {
     Thread.ofVirtual().name("plugin-deadlines").start(this::watch);
   }
 
-  /** Has the pool grow before anything waits, so that no call waits for one that hangs. */
+  /**
+   * Makes the pool add threads before it queues calls, so that no call waits behind a hung call.
+   */
   private static final class HandOff extends LinkedTransferQueue<Runnable> {
     @Override
     public boolean offer(Runnable task) {
@@ -97,7 +102,10 @@ final class Plugin implements AutoCloseable {
   }
 
   private final class Worker extends Thread {
-    /** A login runs its handler and the principal builder in one call. */
+    /**
+     * The plugin whose code is running. One login call can run both a callback handler and a
+     * principal builder.
+     */
     volatile Plugin running = Plugin.this;
 
     @Nullable Future<?> task;
@@ -153,7 +161,7 @@ final class Plugin implements AutoCloseable {
     }
   }
 
-  /** A timer for each call would cost more than a quick plugin does. */
+  /** Polls the deadlines, because a timer per call would cost more than a fast plugin call. */
   private void watch() {
     while (!threads.isShutdown() || !open.isEmpty()) {
       LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(WATCH_INTERVAL_MS));
@@ -165,7 +173,7 @@ final class Plugin implements AutoCloseable {
     return Thread.currentThread() instanceof Worker;
   }
 
-  /** Runs work on one of the plugin's threads, and completes by {@code back}. */
+  /** Runs work on one of the plugin's threads, and completes on {@code back}. */
   <T> CompletableFuture<T> call(Executor back, Callable<T> work) {
     CompletableFuture<T> answer = new CompletableFuture<>();
     CompletableFuture<T> result = submit(() -> run(work), timeoutMs);
@@ -174,7 +182,8 @@ final class Plugin implements AutoCloseable {
   }
 
   /**
-   * Runs work on this thread, which is one of a plugin, and counts its failure against this one.
+   * Runs work on the current thread, which must be some plugin's worker. A failure counts against
+   * this plugin.
    */
   <T> T run(Callable<T> work) {
     Worker worker = (Worker) Thread.currentThread();
@@ -207,9 +216,11 @@ final class Plugin implements AutoCloseable {
     return task.result;
   }
 
-  /** A step of the start. It has more time, and fails with {@link InvalidConfigException}. */
+  /**
+   * Runs a startup step, which has a longer timeout and fails with {@link InvalidConfigException}.
+   */
   <T> CompletableFuture<T> starting(Callable<T> work) {
-    // Wrapped at once: whatever the plugin throws is no defect of ours.
+    // Wrap the plugin's exceptions, so that they are not reported as bugs in the broker.
     Callable<T> wrapped =
         () -> {
           try {
@@ -231,12 +242,12 @@ final class Plugin implements AutoCloseable {
                 }));
   }
 
-  /** Waits for a step of the start. */
+  /** Runs a startup step and waits for it. */
   <T> T start(Callable<T> work) {
     return Plugins.await(starting(work));
   }
 
-  /** Begins with the failure itself. */
+  /** Returns the chain of causes, starting with the failure itself. */
   static List<Throwable> causesOf(Throwable failure) {
     return Stream.iterate(failure, Objects::nonNull, Throwable::getCause).limit(10).toList();
   }
@@ -311,7 +322,7 @@ final class Plugin implements AutoCloseable {
     return failures;
   }
 
-  /** Waits for each instance until the deadline. */
+  /** Closes each instance, waiting up to {@code plugin.timeout.ms} for each. */
   @Override
   public void close() {
     for (AutoCloseable instance : instances) {

@@ -14,7 +14,7 @@ import javax.security.sasl.SaslServer;
 import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.jspecify.annotations.Nullable;
 
-/** One SASL login in which a plugin has a part. Its steps follow each other. */
+/** One SASL authentication in which a plugin takes part. Its steps run one at a time. */
 public final class PluginExchange implements ServerExchange {
   private final Plugin plugin;
   private final Callable<SaslServer> servers;
@@ -41,12 +41,15 @@ public final class PluginExchange implements ServerExchange {
     this.endsSilently = endsSilently;
   }
 
-  /** Fails with {@link RefusedException} where the plugin did, which says nothing of the client. */
+  /**
+   * Fails with {@link RefusedException} if the plugin itself fails, which does not mean that the
+   * credentials are wrong.
+   */
   public CompletionStage<Step> evaluate(byte[] token, Executor back) {
     return plugin.call(back, () -> step(token));
   }
 
-  /** Blocks. A shard calls {@link #evaluate}. */
+  /** Blocks, so a shard must call {@link #evaluate} instead. */
   @Override
   public byte[] answer(byte[] token) throws LoginRefusedException {
     return Plugins.await(evaluate(token, Runnable::run)).answer();

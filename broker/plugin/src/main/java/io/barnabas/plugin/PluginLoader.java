@@ -32,7 +32,10 @@ import org.jspecify.annotations.Nullable;
 final class PluginLoader extends URLClassLoader {
   private static final Map<List<Path>, PluginLoader> BY_JARS = new ConcurrentHashMap<>();
 
-  /** Kafka feeds these from its metadata log. Here they would never hear of an ACL. */
+  /**
+   * Kafka supplies this package's authorizers with ACLs from its metadata log. Here they would
+   * never receive any.
+   */
   private static final String METADATA_AUTHORIZERS = "org.apache.kafka.metadata.authorizer.";
 
   static {
@@ -48,7 +51,10 @@ final class PluginLoader extends URLClassLoader {
         getPlatformClassLoader());
   }
 
-  /** Of {@code CLASSPATH}, then of {@code plugin.path} or else the installation's plugin folder. */
+  /**
+   * Returns the loader for the jars in {@code CLASSPATH}, followed by those in {@code plugin.path},
+   * which defaults to the installation's plugins folder.
+   */
   static PluginLoader of(Map<String, String> settings) {
     List<Path> jars = new ArrayList<>();
     for (String entry :
@@ -109,7 +115,10 @@ final class PluginLoader extends URLClassLoader {
     }
   }
 
-  /** The system class path has plugins' jars too, but only for their resources. */
+  /**
+   * Loads a class shared with the broker. Ignores plugin jars on the system class path, which are
+   * there only for their resources.
+   */
   private Class<?> shared(String name) throws ClassNotFoundException {
     Path source = jarOf(ours.getResource(fileOf(name)), name);
     Path library = jarOf(ours.getResource(fileOf(Configurable.class.getName())), name);
@@ -122,7 +131,7 @@ final class PluginLoader extends URLClassLoader {
     return ours.loadClass(name);
   }
 
-  /** The jar that has a class; its own file where it lies in a folder. */
+  /** Returns the jar that contains a class, or the class file itself if it is not in a jar. */
   private static @Nullable Path jarOf(@Nullable URL url, String name)
       throws ClassNotFoundException {
     try {
@@ -141,8 +150,8 @@ final class PluginLoader extends URLClassLoader {
   }
 
   /**
-   * Loads a plugin's class, and those of Kafka that it names: else the first request would miss
-   * them.
+   * Loads a plugin's class and the Kafka classes that it references, so that a missing class is
+   * found before the first request.
    */
   Class<?> loadPlugin(String className) throws ClassNotFoundException, IOException {
     Class<?> plugin = loadClass(className);

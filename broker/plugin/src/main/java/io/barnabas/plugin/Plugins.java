@@ -25,9 +25,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** The plugins that a node's properties file names. Any thread. */
+/** The plugins that a node's properties file names. Thread-safe. */
 public final class Plugins implements AutoCloseable {
-  /** Of a node without any. It loads no class of Kafka's. */
+  /** The instance for a node without plugins. It loads no Kafka class. */
   public static final Plugins NONE = new Plugins();
 
   // Filled by load, and only read afterwards.
@@ -43,10 +43,10 @@ public final class Plugins implements AutoCloseable {
   private Plugins() {}
 
   /**
-   * Makes and configures them. Blocks.
+   * Creates and configures the plugins. Blocks.
    *
-   * @param logins the JAAS entry of a listener and a mechanism
-   * @throws InvalidConfigException if one can't be used
+   * @param logins looks up the JAAS entry for a listener and a mechanism
+   * @throws InvalidConfigException if a plugin cannot be used
    */
   public static Plugins load(
       BrokerConfig config, BiFunction<String, String, Optional<JaasText.Entry>> logins) {
@@ -65,9 +65,9 @@ public final class Plugins implements AutoCloseable {
   }
 
   /**
-   * Checks that the classes load, and runs none. Blocks.
+   * Checks that the plugin classes can be loaded, without running them. Blocks.
    *
-   * @throws InvalidConfigException with the name of the setting
+   * @throws InvalidConfigException with the name of the offending setting
    */
   public static void checkClasses(BrokerConfig config) {
     Map<String, String> file = config.layers().statics();
@@ -136,12 +136,15 @@ public final class Plugins implements AutoCloseable {
     return Optional.ofNullable(byListener.get(listener.toUpperCase(Locale.ROOT)));
   }
 
-  /** The instance to serve a client with at a listener; see {@link Peers}. */
+  /** Returns the principal instance to use for a client on this listener; see {@link Peers}. */
   public Principal admit(String listener, Principal principal) {
     return at(listener).map(it -> it.admit(principal)).orElse(principal);
   }
 
-  /** Starts those that need the cluster's id; again, it waits for the first start. */
+  /**
+   * Starts the plugins that need the cluster id. Later calls only wait for the first call to
+   * finish.
+   */
   public synchronized CompletionStage<?> start(String clusterId, Executor back) {
     if (peers.isEmpty()) {
       return CompletableFuture.completedStage(true);
@@ -157,19 +160,19 @@ public final class Plugins implements AutoCloseable {
     return started.whenCompleteAsync((_, _) -> {}, back);
   }
 
-  /** Completes when the authorizer decides for all listeners. */
+  /** Completes when the authorizer is ready for all listeners. */
   public CompletionStage<?> ready(Executor back) {
     return authorizer.isEmpty()
         ? CompletableFuture.completedStage(true)
         : authorizer.get().ready().whenCompleteAsync((_, _) -> {}, back);
   }
 
-  /** Tells how often each class has thrown or missed its deadline. */
+  /** Reports how often each plugin class has thrown or timed out. */
   public void reportFailures(BiConsumer<String, Long> report) {
     byClass.forEach((name, plugin) -> report.accept(name, plugin.failures()));
   }
 
-  /** Waits for a plugin's answer, and throws what it failed with. Not for a shard. */
+  /** Waits for a plugin's result, and rethrows its failure. Must not be called on a shard. */
   public static <T> T await(CompletionStage<T> answer) {
     try {
       return answer.toCompletableFuture().join();
@@ -183,7 +186,9 @@ public final class Plugins implements AutoCloseable {
     byClass.values().forEach(Plugin::close);
   }
 
-  /** Whether a plugin has started this thread, which then has inherited its class loader. */
+  /**
+   * Whether a plugin started this thread, judged by the thread's inherited context class loader.
+   */
   public static boolean owns(Thread thread) {
     return thread.getContextClassLoader() instanceof PluginLoader;
   }

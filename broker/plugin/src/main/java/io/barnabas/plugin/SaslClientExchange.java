@@ -57,7 +57,10 @@ final class SaslClientExchange implements ClientExchange {
         });
   }
 
-  /** A plugin refuses by a SaslException, whose words the operator needs. */
+  /**
+   * Keeps the message of a plugin's SaslException, which tells the operator why authentication
+   * failed.
+   */
   private static <T> CompletionStage<T> call(Plugin plugin, Subject subject, Callable<T> work) {
     return plugin
         .<CompletionStage<T>>call(
@@ -92,7 +95,9 @@ final class SaslClientExchange implements ClientExchange {
     throw new LoginRefusedException("A plugin must not be run on a shard");
   }
 
-  /** A client that is complete may still have a token, which the server confirms. */
+  /**
+   * A SaslClient can be complete and still have a final token to send, which the server confirms.
+   */
   @Override
   public CompletionStage<byte[]> answerLater(byte[] token) {
     return call(

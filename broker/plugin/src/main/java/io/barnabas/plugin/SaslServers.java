@@ -52,7 +52,7 @@ final class SaslServers {
     };
   }
 
-  /** One that checks credentials as this broker does without a plugin. */
+  /** Returns a server that checks credentials with the broker's built-in mechanism. */
   static SaslServer of(String mechanism, ServerExchange builtIn, TokenVerifier tokens) {
     return mechanism.equals(BEARER)
         ? new OAuthBearerSaslServer((Callbacks) callbacks -> validate(callbacks[0], tokens))

@@ -42,13 +42,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Hands the metrics that clients push to the classes of {@code metric.reporters} (KIP-714). Any
- * thread.
+ * Passes the metrics that clients push to the plugins in {@code metric.reporters} (KIP-714).
+ * Thread-safe.
  */
 public final class Telemetry {
   private static final Logger log = LoggerFactory.getLogger(Telemetry.class);
 
-  /** As in Kafka. A client that is forgotten may only push early once. */
+  /** The same limit as in Kafka. Evicting a client only lets it push too early once. */
   private static final int MAX_CLIENTS = 16_384;
 
   private static final List<Byte> COMPRESSIONS =
@@ -87,8 +87,8 @@ public final class Telemetry {
       PluginSettings settings, Function<String, Plugin> named, Peers peers) {
     List<Receiver> receivers = new ArrayList<>();
     for (String name : settings.reporters()) {
-      // Files that come from Kafka name reporters of broker metrics, and have to start without
-      // them.
+      // A properties file from Kafka may list reporters of broker metrics, which must not prevent
+      // startup.
       if (receives(PluginLoader.of(settings.originals()), name)) {
         Plugin plugin = named.apply(name);
         MetricsReporter reporter =
@@ -106,7 +106,7 @@ public final class Telemetry {
         : Optional.of(new Telemetry(receivers, peers, settings));
   }
 
-  @SuppressWarnings("removal") // most receivers have the first interface
+  @SuppressWarnings("removal") // most receivers implement the older interface
   private static boolean receives(PluginLoader loader, String name) {
     Class<?> type;
     try {
@@ -150,7 +150,7 @@ public final class Telemetry {
                     }));
   }
 
-  /** Answers GetTelemetrySubscriptions or PushTelemetry. */
+  /** Handles GetTelemetrySubscriptions and PushTelemetry. */
   public CompletionStage<Message> answer(
       Asker asker, Message request, ClusterImage image, Executor back) {
     AbstractRequest copy = KafkaMessages.theirs(asker.api(), request);

@@ -8,7 +8,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** What all subscriptions that match a client ask of it together (KIP-714). */
+/** The combination of all telemetry subscriptions that match a client (KIP-714). */
 record TelemetrySubscription(List<String> metrics, int intervalMs) {
   private static final int DEFAULT_INTERVAL_MS = 300_000;
   private static final String ALL = "*";
@@ -52,7 +52,7 @@ record TelemetrySubscription(List<String> metrics, int intervalMs) {
     return client.getOrDefault(parts[0].strip(), "").matches(parts[1].strip());
   }
 
-  /** The same on every broker, since a client may push to any. */
+  /** The id must be the same on every broker, because a client may push to any broker. */
   int id() {
     return 31 * metrics.hashCode() + intervalMs;
   }

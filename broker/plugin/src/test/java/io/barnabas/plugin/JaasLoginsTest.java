@@ -41,7 +41,10 @@ class JaasLoginsTest {
 
   @AutoClose private final PluginNode node = new PluginNode();
 
-  /** Numbers its tokens. The option {@code tokens} says which is expired, valid or refused. */
+  /**
+   * Issues numbered tokens. The JAAS option {@code tokens} says whether each is expired, valid or
+   * refused.
+   */
   public static final class Wallet implements AuthenticateCallbackHandler {
     private final AtomicInteger issued = new AtomicInteger();
     private List<String> tokens = List.of();

@@ -58,7 +58,10 @@ class KafkaAuthorizerTest {
 
   @AutoClose private final PluginNode node = new PluginNode();
 
-  /** Denies secrets and keeps ACLs. The setting {@code acme.fault} breaks it. */
+  /**
+   * An authorizer that denies access to secrets and stores ACLs. The setting {@code acme.fault}
+   * injects faults.
+   */
   public static final class Guard implements Authorizer {
     private final List<AclBinding> acls = new CopyOnWriteArrayList<>();
     private String fault = "";

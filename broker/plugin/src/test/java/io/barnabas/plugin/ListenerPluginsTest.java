@@ -55,7 +55,7 @@ class ListenerPluginsTest {
   private static final String JAAS = "acme.jaas=com.acme.Module required password=pw;";
   private static final long END_MS = Long.MAX_VALUE / 2;
 
-  /** Its payload is {"scope":"read"}. */
+  /** A token with the payload {"scope":"read"}. */
   private static final String JWT = "e30.eyJzY29wZSI6InJlYWQifQ.c2ln";
 
   private static final TokenVerifier TOKENS =
@@ -68,7 +68,7 @@ class ListenerPluginsTest {
 
   @AutoClose private final PluginNode node = new PluginNode();
 
-  /** Everybody has the password of the JAAS entry, which is ann's token too. */
+  /** Accepts the JAAS entry's password for every user, and also as ann's bearer token. */
   public static final class Directory implements AuthenticateCallbackHandler {
     private String password = "";
 

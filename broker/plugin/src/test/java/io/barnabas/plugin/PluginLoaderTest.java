@@ -21,7 +21,10 @@ import org.junit.jupiter.api.io.TempDir;
 class PluginLoaderTest {
   @TempDir Path folder;
 
-  /** Of one jar, in a subfolder, with empty classes that each name another one. */
+  /**
+   * Returns a loader for one jar in a subfolder. The jar has empty classes that each reference the
+   * class {@code named}.
+   */
   private PluginLoader loaderOf(String named, String... classes) throws IOException {
     try (var out =
         new JarOutputStream(

@@ -24,7 +24,9 @@ import org.assertj.core.api.AbstractThrowableAssert;
 
 /** The plugins of a node with the listeners PLAINTEXT and STAFF. It binds no port. */
 final class PluginNode implements AutoCloseable {
-  /** What plugins have seen. Static, because they are made by their names. */
+  /**
+   * The calls that plugins have received. Static, because plugins are instantiated by class name.
+   */
   static final List<String> CALLS = new CopyOnWriteArrayList<>();
 
   static final Origin HERE = new Origin(InetAddress.getLoopbackAddress(), Optional.empty());
