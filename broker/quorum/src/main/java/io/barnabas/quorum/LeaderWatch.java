@@ -7,9 +7,9 @@ import java.util.OptionalInt;
 import java.util.concurrent.CompletionStage;
 import java.util.function.IntPredicate;
 
-/** Notices a quorum leader that leaves a fetch unanswered. To be used on the home shard. */
+/** Detects a quorum leader that does not respond to a fetch. Confined to the home shard. */
 final class LeaderWatch {
-  /** An idle leader holds a fetch for 500 ms; the rest is for its disk. */
+  /** An idle leader holds a fetch for 500 ms. The remaining time allows for the leader's disk. */
   private static final long SILENCE_MS = 1_300;
 
   /** On a slow link, a fetch may take this much longer than the last one did. */
@@ -38,7 +38,7 @@ final class LeaderWatch {
     isSilent = false;
   }
 
-  /** The last leader, if it has not answered since it was given up. */
+  /** Returns the last leader if it timed out and has not responded since. */
   OptionalInt silentLeader() {
     return isSilent ? OptionalInt.of(leader) : OptionalInt.empty();
   }

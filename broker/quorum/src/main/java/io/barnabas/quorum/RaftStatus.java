@@ -9,7 +9,7 @@ import org.apache.kafka.common.MetricName;
 import org.apache.kafka.common.metrics.KafkaMetric;
 import org.apache.kafka.common.metrics.Metrics;
 
-/** How this node's part in the quorum is doing. Any thread. */
+/** This node's Raft status and metrics. Thread-safe. */
 public final class RaftStatus {
   private static final String GROUP = "raft-metrics";
 
@@ -24,7 +24,7 @@ public final class RaftStatus {
     this.leaderRespondedNs = clock.monotonicNs();
   }
 
-  /** The library is initialized; it begins anew after a failure. */
+  /** Called whenever the Raft library is initialized, which happens again after a failure. */
   void follow(Metrics metrics) {
     library = metrics.metrics();
   }
@@ -43,14 +43,15 @@ public final class RaftStatus {
   }
 
   /**
-   * The attributes of Kafka's MBean raft-metrics, numbers and texts; none while the log is
-   * unusable.
+   * Returns the numeric and string attributes of Kafka's raft-metrics MBean, or none while the
+   * metadata log is unusable.
    */
   public SortedMap<String, Object> attributes() {
     SortedMap<String, Object> attributes = new TreeMap<>();
     library.forEach(
         (name, metric) -> {
-          // The library is polled only when it has work, so it would never call itself idle.
+          // Omit the idle ratio: the Raft library is polled only when it has work, so it never
+          // appears idle.
           if (name.group().equals(GROUP) && !name.name().equals("poll-idle-ratio-avg")) {
             attributes.put(name.name(), metric.metricValue());
           }
@@ -58,7 +59,10 @@ public final class RaftStatus {
     return attributes;
   }
 
-  /** Whether the log names the voters, so that {@code controller.quorum.voters} does not count. */
+  /**
+   * Whether the metadata log defines the voters, so that {@code controller.quorum.voters} is
+   * ignored.
+   */
   public boolean ignoresStaticVoters() {
     return ignoresStaticVoters;
   }

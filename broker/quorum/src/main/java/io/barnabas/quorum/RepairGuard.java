@@ -17,17 +17,19 @@ import org.apache.kafka.raft.ReplicaKey;
 import org.apache.kafka.server.common.KRaftVersion;
 
 /**
- * Keeps a controller whose log is being fetched again from breaking Raft's promises. It does not
- * stand for election, and votes only for whom it would have voted with the log that it lost.
+ * Preserves Raft's safety guarantees while a controller fetches its lost log again. The controller
+ * does not stand for election, and votes only for candidates that it would have accepted with the
+ * lost log.
  *
- * @param isVoter whether this node's log names a node as a voter
+ * @param isVoter whether this node's log lists a node as a voter
  */
 record RepairGuard(int nodeId, LogRepair repair, ElectionFile file, IntPredicate isVoter)
     implements QuorumStateStore {
-  /** Whether the library may see a request. */
+  /** Whether the request may be passed to the Raft library. */
   boolean admits(Message request) {
     if (request.apiKey() == ApiKey.END_QUORUM_EPOCH.id()) {
-      // It names a leader without its address, which an empty log can't supply.
+      // EndQuorumEpoch names a leader without an address, and an empty log cannot supply the
+      // address.
       return !repair.isUnderWay();
     }
     return !(request instanceof VoteRequest vote)
@@ -44,7 +46,8 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file, IntPredicate
   }
 
   /**
-   * A new controller learns who leads before it has fetched the voters, and may stop in between.
+   * Drops a leader that the log does not list as a voter. A new controller learns the leader before
+   * it fetches the voter set, and may stop in between.
    */
   private ElectionState forLog(ElectionState state) {
     return state.hasLeader() && !state.isLeader(nodeId) && !isVoter.test(state.leaderId())
@@ -53,8 +56,9 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file, IntPredicate
   }
 
   /**
-   * The library would take a candidate that has lost for one that still stands, and fail when the
-   * others refuse its request. A node that knows the leader grants no vote, so it needs none.
+   * Drops this node's vote for itself after it lost the election. Otherwise the Raft library would
+   * resume as a candidate, and fail when its request is rejected. This is safe, because a node that
+   * knows the leader grants no votes.
    */
   private ElectionState asFollower(ElectionState state) {
     return state.hasLeader() && !state.isLeader(nodeId) && hasVotedForSelf(state)
@@ -63,7 +67,7 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file, IntPredicate
         : state;
   }
 
-  /** A former candidate or leader goes on in the next epoch, in which it has promised nothing. */
+  /** A former candidate or leader moves to the next epoch, in which it has not voted. */
   private ElectionState forEmptyLog(ElectionState state) {
     if (isForbidden(state)) {
       return ElectionState.withUnknownLeader(state.epoch() + 1, Set.of());
@@ -71,16 +75,17 @@ record RepairGuard(int nodeId, LogRepair repair, ElectionFile file, IntPredicate
     return state.hasLeader() ? withoutLeader(state) : state;
   }
 
-  /**
-   * The library fails over a leader that its log does not name, so a follower keeps only a vote.
-   */
+  /** Keeps only a vote, because the Raft library throws if the stored leader is not in its log. */
   private static ElectionState withoutLeader(ElectionState state) {
     ReplicaKey leader = ReplicaKey.of(state.leaderId(), ReplicaKey.NO_DIRECTORY_ID);
     return ElectionState.withVotedCandidate(
         state.epoch(), state.optionalVotedKey().orElse(leader), Set.of());
   }
 
-  /** The start of a log may name this node as the only voter, which then asks nobody for votes. */
+  /**
+   * Refuses to become candidate or leader during a repair. A partly fetched log may list this node
+   * as the only voter, which would then elect itself.
+   */
   @Override
   public void writeElectionState(ElectionState state, KRaftVersion version) {
     if (isForbidden(state)) {

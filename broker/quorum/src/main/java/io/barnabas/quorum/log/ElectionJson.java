@@ -12,7 +12,10 @@ import org.apache.kafka.common.Uuid;
 import org.apache.kafka.raft.ElectionState;
 import org.apache.kafka.raft.generated.QuorumStateData;
 
-/** Kafka's JSON of an election state, with a checksum in a field that Kafka passes over. */
+/**
+ * Reads and writes Kafka's JSON format for the election state, with a checksum in an extra field
+ * that Kafka ignores.
+ */
 final class ElectionJson {
   private static final Pattern VOTER = Pattern.compile("\\{\"voterId\":(\\d+)}");
   private static final String MEMBER = "\"\\w+\":(-?\\d+|null|\"[\\w-]*\"|\\[(" + VOTER + ",?)*+])";
@@ -55,7 +58,10 @@ final class ElectionJson {
         .formatted(election, voters);
   }
 
-  /** Empty if it is corrupt. No field has a default: a missing vote is not "no vote". */
+  /**
+   * Returns empty if the content is corrupt. No field has a default, because a missing vote must
+   * not be read as "not voted".
+   */
   static Optional<ElectionState> decode(ByteBuffer content) {
     String json = StandardCharsets.UTF_8.decode(content).toString().replaceAll("\\s", "");
     int checksumAt = json.indexOf(KafkaMetadataLog.CHECKSUM_FIELD);

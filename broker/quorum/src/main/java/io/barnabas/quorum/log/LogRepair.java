@@ -14,9 +14,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Moves a corrupt metadata log aside, so that it is fetched again, and remembers how far it
- * reached. Until the new log reaches as far, the checkpoint keeps the old end: that is what this
- * node has acknowledged, and what its votes go by. Blocking; one thread.
+ * Moves a corrupt metadata log aside, so that it is fetched again. The checkpoint keeps the old
+ * log's end until the new log reaches it, because this node has acknowledged those records and must
+ * vote accordingly. The methods block. Not thread-safe.
  */
 public final class LogRepair implements DiskRaftLog.EndListener {
   private static final Logger log = LoggerFactory.getLogger(LogRepair.class);
@@ -38,7 +38,8 @@ public final class LogRepair implements DiskRaftLog.EndListener {
   /**
    * Verifies the log before it is opened.
    *
-   * @throws MetadataStoreException if it is corrupt, and the only one or of unknown length
+   * @throws MetadataStoreException if a controller's log is corrupt, and is either the only copy or
+   *     of unknown length
    */
   public static LogRepair check(Volume volume, Path folder, boolean isController)
       throws IOException {
@@ -62,7 +63,10 @@ public final class LogRepair implements DiskRaftLog.EndListener {
     return repair;
   }
 
-  /** A repair that was interrupted begins anew, and keeps the files of the first attempt. */
+  /**
+   * Moves the log's files aside. If an interrupted repair starts over, the files from the first
+   * attempt are kept.
+   */
   private Path quarantine() throws IOException {
     Path aside =
         folder.resolve(
@@ -95,12 +99,15 @@ public final class LogRepair implements DiskRaftLog.EndListener {
     return isUnderWay;
   }
 
-  /** Of the lost log while a repair is under way. */
+  /** Returns the acknowledged log end, which during a repair is the end of the lost log. */
   public LogEnd acknowledgedEnd() {
     return checkpoint.end();
   }
 
-  /** Whether a log that ends there lacks records which this node has acknowledged and lost. */
+  /**
+   * Whether a log that ends at {@code other} lacks records that this node has acknowledged and
+   * lost.
+   */
   public boolean lacksLostRecords(LogEnd other) {
     return isUnderWay && other.isBefore(checkpoint.end());
   }
@@ -110,7 +117,7 @@ public final class LogRepair implements DiskRaftLog.EndListener {
     return checkpoint.isReplicated();
   }
 
-  /** A partial log names the voters of the past, so this counts only with a whole one. */
+  /** Ignored during a repair, because a partly fetched log has an outdated voter set. */
   public void noteReplicated(boolean isReplicated) {
     if (!isUnderWay) {
       write(new LogEndCheckpoint(checkpoint.end(), isReplicated));
