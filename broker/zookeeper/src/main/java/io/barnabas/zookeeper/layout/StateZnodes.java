@@ -17,9 +17,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps the {@link ClusterState} out of the reach of tools, which rewrite config znodes whole.
- * Those have it too, for earlier releases. They count only after such a release was the controller,
- * which shows in the epoch that {@link #ROOT} holds: it is behind then.
+ * Stores the {@link ClusterState} in separate znodes, because tools overwrite whole config znodes.
+ * The config znodes keep a copy for earlier releases. That copy is used only if an earlier release
+ * was the last controller, which leaves a stale epoch in {@link #ROOT}.
  */
 @Internal
 public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
@@ -28,7 +28,7 @@ public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
   private static final Logger log = LoggerFactory.getLogger(StateZnodes.class);
   private static final String CLUSTER = ROOT + "/cluster";
 
-  /** By its id, so that a later topic of the same name inherits nothing. */
+  /** Uses the topic id, so that a later topic with the same name inherits no state. */
   private static String path(TopicImage topic) {
     return ROOT + "/" + topic.id();
   }
@@ -86,7 +86,8 @@ public record StateZnodes(Mirror mirror, ConfigZnodes configs) {
   }
 
   /**
-   * After all of an image is written: removes what is left of other topics, and notes the epoch.
+   * Called after a full image is written. Deletes the state of topics that no longer exist, and
+   * records the epoch.
    */
   void complete(ClusterImage image, Edits edits) {
     var left = new TreeSet<>(mirror.children(ROOT).stream().map(it -> ROOT + "/" + it).toList());
