@@ -4,7 +4,7 @@ import java.net.InetAddress;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Counts open connections and paces new ones. Used on the shard that accepts. */
+/** Counts open connections and throttles new ones. Confined to the accepting shard. */
 final class ConnectionCount {
   private static final long SECOND_NS = 1_000_000_000;
 

@@ -7,11 +7,12 @@ import java.util.Map;
 /**
  * The limits on accepting connections. They may change while the process runs.
  *
- * @param maxConnections {@code max.connections}; one more waits in the listener's backlog
- * @param maxPerSecond {@code max.connection.creation.rate}; likewise
- * @param maxPerIp {@code max.connections.per.ip}; one more is closed at once
- * @param listeners by the address that a listener was asked to bind
- * @param capacity how many the process has resources for; one more replaces an idle connection
+ * @param maxConnections {@code max.connections}; excess connections wait in the listener's backlog
+ * @param maxPerSecond {@code max.connection.creation.rate}; excess connections wait in the backlog
+ * @param maxPerIp {@code max.connections.per.ip}; excess connections are closed at once
+ * @param listeners the limits of each listener, by its configured bind address
+ * @param capacity how many connections the process has resources for; beyond that, a new connection
+ *     replaces an idle one
  */
 public record ConnectionQuotas(
     int maxConnections,
@@ -20,19 +21,21 @@ public record ConnectionQuotas(
     Map<InetAddress, Integer> perIpOverrides,
     Map<InetSocketAddress, ListenerQuota> listeners,
     int capacity) {
-  /** No limit. */
   public static final int UNLIMITED = Integer.MAX_VALUE;
 
   /** Who connects to a listener. Only clients' connections are ever closed to make room. */
   public enum Role {
     CLIENT,
-    /** Exempt from the broker's count and rate, at the cost of clients (KIP-402). */
+    /**
+     * Exempt from the broker-wide connection count and rate limits; client connections are closed
+     * to make room (KIP-402).
+     */
     INTER_BROKER,
-    /** Counted apart from the broker's listeners, as in Kafka. */
+    /** Counted separately from the broker's listeners, as in Kafka. */
     CONTROLLER
   }
 
-  /** The limits of one listener, which apply beside those of the broker. */
+  /** The limits of one listener, which apply in addition to the broker-wide limits. */
   public record ListenerQuota(Role role, int maxConnections, int maxPerSecond) {
     static final ListenerQuota NONE = new ListenerQuota(Role.CLIENT, UNLIMITED, UNLIMITED);
   }

@@ -3,7 +3,7 @@ package io.barnabas.network;
 import io.netty.channel.Channel;
 import java.net.InetAddress;
 
-/** An accepted connection, as the shard that accepts knows it. */
+/** The accepting shard's view of an open connection. */
 final class ConnectionSlot {
   private static final long PRECISION_NS = 10_000_000;
 
@@ -45,7 +45,10 @@ final class ConnectionSlot {
     return nowNs - lastUsedNs;
   }
 
-  /** Closes the socket without TLS's close_notify, which would wait for the peer. Any thread. */
+  /**
+   * Closes the socket without TLS's close_notify, which would wait for the peer. May be called from
+   * any thread.
+   */
   void abort() {
     if (connections.shard().isCurrent()) {
       channel.unsafe().close(channel.unsafe().voidPromise());

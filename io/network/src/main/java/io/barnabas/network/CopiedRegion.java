@@ -9,7 +9,8 @@ import java.io.IOException;
 import java.nio.channels.WritableByteChannel;
 
 /**
- * A region that holds no descriptor while it waits: a fetch may name more files than can be open.
+ * A file region that holds no file descriptor while it waits to be sent, because a fetch may cover
+ * more files than can be open at once.
  */
 final class CopiedRegion extends AbstractReferenceCounted implements FileSliceRegion {
   private final FileSlice slice;
@@ -57,7 +58,7 @@ final class CopiedRegion extends AbstractReferenceCounted implements FileSliceRe
   }
 
   @Override
-  @SuppressWarnings("deprecation") // Netty's interface demands it
+  @SuppressWarnings("deprecation") // required by Netty's interface
   public long transfered() {
     return transferred;
   }

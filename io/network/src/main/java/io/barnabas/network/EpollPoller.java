@@ -15,20 +15,23 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An epoll instance that watches the shards' epoll instances. A shard is reported once, and then
- * polls its own sockets for as long as it is busy, so busy shards share nothing here.
+ * An epoll instance that watches the shards' epoll instances. It reports a ready shard only once.
+ * The shard then polls its own sockets until it is idle, so busy shards do not contend here.
  */
 final class EpollPoller implements ShardScheduler.Poller, IoHandlerContext, AutoCloseable {
   private static final int EPOLLONESHOT = 1 << 30;
 
-  /** Netty has no accessor for the descriptor. Null in a Netty that keeps it elsewhere. */
+  /**
+   * Netty's private field for the epoll descriptor, which has no accessor. Null if this Netty
+   * version lacks the field.
+   */
   private static final @Nullable Field EPOLL_DESCRIPTOR = findDescriptor();
 
   private final EpollIoOps readableOnce = EpollIoOps.EPOLLIN.with(EpollIoOps.valueOf(EPOLLONESHOT));
   private final IoHandler handler = SocketIo.EPOLL.handlers().newHandler(new AnyThread());
   private volatile boolean isWoken;
 
-  // Of the current poll.
+  // The deadline of the current poll.
   private long untilNs;
   private List<ShardTurns> ready = List.of();
 
@@ -45,7 +48,7 @@ final class EpollPoller implements ShardScheduler.Poller, IoHandlerContext, Auto
     }
   }
 
-  /** Watches a shard's sockets; before the first poll. */
+  /** Starts watching a shard's sockets. Must be called before the first poll. */
   Sockets watch(IoHandler shardsHandler, ShardTurns turns) {
     try {
       var descriptor = (FileDescriptor) Objects.requireNonNull(EPOLL_DESCRIPTOR).get(shardsHandler);
@@ -74,7 +77,10 @@ final class EpollPoller implements ShardScheduler.Poller, IoHandlerContext, Auto
       return isWatched;
     }
 
-    /** In the shard's turn. Sockets that are still ready are reported again. */
+    /**
+     * Re-arms the watch, so sockets that are still ready are reported again. Called during the
+     * shard's turn.
+     */
     void watchAgain() {
       isWatched = true;
       registration.submit(readableOnce);
@@ -109,7 +115,7 @@ final class EpollPoller implements ShardScheduler.Poller, IoHandlerContext, Auto
     handler.wakeup();
   }
 
-  /** Netty asks again after it has announced its sleep, so no {@link #wake} is lost. */
+  /** Netty calls this again after marking itself as about to block, so no {@link #wake} is lost. */
   @Override
   public boolean canBlock() {
     return !isWoken && untilNs > ShardScheduler.nowNs();
@@ -125,7 +131,7 @@ final class EpollPoller implements ShardScheduler.Poller, IoHandlerContext, Auto
     return untilNs == ShardTurns.NEVER ? -1 : untilNs;
   }
 
-  /** When no thread polls any more. */
+  /** Must be called only after all threads have stopped polling. */
   @Override
   public void close() {
     handler.destroy();

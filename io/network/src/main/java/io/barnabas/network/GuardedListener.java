@@ -4,7 +4,10 @@ import io.barnabas.environment.task.Defects;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelFutureListener;
 
-/** Reports what it throws, which Netty would only log. No wrapper, so it stays one object. */
+/**
+ * A listener whose exceptions are reported as defects; Netty would only log them. It is an
+ * interface, not a wrapper, to avoid a second allocation.
+ */
 @FunctionalInterface
 interface GuardedListener extends ChannelFutureListener {
   static void whenDone(ChannelFuture future, GuardedListener listener) {

@@ -7,7 +7,10 @@ import io.netty.channel.SingleThreadIoEventLoop;
 import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
-/** An event loop that reports what its tasks throw, without a wrapper for each of them. */
+/**
+ * An event loop that reports its tasks' exceptions as defects, without allocating a wrapper per
+ * task.
+ */
 @Internal
 public final class GuardedLoop extends SingleThreadIoEventLoop {
   private final Runnable guard = this::runPolled;
@@ -17,7 +20,7 @@ public final class GuardedLoop extends SingleThreadIoEventLoop {
     super(null, threads, handlers);
   }
 
-  /** The loop runs each task before it polls the next. */
+  /** One guard can serve all tasks, because the loop runs each task before it polls the next. */
   @Override
   protected @Nullable Runnable pollTask() {
     polled = super.pollTask();

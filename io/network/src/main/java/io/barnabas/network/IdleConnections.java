@@ -3,12 +3,17 @@ package io.barnabas.network;
 import java.util.LinkedHashSet;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the connection that will be missed least. Used on the shard that accepts. */
+/**
+ * Chooses which connection to close to make room for a new one. Confined to the accepting shard.
+ */
 final class IdleConnections {
   /** Sampling keeps a choice cheap however many connections there are. */
   private static final int SAMPLE = 256;
 
-  /** Up to so many that have sent nothing yet may be clients that are just starting. */
+  /**
+   * Up to this many connections that have sent nothing yet are assumed to be clients that are
+   * starting.
+   */
   private static final int STARTING = 32;
 
   private final LinkedHashSet<ConnectionSlot> all = new LinkedHashSet<>();
@@ -24,7 +29,10 @@ final class IdleConnections {
     unused.remove(slot);
   }
 
-  /** One that never sent a request, else the least recently used; null if all are in use. */
+  /**
+   * Returns a connection that never sent a request, or else the least recently used one of a
+   * sample. Returns null if none has been idle long enough.
+   */
   @Nullable ConnectionSlot choose(long minIdleNs, long nowNs) {
     while (!unused.isEmpty() && unused.getFirst().wasUsed()) {
       unused.removeFirst();

@@ -8,13 +8,12 @@ import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Finds what the JVM and the operating system allow this process. */
+/** Reads the memory and file descriptor limits of this process. */
 public final class ProcessResources {
   private static final String OPEN_FILES = "Max open files";
 
   private ProcessResources() {}
 
-  /** The budget of this process, for so many shards. */
   public static ResourceBudget budget(int shards) {
     return new ResourceBudget(
         Runtime.getRuntime().maxMemory(),
@@ -23,7 +22,7 @@ public final class ProcessResources {
         shards);
   }
 
-  /** The file comes first because loading the management classes slows the start. */
+  /** Tries {@code /proc} first, because loading the JMX classes slows startup. */
   private static long descriptors() {
     try {
       for (String line : Files.readAllLines(Path.of("/proc/self/limits"))) {

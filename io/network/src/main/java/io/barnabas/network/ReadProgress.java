@@ -1,20 +1,23 @@
 package io.barnabas.network;
 
-/** Tells a client that sends its request from one that has stopped halfway. One shard. */
+/** Detects a client that has stalled halfway through sending a request. Confined to one shard. */
 final class ReadProgress {
-  /** A byte now and then does not keep a claim on memory alive. */
+  /**
+   * The minimum growth that counts as progress, so that a client can't hold memory by trickling
+   * bytes.
+   */
   private static final int MIN_BYTES = 16 * 1024;
 
   private int lastPendingBytes;
   private long movedNs;
 
-  /** A frame is complete, or the connection is not being read. */
+  /** Called when a frame is complete, or while the connection is not being read. */
   void reset(long nowNs) {
     lastPendingBytes = 0;
     movedNs = nowNs;
   }
 
-  /** For how long the unfinished frame has hardly grown. */
+  /** How long ago the incomplete frame last grew by {@link #MIN_BYTES}. */
   long stalledMs(int pendingBytes, long nowNs) {
     if (pendingBytes == 0 || pendingBytes - lastPendingBytes >= MIN_BYTES) {
       lastPendingBytes = pendingBytes;

@@ -6,7 +6,10 @@ import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelOutboundBuffer;
 
-/** Measures the memory of what one connection has flushed and its socket has not taken. */
+/**
+ * Measures the memory held by a connection's responses that are flushed but not yet written to the
+ * socket.
+ */
 final class ResponseBacklog {
   private final Channel channel;
   private final Runnable onShrunk;
@@ -17,7 +20,10 @@ final class ResponseBacklog {
     this.onShrunk = onShrunk;
   }
 
-  /** Mostly the socket has taken everything, and there is nothing to follow. */
+  /**
+   * Tracks flushed bytes only if some are still pending. Usually the socket accepts them all at
+   * once.
+   */
   void onFlushed(long bytes) {
     if (bytes > 0 && pendingBytes() > 0) {
       copiedBytes += bytes;
@@ -30,7 +36,9 @@ final class ResponseBacklog {
     }
   }
 
-  /** Without TLS, what is pending beside the copies is files and the tail cache. */
+  /**
+   * Without TLS, only copied bytes count: other pending bytes are in files or in the tail cache.
+   */
   long bytes() {
     long pending = pendingBytes();
     return copiedBytes

@@ -2,7 +2,9 @@ package io.barnabas.network;
 
 import java.util.concurrent.atomic.AtomicLong;
 
-/** The memory of responses that their sockets have not taken yet, and its limit. Any thread. */
+/**
+ * Tracks and limits the memory of responses that are not yet written to their sockets. Thread-safe.
+ */
 final class ResponseMemory {
   private final long maxBytes;
   private final AtomicLong usedBytes = new AtomicLong();
@@ -23,7 +25,10 @@ final class ResponseMemory {
     usedBytes.addAndGet(bytes);
   }
 
-  /** From here on slow readers get no further responses, and TLS encrypts less ahead. */
+  /**
+   * While this is true, slow readers get no further responses, and TLS encrypts less data in
+   * advance.
+   */
   boolean isShort() {
     return usedBytes() > maxBytes / 3;
   }

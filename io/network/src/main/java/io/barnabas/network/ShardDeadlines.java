@@ -5,7 +5,10 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicLongArray;
 import java.util.function.IntFunction;
 
-/** When each shard's first timer is due. One array, so that a scan reads few cache lines. */
+/**
+ * The deadline of each shard's next timer. They share one array, so that a scan reads few cache
+ * lines.
+ */
 final class ShardDeadlines {
   private final List<ShardTurns> shards = new ArrayList<>();
   private final AtomicLongArray dueNs;
@@ -17,13 +20,13 @@ final class ShardDeadlines {
     }
   }
 
-  /** Adds the shard with the next index; before any worker runs. */
+  /** Adds the shard with the next index. Must be called before any worker runs. */
   ShardTurns add(IntFunction<ShardTurns> shard) {
     shards.add(shard.apply(shards.size()));
     return shards.getLast();
   }
 
-  /** At the end of a shard's turn. */
+  /** Called at the end of a shard's turn. */
   void set(int index, long timeNs) {
     if (dueNs.get(index) != timeNs) {
       dueNs.set(index, timeNs);
@@ -38,7 +41,10 @@ final class ShardDeadlines {
     return firstNs;
   }
 
-  /** A deadline is cleared here, and set again by the turn that the signal causes. */
+  /**
+   * Signals each shard that is due and clears its deadline. The shard's next turn sets a new
+   * deadline.
+   */
   void signalDue(long nowNs) {
     for (int index = 0; index < dueNs.length(); index++) {
       long timeNs = dueNs.get(index);

@@ -4,10 +4,13 @@ import io.netty.channel.EventLoop;
 
 /** The event loop of a shard, with or without a thread of its own. */
 interface ShardLoop {
-  /** What Netty's channels and timers are given. */
+  /** The event loop to use for Netty's channels and timers. */
   EventLoop events();
 
-  /** Runs the task when the current turn has worked through its events and tasks. On the shard. */
+  /**
+   * Runs the task after the current turn has processed its events and tasks. Must be called on the
+   * shard.
+   */
   void executeAtTurnEnd(Runnable task);
 
   /** See {@link io.barnabas.environment.Shard#executeWhenQuiet}. */

@@ -1,19 +1,22 @@
 package io.barnabas.network;
 
 /**
- * One shard's way to the {@link RequestMemory}. It keeps a little of what requests give back, so
- * that most requests do not write to the counter that all shards share. One shard.
+ * A shard's access to the {@link RequestMemory}. It keeps some released memory as a local credit,
+ * so that most requests do not write to the counter that all shards share. Confined to one shard.
  */
 final class ShardMemory {
   private static final long MAX_STEP_BYTES = 512 << 10;
 
-  /** A shard keeps up to two steps, so all together keep a sixteenth of the limit from others. */
+  /**
+   * Each shard's credit is at most two steps, so all credits together are at most a sixteenth of
+   * the limit.
+   */
   private static final int STEPS_IN_LIMIT = 32;
 
   private final RequestMemory process;
   private final int stepBytes;
 
-  /** Counted as used in the process, and held by no request. */
+  /** Memory that the process counts as used, but that no request holds. */
   private volatile int creditBytes;
 
   ShardMemory(RequestMemory process, int shards) {
@@ -28,12 +31,12 @@ final class ShardMemory {
     return process;
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   int creditBytes() {
     return creditBytes;
   }
 
-  /** Takes memory, beyond the limit too. */
+  /** Takes memory, even if that exceeds the limit. */
   void take(int bytes) {
     if (!takeCredit(bytes)) {
       process.take(bytes);
@@ -53,7 +56,7 @@ final class ShardMemory {
     return leftBytes >= 0;
   }
 
-  /** What requests give back becomes the credit, unless another connection waits for memory. */
+  /** Keeps released memory as credit, unless a connection is waiting for memory. */
   void giveBack(int bytes) {
     long freeBytes = (long) creditBytes + bytes;
     long keptBytes = process.hasWaiters() ? 0 : freeBytes > 2L * stepBytes ? stepBytes : freeBytes;

@@ -13,8 +13,8 @@ import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The shards' event loops, and the threads that run them. Several shards share their threads where
- * the system has epoll. Otherwise each has its own.
+ * The shards' event loops, and the threads that run them. With epoll, the shards share a pool of
+ * threads; otherwise each shard has its own thread.
  */
 final class ShardThreads implements AutoCloseable {
   private static final int END_WITHIN_MS = 5_000;
@@ -32,7 +32,7 @@ final class ShardThreads implements AutoCloseable {
     }
     for (int index = 0; index < count; index++) {
       String name = names.apply(index);
-      // A loop without a group, whose end would start Netty's global thread for a second.
+      // No EventLoopGroup is used: shutting one down starts Netty's global thread for a second.
       ThreadFactory own = task -> newThread(task, name, areDaemons);
       loops.add(new ThreadLoop(new GuardedLoop(own, SocketIo.best().handlers())));
     }
@@ -60,7 +60,7 @@ final class ShardThreads implements AutoCloseable {
     return loops.get(index);
   }
 
-  /** The processor time of all threads so far. Any thread. */
+  /** The total CPU time of the shard threads. May be called from any thread. */
   long cpuNs() {
     ThreadMXBean jvm = ManagementFactory.getThreadMXBean();
     long sumNs = 0;

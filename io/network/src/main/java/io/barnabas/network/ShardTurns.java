@@ -5,26 +5,29 @@ import java.util.Queue;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * Gives one shard its turns: never two at a time, and always one that begins after a signal. The
- * changes of state also order one turn's writes before the next turn's reads. Any thread.
+ * Schedules the turns of one shard. Turns never overlap, and every signal is followed by a new
+ * turn. The state transitions also make one turn's writes visible to the next turn. Thread-safe.
  */
 final class ShardTurns {
-  /** As a deadline: the shard has work left. */
+  /** The deadline of a shard that has work left. */
   static final long AT_ONCE = 0;
 
-  /** As a deadline: the shard has no timer. */
+  /** The deadline of a shard that has no timer. */
   static final long NEVER = Long.MAX_VALUE;
 
   /** What a shard does in a turn. */
   interface Body {
-    /** Returns when the next turn is due without a signal, in {@link ShardScheduler#nowNs}. */
+    /**
+     * Runs one turn. Returns when the next turn is due if no signal arrives, on the clock of {@link
+     * ShardScheduler#nowNs}.
+     */
     long takeTurn(long beganNs);
   }
 
   private enum State {
     IDLE,
     RUNNING,
-    /** In the queue, or to be put there when the current turn ends. */
+    /** The shard is in the run queue, or will be queued when its current turn ends. */
     SIGNALLED
   }
 
@@ -42,7 +45,8 @@ final class ShardTurns {
   }
 
   /**
-   * Asks for a turn. A caller that is no worker has to call {@link ShardScheduler#wake} afterwards.
+   * Requests a turn. Unless the caller is a worker thread, it must then call {@link
+   * ShardScheduler#wake}.
    */
   void signal() {
     if (state.get() != State.SIGNALLED && state.getAndSet(State.SIGNALLED) == State.IDLE) {
@@ -50,7 +54,7 @@ final class ShardTurns {
     }
   }
 
-  /** Called by the worker that has taken this from the queue. */
+  /** Runs one turn. Called by the worker that took this shard from the run queue. */
   void take(long nowNs) {
     state.set(State.RUNNING);
     long dueNs;

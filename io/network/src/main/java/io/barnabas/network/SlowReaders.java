@@ -4,13 +4,19 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Keeps the connections of one shard within the {@link ResponseMemory}. One shard. */
+/**
+ * Closes slow readers to keep a shard's connections within the {@link ResponseMemory}. Confined to
+ * one shard.
+ */
 final class SlowReaders {
   private static final int LARGE_RESPONSE_BYTES = 64 * 1024;
 
   private final ResponseMemory memory;
 
-  /** Who has been behind for longest comes first. */
+  /**
+   * The unsent bytes of each connection. The connection that has been behind the longest comes
+   * first.
+   */
   private final Map<NettyConnection, Long> backlogs = new LinkedHashMap<>();
 
   private long shardBytes;
@@ -23,10 +29,14 @@ final class SlowReaders {
     return memory.isShort();
   }
 
-  /** Notes a connection's backlog, and closes others while there is no room for it. */
+  /**
+   * Records a connection's backlog, and closes other connections while the memory limit is
+   * exceeded.
+   */
   void holds(NettyConnection connection, long bytes) {
     long growth = record(connection, bytes);
-    // One response may exceed all the memory, but those of pipelined requests must not follow it.
+    // A single response may exceed the whole limit, but pipelined responses must not pile up behind
+    // it.
     if (growth > LARGE_RESPONSE_BYTES && bytes - growth > memory.maxBytes()) {
       evict(connection);
     }
@@ -52,7 +62,10 @@ final class SlowReaders {
     return change;
   }
 
-  /** Spares those who hold little. The newest stays, so that a response of any size can be sent. */
+  /**
+   * Chooses a connection to close, skipping those with small backlogs. Never chooses {@code
+   * newest}, so that a response of any size can be sent.
+   */
   private @Nullable NettyConnection slowestBeside(NettyConnection newest) {
     long leastBytes = shardBytes / Math.max(1, backlogs.size()) / 2;
     for (Map.Entry<NettyConnection, Long> backlog : backlogs.entrySet()) {

@@ -2,7 +2,10 @@ package io.barnabas.network;
 
 import io.netty.channel.DefaultMaxMessagesRecvByteBufAllocator;
 
-/** Sizes the reads of encrypted bytes: small while requests have no memory to go to. One shard. */
+/**
+ * Sizes the reads of encrypted bytes, keeping them small while request memory is exhausted.
+ * Confined to one shard.
+ */
 final class TlsReadLoop extends DefaultMaxMessagesRecvByteBufAllocator {
   private static final int MIN_BYTES = 2 * 1024;
 

@@ -3,8 +3,8 @@ package io.barnabas.network;
 import java.util.function.LongSupplier;
 
 /**
- * Decides how many workers are woken as soon as there is work for them. It goes by processor time:
- * by the wall clock, workers that wait for a core would call for still more workers.
+ * Decides how many workers are woken as soon as there is work. It measures CPU time, because by
+ * wall-clock time, workers that wait for a core would look busy and cause still more to be woken.
  */
 final class WorkerLoad {
   static final long WINDOW_NS = 15_000_000;
@@ -12,12 +12,15 @@ final class WorkerLoad {
   /** Only busy workers are measured, so no measurement for this long means little load. */
   static final long VALID_NS = 50_000_000;
 
-  /** Workers that are this full hide how much more work there is, so their number is multiplied. */
+  /**
+   * Above this utilization the real demand can't be measured, so the worker count is multiplied by
+   * {@link #GROWTH}.
+   */
   private static final double SATURATED = 0.85;
 
   private static final int GROWTH = 4;
 
-  /** Workers are kept while the others would be over two thirds full. */
+  /** A worker is removed only if the remaining workers would be less than two thirds busy. */
   private static final double HEADROOM = 1.5;
 
   private final int workers;
@@ -36,15 +39,15 @@ final class WorkerLoad {
     this.cpuNs = cpuNs;
   }
 
-  /** How many workers are to run while there is work. Any thread. */
+  /** How many workers should run while there is work. May be called from any thread. */
   int width() {
     return Math.min(workers, byLoad + stalled);
   }
 
   /**
-   * On the watchdog's thread.
+   * Updates the worker count. Called on the watchdog's thread.
    *
-   * @param stalledWorkers those in a long turn, which can't take the work of other shards
+   * @param stalledWorkers the number of workers stuck in a long turn, which can't run other shards
    */
   void measure(long nowNs, int stalledWorkers) {
     stalled = stalledWorkers;
@@ -62,14 +65,17 @@ final class WorkerLoad {
   private long wanted(double busyCores) {
     boolean isSaturated = busyCores >= SATURATED * byLoad;
     if (byLoad == 1) {
-      // One worker is often full for a moment, so the first step is a small one. On a virtual
-      // machine with steal time it never seems full, but it has no pause either.
+      // A single worker is often briefly saturated, so add only one. Never pausing counts as
+      // saturation too, because steal time on a VM keeps the measured utilization low.
       return isSaturated || !hasPaused ? 2 : 1;
     }
     return isSaturated ? (long) byLoad * GROWTH : 1 + (long) (busyCores * HEADROOM);
   }
 
-  /** A worker starts after a time in which none ran, and so nothing was measured. Any thread. */
+  /**
+   * Called when a worker starts after a period in which no worker ran and nothing was measured. May
+   * be called from any thread.
+   */
   void onFirstWorker(long nowNs) {
     stalled = 0;
     hasPaused = true;

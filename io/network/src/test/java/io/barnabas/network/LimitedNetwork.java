@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
-/** A transport with 64 MB of direct memory, and a clock that the test can put forward. */
+/** A transport with 64 MB of direct memory, and a clock that the test can advance. */
 final class LimitedNetwork implements AutoCloseable, Clock {
   static final ResourceBudget BUDGET = new ResourceBudget(64 << 20, 64 << 20, 1024, 2);
   static final InetSocketAddress FIRST = new InetSocketAddress("127.0.0.1", 0);
@@ -39,7 +39,9 @@ final class LimitedNetwork implements AutoCloseable, Clock {
           ConnectionLimits.defaults(),
           new SocketOptions(32 << 10, 100 << 10, 500));
 
-  /** Answers a request with as many bytes as its first number says. */
+  /**
+   * Starts a listener that reads the size of each response from the first number of the request.
+   */
   static InetSocketAddress listen(Transport at, InetSocketAddress address) {
     Consumer<Exchange> sized =
         it -> it.respond(Outbound.of(ByteBuffer.allocate(TestNetwork.number(it))));

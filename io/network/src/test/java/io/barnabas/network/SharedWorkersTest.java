@@ -125,7 +125,10 @@ class SharedWorkersTest {
     assertThat(ran.await(1, MINUTES)).isTrue();
   }
 
-  /** Only a stall adds a worker, so a busy machine may add a few. */
+  /**
+   * Under light load only a stall adds a worker. The bound is loose because a busy machine may
+   * cause a few stalls.
+   */
   @Test
   void lightWorkOfAllShardsStaysOnFewThreads() {
     assumeTrue(SocketIo.best() == SocketIo.EPOLL, "without epoll each shard has its own thread");
@@ -146,7 +149,10 @@ class SharedWorkersTest {
     TestNetwork.await(() -> threads.stream().noneMatch(Thread::isAlive));
   }
 
-  /** Plain fields: a turn must see what the shard's last turn wrote on another thread. */
+  /**
+   * Deliberately uses non-volatile fields: a turn must see what the shard's previous turn wrote on
+   * another thread.
+   */
   private static final class Receiver {
     private final Shard shard;
     private final int[] lastBySender = new int[SHARDS];
@@ -169,7 +175,10 @@ class SharedWorkersTest {
     }
   }
 
-  /** Rounds begin from idle and from busy, and each waits for its end: a lost wake-up stops it. */
+  /**
+   * Rounds start with both idle and busy shards. Each round waits for its messages, so a lost
+   * wake-up blocks the test.
+   */
   @Tag("slow")
   @Test
   void messagesKeepTheirOrderAndNoWakeUpIsLost() throws Exception {

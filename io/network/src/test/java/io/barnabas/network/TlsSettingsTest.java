@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a listener really offers, as OpenSSL finds it, with keys that OpenSSL has written. */
+/** Uses OpenSSL to generate keys and to check what a listener really offers. */
 @Tag("slow")
 class TlsSettingsTest {
   private static final String P256 = "ec -pkeyopt ec_paramgen_curve:P-256";

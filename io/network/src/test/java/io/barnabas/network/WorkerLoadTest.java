@@ -6,16 +6,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The clocks are the test's own. */
+/** Uses simulated wall-clock and CPU time. */
 class WorkerLoadTest {
-  /** What the watchdog's period makes of a window. */
+  /** The measurement window, rounded up to a multiple of the watchdog's period. */
   private static final long STEP_NS = 16_000_000;
 
   private long nowNs = 1_000_000_000;
   private long cpuNs;
   private final WorkerLoad load = new WorkerLoad(63, () -> cpuNs);
 
-  /** Passes a window in which the work and the machine allow so many cores to be busy. */
+  /** Simulates one window in which up to {@code cores} cores can be busy. */
   private void pass(double cores) {
     if (cores < 1) {
       load.onFirstWorker(nowNs);

@@ -13,9 +13,9 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLException;
 
 /**
- * The faster engine, for listeners at which it behaves as the JDK's does. It can't restrict the
- * suites of TLS 1.3, has no DHE, ignores the JDK's security policy, and knows fewer key types. So
- * it never serves where the other side shows a key, whose type nobody knows beforehand.
+ * The faster TLS engine, used for listeners where it behaves like the JDK's. It can't restrict TLS
+ * 1.3 cipher suites, has no DHE, ignores the JDK's security policy, and supports fewer key types.
+ * It is never used where the peer presents a certificate, whose key type is not known in advance.
  */
 final class BoringSsl {
   private static final Set<String> PROTOCOLS = Set.of("TLSv1.2", "TLSv1.3");
@@ -27,7 +27,10 @@ final class BoringSsl {
 
   private BoringSsl() {}
 
-  /** A server that offers no more than the JDK's would; empty where the JDK has to serve. */
+  /**
+   * Returns a server context that offers no more protocols or cipher suites than the JDK's would,
+   * or empty if the JDK's engine must be used.
+   */
   static Optional<SslContext> serverLike(JdkTls jdk) {
     SSLEngine model = jdk.newServerEngine();
     List<String> suites = List.of(model.getEnabledCipherSuites());

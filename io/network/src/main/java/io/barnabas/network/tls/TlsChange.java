@@ -9,9 +9,15 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import javax.security.auth.x500.X500Principal;
 
-/** Checks new stores against those in use. Each check throws {@link InvalidTlsException}. */
+/**
+ * Checks new key and trust stores against the stores in use. A failed check throws {@link
+ * InvalidTlsException}.
+ */
 public record TlsChange(JdkTls before, JdkTls after) {
-  /** Handshakes would fail without a key, or with a new certificate that is not valid now. */
+  /**
+   * Rejects a store that would fail handshakes: its key is gone, or a new certificate is not
+   * currently valid.
+   */
   public void checkUsable() {
     if (after.certificates().isEmpty() && !before.certificates().isEmpty()) {
       throw new InvalidTlsException("The new key store has no private key");
@@ -27,7 +33,7 @@ public record TlsChange(JdkTls before, JdkTls after) {
     }
   }
 
-  /** Nodes change one at a time, so a changed one and an unchanged one must accept each other. */
+  /** Nodes are updated one at a time, so the old and the new stores must trust each other. */
   public void checkTrustBetweenNodes() {
     if (before.trusts(before) && !(before.trusts(after) && after.trusts(before))) {
       throw new InvalidTlsException(
@@ -35,7 +41,7 @@ public record TlsChange(JdkTls before, JdkTls after) {
     }
   }
 
-  /** The distinguished name is the node's principal. */
+  /** The distinguished name must not change, because it is the node's principal. */
   public void checkSameSubject() {
     if (!subjects(before).equals(subjects(after))) {
       throw new InvalidTlsException(
@@ -44,7 +50,7 @@ public record TlsChange(JdkTls before, JdkTls after) {
     }
   }
 
-  /** Clients may use any of the names that the certificate had. */
+  /** Every subject alternative name must be kept, because clients may connect by any of them. */
   public void checkNoNameIsLost() {
     Set<List<?>> lost = alternativeNames(before);
     lost.removeAll(alternativeNames(after));
