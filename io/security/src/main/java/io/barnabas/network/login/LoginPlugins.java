@@ -6,8 +6,8 @@ import io.barnabas.protocol.login.JaasText;
 import java.util.Map;
 
 /**
- * Runs login classes that were written for Kafka's clients. A service, which the client library
- * lacks.
+ * Runs login classes that were written for Kafka's clients. Found by {@code ServiceLoader}; the
+ * client library itself has no implementation.
  */
 @Internal
 public interface LoginPlugins {
@@ -15,9 +15,10 @@ public interface LoginPlugins {
   String LOGIN_HANDLER = "sasl.login.callback.handler.class";
 
   /**
-   * Equal settings share their logins, and so their tokens. Blocks.
+   * Opens the logins for a client. Clients with equal settings share logins, and therefore tokens.
+   * Blocks.
    *
-   * @param settings a client's, which may say where the classes are
+   * @param settings the client's settings, which may give the location of the classes
    * @throws InvalidLoginException if a class can't be used
    */
   ClientLogins open(String mechanism, JaasText.Entry entry, Map<String, String> settings);

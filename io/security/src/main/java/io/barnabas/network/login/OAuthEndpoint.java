@@ -29,10 +29,12 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /**
- * Reads from an OAuth provider, or from a file. As in Kafka, HTTPS uses the {@code ssl.*} options
- * of the login module, or else the JVM's trust store. Redirects are followed for reads of keys
- * only. Kafka ignores the variables that name a proxy, so a provider that the proxy does not reach
- * is tried without them. Blocks.
+ * Reads from an OAuth provider or from a file, with blocking calls. As in Kafka, HTTPS uses the
+ * login module's {@code ssl.*} options, or else the JVM's trust store. Redirects are followed only
+ * when fetching keys.
+ *
+ * <p>If the provider is unreachable through the proxy, it is tried directly, because Kafka ignores
+ * proxy environment variables.
  */
 public final class OAuthEndpoint {
   private static final int MAX_BYTES = 1 << 20;
@@ -49,9 +51,9 @@ public final class OAuthEndpoint {
   private volatile boolean hasWarned;
 
   /**
-   * @param urlSetting the name of the setting that has the address
-   * @param retryPrefix what comes before {@code retry.backoff.ms} in the names of its settings
-   * @param options of the login module
+   * @param urlSetting the name of the setting that holds the URL
+   * @param retryPrefix the prefix of this endpoint's {@code retry.backoff.ms} settings
+   * @param options the login module's options
    * @throws InvalidLoginException if a setting can't be used
    */
   public OAuthEndpoint(
@@ -112,7 +114,7 @@ public final class OAuthEndpoint {
     return url.getProtocol().equals("file");
   }
 
-  /** The content. */
+  /** Returns the file's content, or the body of the response to a GET request. */
   public String get() throws IOException {
     return isFile() ? read(url.openStream()) : withRetries(http -> {});
   }
@@ -129,7 +131,7 @@ public final class OAuthEndpoint {
         });
   }
 
-  /** Another attempt would end the same way. */
+  /** A failure that is not worth retrying. */
   static final class RefusalException extends IOException {
     RefusalException(IOException cause) {
       super(cause.getMessage(), cause);
@@ -141,7 +143,10 @@ public final class OAuthEndpoint {
     void send(HttpURLConnection http) throws IOException;
   }
 
-  /** The pause doubles, and the maximum bounds all attempts together, as in Kafka. */
+  /**
+   * Retries with exponential backoff. As in Kafka, the maximum backoff also limits the total time
+   * of all attempts.
+   */
   private String withRetries(Request request) throws IOException {
     long startNs = System.nanoTime();
     for (int attempt = 1; ; attempt++) {
@@ -176,7 +181,7 @@ public final class OAuthEndpoint {
     try {
       content = exchange(request, null);
     } catch (IOException e) {
-      // A refusal is not final here, as the provider may admit only the proxy's address.
+      // Keep a rejection retriable here, as the provider may accept only the proxy's address.
       throw new IOException(failure + "; without it: " + e.getMessage(), e);
     }
     if (!hasWarned) {
@@ -198,7 +203,8 @@ public final class OAuthEndpoint {
       }
       return read(http.getInputStream());
     } catch (IOException e) {
-      // A proxy that inspects TLS shows a certificate of its own.
+      // A certificate error is final only without a proxy: a proxy that inspects TLS presents its
+      // own certificate.
       boolean isFinal =
           proxy == null
               ? !isTransient(status) || e.getCause() instanceof CertificateException
@@ -209,7 +215,10 @@ public final class OAuthEndpoint {
     }
   }
 
-  /** Only the code of RFC 6749, 5.2: a description may quote what was sent. */
+  /**
+   * Extracts only the error code (RFC 6749, 5.2), because the error description may quote the
+   * request.
+   */
   private String errorCodeOf(HttpURLConnection http) {
     try {
       InputStream body = http.getErrorStream();
@@ -266,7 +275,7 @@ public final class OAuthEndpoint {
     }
   }
 
-  /** Without credentials and query, since it gets into logs. */
+  /** Omits the credentials and the query, because the result is logged. */
   @Override
   public String toString() {
     return url.toString().replaceFirst("[?#].*", "").replaceFirst("//[^/]*@", "//");

@@ -17,14 +17,17 @@ import org.jspecify.annotations.Nullable;
 /**
  * An HTTP proxy, which is reached without TLS.
  *
- * @param host an IPv6 address has no brackets
+ * @param host a name or IP address, without brackets for IPv6
  * @param user empty if the proxy needs no login
  * @param source the variable, property or setting that names the proxy
  */
 public record ForwardProxy(String host, int port, String user, String password, String source) {
   private static final int MAX_PORT = 65_535;
 
-  /** {@link java.net.URI} refuses an underscore in the host, and an {@code @} in the password. */
+  /**
+   * Used instead of {@link java.net.URI}, which rejects an underscore in the host and an {@code @}
+   * in the password.
+   */
   private static final Pattern FORM =
       Pattern.compile(
           "(?i)(?:http://|(?!\\w+://))(?:([^:]*)(?::(.*))?@)?([\\w.-]+|\\[[\\p{XDigit}:.]+])(?::(\\d{1,5}))?/?");
@@ -45,7 +48,7 @@ public record ForwardProxy(String host, int port, String user, String password, 
         .filter(it -> it.port > 0 && it.port <= MAX_PORT);
   }
 
-  /** A plus stays a plus, and so does a percent sign that begins no escape. */
+  /** Decodes percent escapes. Plus signs and stray percent signs are left unchanged. */
   private static String decode(@Nullable String text) {
     return text == null
         ? ""
@@ -53,12 +56,15 @@ public record ForwardProxy(String host, int port, String user, String password, 
             text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
   }
 
-  /** Whether proxies respond with this status to a request that they have not passed on. */
+  /** Whether proxies use this status for a request that they did not forward. */
   public static boolean refusesWith(int status) {
     return status == 403 || status == 407 || status == 503;
   }
 
-  /** Whether this status may be a proxy's own, although the server may have got the request. */
+  /**
+   * Whether this status may come from the proxy itself. The server may still have received the
+   * request.
+   */
   public static boolean mayFailWith(int status) {
     return refusesWith(status) || status == 500 || status == 502 || status == 504;
   }
@@ -84,7 +90,7 @@ public record ForwardProxy(String host, int port, String user, String password, 
     return new PasswordAuthentication(user, password.toCharArray());
   }
 
-  /** Gives the login to a proxy that asks for it, and never to a server. */
+  /** Supplies the credentials to a proxy that asks for them, and never to a server. */
   public Authenticator authenticator() {
     return new Authenticator() {
       @Override
@@ -94,7 +100,7 @@ public record ForwardProxy(String host, int port, String user, String password, 
     };
   }
 
-  /** Without the login, since it gets into logs. */
+  /** Omits the credentials, because the result is logged. */
   @Override
   public String toString() {
     return "the proxy " + host + ":" + port + " of " + source;

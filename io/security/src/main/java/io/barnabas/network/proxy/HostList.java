@@ -31,7 +31,7 @@ record HostList(List<String> entries, boolean coversSubdomains) {
         coversSubdomains);
   }
 
-  /** In lower case, without the brackets of an IPv6 address or the dot that may end a name. */
+  /** Returns the host in lower case, without IPv6 brackets or a trailing dot. */
   static String bare(String host) {
     return host.toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]|\\.$", "");
   }
@@ -66,7 +66,10 @@ record HostList(List<String> entries, boolean coversSubdomains) {
             <= Math.max(0, Byte.SIZE * one.length - bits);
   }
 
-  /** Empty for anything but a literal address. In brackets, the JDK looks no text up. */
+  /**
+   * Parses an IP literal; returns empty for anything else. The added brackets keep the JDK from
+   * doing a DNS lookup.
+   */
   private static Optional<byte[]> address(String host) {
     String text = bare(host);
     if (!IPV4.matcher(text).matches() && !text.contains(":")) {

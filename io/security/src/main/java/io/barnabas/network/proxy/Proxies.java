@@ -12,9 +12,9 @@ import java.util.stream.Stream;
 import org.slf4j.LoggerFactory;
 
 /**
- * Chooses a request's proxy by its scheme: Java's {@code https.proxyHost} or {@code
- * http.proxyHost}, else the variable {@code https_proxy} or {@code http_proxy}, else the same in
- * upper case. Any thread.
+ * Chooses a request's proxy by its scheme. The system properties {@code https.proxyHost} and {@code
+ * http.proxyHost} come first, then the variables {@code https_proxy} and {@code http_proxy}, then
+ * their upper-case forms. Thread-safe.
  */
 public final class Proxies {
   private static final String TUNNEL_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
@@ -42,8 +42,9 @@ public final class Proxies {
   }
 
   /**
-   * Lets the JDK's clients send the password that the operator has given for the HTTPS proxy. They
-   * read the property once, so a program calls this first. A library leaves it to its application.
+   * Lets the JDK's HTTP clients send the configured password to the HTTPS proxy. The JDK reads the
+   * system property only once, so call this at startup. Libraries must leave this call to the
+   * application.
    */
   public static void allowLoginForTunnels() {
     if (System.getProperty(TUNNEL_SCHEMES) == null
@@ -56,7 +57,10 @@ public final class Proxies {
     }
   }
 
-  /** A proxy would get the credentials of its own machine there. */
+  /**
+   * Metadata servers must be reached directly: through a proxy, they would return the credentials
+   * of the proxy's machine.
+   */
   public static boolean isMetadataServer(String host) {
     return METADATA.contains(host, 0);
   }
@@ -68,10 +72,10 @@ public final class Proxies {
   }
 
   /**
-   * Empty for a direct connection. A proxy on another machine is never asked for this machine's
-   * loopback address.
+   * Returns the proxy to use, or empty for a direct connection. Requests to a loopback address
+   * never go to a proxy on another machine.
    *
-   * @param port -1 for the scheme's own
+   * @param port -1 for the scheme's default port
    */
   public Optional<ForwardProxy> find(String scheme, String host, int port) {
     String kind = scheme.toLowerCase(Locale.ROOT);
@@ -108,7 +112,7 @@ public final class Proxies {
     return properties.get().getProperty(name, "");
   }
 
-  /** A variable may be meant for other programs, so one that can't be used stops nothing. */
+  /** An invalid variable is ignored with a warning, because it may be meant for other programs. */
   private Optional<ForwardProxy> ofEnvironment(String scheme) {
     Optional<String> name = variable(scheme + "_proxy");
     Optional<ForwardProxy> proxy = name.flatMap(this::parse);
@@ -119,7 +123,10 @@ public final class Proxies {
     return proxy;
   }
 
-  /** The AWS SDK, which read HTTP_PROXY for 0.4.0, takes https:// there for a plain proxy. */
+  /**
+   * Treats https:// in HTTP_PROXY as a plain HTTP proxy, like the AWS SDK, which read this variable
+   * in 0.4.0.
+   */
   private Optional<ForwardProxy> parse(String variable) {
     String url = environment.getOrDefault(variable, "").strip();
     return ForwardProxy.parse(
@@ -127,7 +134,10 @@ public final class Proxies {
         variable);
   }
 
-  /** The spelling that is set. As for curl, lower case comes first. */
+  /**
+   * Returns the variable's name in the case in which it is set. As in curl, lower case takes
+   * precedence.
+   */
   private Optional<String> variable(String name) {
     return Stream.of(name, name.toUpperCase(Locale.ROOT))
         .filter(it -> !environment.getOrDefault(it, "").isBlank())

@@ -19,8 +19,8 @@ import javax.net.ssl.X509TrustManager;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The JDK's TLS under one set of {@code ssl.*} settings, with its stores read and checked. Any
- * thread.
+ * The JDK's TLS context for one set of {@code ssl.*} settings, with the key and trust stores loaded
+ * and validated. Thread-safe.
  */
 public final class JdkTls {
   private final TlsSettings settings;
@@ -43,7 +43,7 @@ public final class JdkTls {
     trusted.init(settings.trusted().isSet() ? settings.trusted().readTrusted() : (KeyStore) null);
     context = newContext(names);
     context.init(keys.getKeyManagers(), trusted.getTrustManagers(), random(names.secureRandom()));
-    // A server's defaults are all that jdk.tls.disabledAlgorithms leaves.
+    // By default, a server engine enables everything that jdk.tls.disabledAlgorithms permits.
     SSLEngine server = context.createSSLEngine();
     server.setUseClientMode(false);
     protocols = usable("ssl.enabled.protocols", settings.protocols(), server.getEnabledProtocols());
@@ -52,7 +52,7 @@ public final class JdkTls {
   }
 
   /**
-   * Reads what the settings name. Blocks.
+   * Loads the key and trust stores that the settings name. Blocks.
    *
    * @throws InvalidTlsException if a store or a setting can't be used
    */
@@ -104,7 +104,10 @@ public final class JdkTls {
     return usable;
   }
 
-  /** The client's end of a connection to a host, whose name the certificate must have. */
+  /**
+   * Creates a client engine. Unless host name verification is disabled, the server's certificate
+   * must match {@code host}.
+   */
   public SSLEngine newEngine(String host, int port) {
     SSLEngine engine = context.createSSLEngine(host, port);
     engine.setUseClientMode(true);
@@ -136,25 +139,25 @@ public final class JdkTls {
     return parameters;
   }
 
-  /** For HTTPS with these stores. */
+  /** A socket factory for HTTPS that uses these key and trust stores. */
   public SSLSocketFactory socketFactory() {
     return context.getSocketFactory();
   }
 
-  /** For an HTTP client that makes its own sockets. */
+  /** The trust manager, for HTTP clients that create their own sockets. */
   @Internal
   public X509TrustManager trustManager() {
     return (X509TrustManager) trusted.getTrustManagers()[0];
   }
 
-  /** The protocols and cipher suites of the settings that are unknown or disabled. */
+  /** The configured protocols and cipher suites that are unknown or disabled. */
   List<String> leftOut() {
     return Stream.concat(settings.protocols().stream(), settings.cipherSuites().stream())
         .filter(name -> !protocols.contains(name) && !cipherSuites.contains(name))
         .toList();
   }
 
-  /** One for each private key. */
+  /** The certificate of each private key. */
   List<X509Certificate> certificates() {
     return chains.stream().map(List::getFirst).toList();
   }

@@ -14,16 +14,16 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 
-/** Checks that each private key of a store belongs to its certificate, which the JDK does not. */
+/** Checks that each private key in a store matches its certificate. The JDK does not check this. */
 final class KeyPairs {
   private static final byte[] PROBE = {1};
 
   private KeyPairs() {}
 
   /**
-   * The certificate chain of each private key.
+   * Returns the certificate chain of each private key.
    *
-   * @throws InvalidTlsException if a key is not that of its certificate
+   * @throws InvalidTlsException if a key does not match its certificate
    */
   static List<List<X509Certificate>> verifiedChains(KeyStore store, StoreSettings source)
       throws GeneralSecurityException {

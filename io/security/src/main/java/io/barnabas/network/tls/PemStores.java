@@ -19,8 +19,8 @@ public final class PemStores {
   private PemStores() {}
 
   /**
-   * The settings with the content of the files that they name. A trust store that is too large for
-   * a setting, such as a copy of the JDK's, keeps its location. Blocks.
+   * Returns the settings with each store's location replaced by its content. A trust store that is
+   * too large for a setting, such as a copy of the JDK's, keeps its location. Blocks.
    *
    * @throws InvalidTlsException if a file can't be read
    */

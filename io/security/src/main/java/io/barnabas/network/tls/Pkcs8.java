@@ -4,7 +4,7 @@ import java.security.spec.PKCS8EncodedKeySpec;
 import java.util.HexFormat;
 import java.util.List;
 
-/** Puts OpenSSL's traditional key forms into the envelope that the JDK reads (RFC 5208). */
+/** Converts OpenSSL's traditional key formats to PKCS#8 (RFC 5208), which the JDK can read. */
 final class Pkcs8 {
   private static final HexFormat HEX = HexFormat.of();
   private static final String SEQUENCE = "30";
@@ -14,18 +14,18 @@ final class Pkcs8 {
   private static final String RSA = "06092a864886f70d0101010500";
   private static final String EC = "06072a8648ce3d0201";
 
-  /** P-256, P-384 and P-521: all that the JDK has. */
+  /** The OIDs of P-256, P-384 and P-521, the only curves that the JDK supports. */
   private static final List<String> CURVES =
       List.of("06082a8648ce3d030107", "06052b81040022", "06052b81040023");
 
   private Pkcs8() {}
 
-  /** From PKCS#1. */
+  /** Converts a PKCS#1 key. */
   static PKCS8EncodedKeySpec ofRsa(byte[] key) {
     return wrap(RSA, key);
   }
 
-  /** From SEC 1, which names its curve inside. */
+  /** Converts a SEC 1 key, which contains the OID of its curve. */
   static PKCS8EncodedKeySpec ofEc(byte[] key) {
     String hex = HEX.formatHex(key);
     return wrap(
@@ -37,7 +37,10 @@ final class Pkcs8 {
         key);
   }
 
-  /** Some tools write PKCS#8 under the traditional label, and Kafka reads that. */
+  /**
+   * A key that is already PKCS#8 is left unchanged. Some tools write such keys under the
+   * traditional PEM label, and Kafka accepts them.
+   */
   private static PKCS8EncodedKeySpec wrap(String algorithm, byte[] key) {
     String hex = HEX.formatHex(key);
     return new PKCS8EncodedKeySpec(

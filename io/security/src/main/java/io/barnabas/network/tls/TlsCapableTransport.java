@@ -3,10 +3,10 @@ package io.barnabas.network.tls;
 import io.barnabas.environment.Transport;
 import java.util.function.Supplier;
 
-/** A plaintext transport that can put TLS below its connections. */
+/** A plaintext transport that can add TLS to its connections. */
 public interface TlsCapableTransport extends Transport {
   /**
-   * This transport with TLS. Settings and files that change are read again.
+   * Returns this transport with TLS. Settings and files are reloaded when they change.
    *
    * @throws InvalidTlsException if a key or certificate can't be read
    */

@@ -78,7 +78,7 @@ class TokenEndpointTest {
   }
 
   private String postThroughProxy(String url) throws IOException {
-    // The provider takes a request with an absolute address too.
+    // The mock provider doubles as the proxy, since it accepts absolute request URIs.
     var environment = Map.of("http_proxy", "127.0.0.1:" + provider.getAddress().getPort());
     settings.put(URL_SETTING, url);
     return new OAuthEndpoint(

@@ -101,7 +101,7 @@ class ProxiesTest {
         .hasToString("the proxy " + host + ":" + port + " of HTTPS_PROXY");
   }
 
-  /** This only chooses, and connects to nothing. */
+  /** Tests only the choice of proxy; no connection is made. */
   @ParameterizedTest
   @ValueSource(
       strings = {

@@ -59,7 +59,7 @@ class JdkTlsTest {
     }
   }
 
-  /** Settings with semicolons between them; {@code @} stands for the folder. */
+  /** Loads semicolon-separated settings, in which {@code @} stands for the temporary folder. */
   private static JdkTls load(String text) throws IOException {
     Properties settings = new Properties();
     settings.load(new StringReader(text.replace(";", "\n").replace("@", openssl.path("") + "/")));

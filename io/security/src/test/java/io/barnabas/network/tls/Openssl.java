@@ -23,7 +23,10 @@ record Openssl(Path folder) {
     assertThat(process.waitFor()).as(output).isZero();
   }
 
-  /** NAME.key, and NAME.crt for the host NAME, signed by an authority or by itself. */
+  /**
+   * Writes NAME.key and NAME.crt for the host NAME. The certificate is self-signed if {@code
+   * issuer} is null.
+   */
   void issue(String name, String algorithm, @Nullable String issuer)
       throws IOException, InterruptedException {
     run("genpkey %s -out %s.key".formatted(algorithm, name));
