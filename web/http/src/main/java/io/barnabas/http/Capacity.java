@@ -7,8 +7,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * Lends turns or bytes to requests in the order they came. One that needs more than all runs alone.
- * Any thread.
+ * Grants slots or bytes to requests in arrival order. A request that needs more than the total runs
+ * alone. Thread-safe.
  */
 public final class Capacity {
   private final int total;
@@ -23,7 +23,7 @@ public final class Capacity {
     return total;
   }
 
-  /** What gives the amount back, and may run twice; empty if it does not come in time. */
+  /** Acquires the amount. Returns an idempotent action that releases it, or empty on timeout. */
   public Optional<Runnable> take(long amount, Duration patience) {
     int taken = Math.clamp(amount, 0, total);
     try {

@@ -2,7 +2,10 @@ package io.barnabas.http;
 
 import java.io.IOException;
 
-/** The client has disconnected or stalled. That is no defect, and nobody is left to tell. */
+/**
+ * Thrown when the client has disconnected or stalled. This is not a defect, and no response can be
+ * sent.
+ */
 public final class ClientGoneException extends IOException {
   private static final long serialVersionUID = 1;
 

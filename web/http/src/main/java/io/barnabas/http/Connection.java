@@ -35,14 +35,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One client's connection. Its state belongs to the event loop.
+ * One client's connection. Its state is confined to the event loop.
  *
  * <pre>
  * HEADERS → HANDLING → RESPONDING → DRAINING → IDLE → HEADERS
  *                                 ↘ CLOSING
  * </pre>
  *
- * Each state but HANDLING has a deadline; there the {@link Exchange} times its own waits.
+ * Every state except HANDLING has a deadline. During HANDLING, the {@link Exchange} enforces its
+ * own timeouts.
  */
 final class Connection extends ChannelInboundHandlerAdapter {
   private static final Logger log = LoggerFactory.getLogger(Connection.class);
@@ -52,10 +53,16 @@ final class Connection extends ChannelInboundHandlerAdapter {
     HANDLING,
     /** The end of the response is being written. */
     RESPONDING,
-    /** The rest of an unread body is dropped: many clients read nothing before they have sent. */
+    /**
+     * The unread rest of the request body is discarded, because many clients read the response only
+     * after sending the whole request.
+     */
     DRAINING,
     IDLE,
-    /** Input is dropped until the client closes; closing first could reset the response away. */
+    /**
+     * Input is discarded until the client closes. Closing first could cause a TCP reset that loses
+     * the response.
+     */
     CLOSING
   }
 
@@ -109,7 +116,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return state == State.CLOSING;
   }
 
-  /** Asked when bytes have come. Those of a pipelined request wait, and so does the socket. */
+  /**
+   * Called when bytes arrive. Returns false and pauses socket reads if they belong to a pipelined
+   * request.
+   */
   boolean takesInput() {
     if (state == State.IDLE) {
       enter(State.HEADERS, service.limits().headerTime());
@@ -216,7 +226,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     }
   }
 
-  /** The handler wants more of the body. Any thread. */
+  /** Requests more of the body for the handler. May be called from any thread. */
   void demand() {
     onLoop(
         () -> {
@@ -232,15 +242,15 @@ final class Connection extends ChannelInboundHandlerAdapter {
         });
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   ChannelFuture write(HttpObject part) {
     return channel.writeAndFlush(part);
   }
 
   /**
-   * The handler has returned. Any thread.
+   * Completes the response after the handler has returned. May be called from any thread.
    *
-   * @param last the end of the response, null if that failed
+   * @param last the final part of the response, or null if the response failed
    */
   void finish(@Nullable HttpObject last, boolean keepsAlive) {
     onLoop(
@@ -275,11 +285,12 @@ final class Connection extends ChannelInboundHandlerAdapter {
     isRequestComplete = false;
     enter(State.IDLE, ServerLimits.IDLE_TIME);
     if (!channel.config().isAutoRead()) {
-      // Later, since the decoder may be the caller: it goes on with what it has held back.
+      // Make the decoder resume with its buffered bytes. Deferred, because the decoder may be the
+      // caller.
       onLoop(
           () -> {
             channel.config().setAutoRead(true);
-            // TLS would not pass an empty buffer on.
+            // Bypass the TLS handler, which would not forward an empty buffer.
             ChannelHandlerContext tls = channel.pipeline().context(SslHandler.class);
             ChannelInboundInvoker beforeDecoder = tls == null ? channel.pipeline() : tls;
             beforeDecoder.fireChannelRead(Unpooled.EMPTY_BUFFER);
@@ -305,7 +316,10 @@ final class Connection extends ChannelInboundHandlerAdapter {
             : channel.shutdownOutput();
   }
 
-  /** Closes without TLS's close_notify, which would say that all was sent. Any thread. */
+  /**
+   * Closes without TLS's close_notify, which would signal a complete response. May be called from
+   * any thread.
+   */
   void abort() {
     onLoop(
         () -> {
@@ -315,7 +329,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         });
   }
 
-  /** Until further notice a close is a reset. Any thread. */
+  /** Sets whether closing the socket sends a TCP reset. May be called from any thread. */
   void resetOnClose(boolean isReset) {
     onLoop(
         () -> {
@@ -325,9 +339,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
         });
   }
 
-  /**
-   * A client may shut its output down once it has sent its request, and still gets the response.
-   */
+  /** A client that half-closes the connection after sending its request still gets the response. */
   @Override
   public void userEventTriggered(ChannelHandlerContext context, Object event) {
     boolean isAnswering = state == State.HANDLING || state == State.RESPONDING;
@@ -364,7 +376,7 @@ final class Connection extends ChannelInboundHandlerAdapter {
     return peer;
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   boolean isOpen() {
     return channel.isOpen();
   }

@@ -9,11 +9,12 @@ import java.util.SequencedSet;
 import java.util.Set;
 
 /**
- * Bounds the connections of a server, in all and by address. Event loop only.
+ * Limits a server's connections, in total and per address. Confined to the event loop.
  *
- * <p>A connection beyond the bounds enters a reserve, where it gets one response. A quarter of the
- * reserve runs ordinary requests, and a sixteenth each probe. The rest waits for headers, and makes
- * room for newcomers. So no client keeps a probe out, and no kept-alive connection is dropped.
+ * <p>A connection over the limits enters a reserve, where it gets one response. Ordinary requests
+ * may use a quarter of the reserve, and each probe path a sixteenth. The other reserve connections
+ * wait for headers, and are closed to make room for new ones. This way no client can lock out a
+ * probe, and no keep-alive connection is dropped.
  */
 final class ConnectionTable {
   private static final String ORDINARY = "";
@@ -25,10 +26,13 @@ final class ConnectionTable {
   private final Set<Connection> kept = new HashSet<>();
   private final Map<InetAddress, Integer> keptByAddress = new HashMap<>();
 
-  /** Those of the reserve that run no request, the oldest first. */
+  /** The reserve connections that are not running a request, oldest first. */
   private final SequencedSet<Connection> waiting = new LinkedHashSet<>();
 
-  /** The others of the reserve, each with its probe's path or {@link #ORDINARY}. */
+  /**
+   * The reserve connections that are running a request, each with its probe path or {@link
+   * #ORDINARY}.
+   */
   private final Map<Connection, String> running = new HashMap<>();
 
   private final Set<Connection> withLargeHeaders = new HashSet<>();
@@ -72,7 +76,7 @@ final class ConnectionTable {
     return true;
   }
 
-  /** Decides on a request whose headers have come. */
+  /** Decides whether to admit a request whose headers have arrived. */
   Admission admit(Connection connection, String path) {
     if (kept.contains(connection) || keep(connection)) {
       waiting.remove(connection);
@@ -88,14 +92,17 @@ final class ConnectionTable {
     return Admission.ONCE;
   }
 
-  /** Its handler has returned. */
+  /** Called when the connection's handler has returned. */
   void served(Connection connection) {
     if (running.remove(connection) != null) {
       waiting.add(connection);
     }
   }
 
-  /** The decoder keeps a buffer as large as the longest line, so only some may send long ones. */
+  /**
+   * Limits how many connections may send large headers, because each decoder keeps a buffer as
+   * large as its longest line.
+   */
   boolean admitLargeHeaders(Connection connection) {
     if (withLargeHeaders.size() <= limits.connections() / 8) {
       withLargeHeaders.add(connection);
@@ -103,7 +110,10 @@ final class ConnectionTable {
     return withLargeHeaders.contains(connection);
   }
 
-  /** Once it is closed and its handler has returned: abandoned requests count until then. */
+  /**
+   * Called once the connection is closed and its handler has returned, so abandoned requests count
+   * until they finish.
+   */
   void remove(Connection connection) {
     if (kept.remove(connection)) {
       keptByAddress.computeIfPresent(connection.peer(), (_, count) -> count > 1 ? count - 1 : null);

@@ -5,9 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.util.Base64;
 import java.util.Locale;
 
-/** What an Authorization header says. No case has a secret in its text. */
+/** A parsed Authorization header. No implementation's {@code toString} reveals a secret. */
 public sealed interface Credentials {
-  /** RFC 7617. */
+  /** Basic authentication (RFC 7617). */
   record Basic(String user, String password) implements Credentials {
     @Override
     public String toString() {
@@ -15,7 +15,7 @@ public sealed interface Credentials {
     }
   }
 
-  /** RFC 6750. */
+  /** A bearer token (RFC 6750). */
   record Bearer(String token) implements Credentials {
     @Override
     public String toString() {
@@ -26,7 +26,7 @@ public sealed interface Credentials {
   /** Basic credentials that are not user:password in base64. */
   record Malformed() implements Credentials {}
 
-  /** No header, or a scheme that is not served. */
+  /** The header is missing, or its scheme is not supported. */
   record None() implements Credentials {}
 
   static Credentials parse(String header) {

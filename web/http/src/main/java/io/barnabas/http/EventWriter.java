@@ -21,13 +21,13 @@ public final class EventWriter {
   }
 
   /**
-   * Writes an event, which leaves with the next flush.
+   * Writes an event, which is sent with the next flush.
    *
-   * @param name empty for what browsers call a message
+   * @param name empty for the default event type, {@code message}
    * @param id empty for none
    */
   public void add(String name, String id, byte[] json) throws IOException {
-    // In one piece, so that a stream never ends inside an event.
+    // Use a single write, so that the stream never ends in the middle of an event.
     ByteArrayOutputStream event = new ByteArrayOutputStream(json.length + id.length() + 64);
     event.writeBytes((field("event", name) + field("id", id) + "data: ").getBytes(UTF_8));
     event.writeBytes(json);
@@ -45,7 +45,7 @@ public final class EventWriter {
     flush();
   }
 
-  /** Keeps proxies from closing an idle stream, and finds out that the client is gone. */
+  /** Keeps proxies from closing an idle stream, and detects a disconnected client. */
   public void heartbeat() throws IOException {
     out.write(": heartbeat\n\n".getBytes(UTF_8));
     flush();

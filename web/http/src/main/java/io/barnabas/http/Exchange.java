@@ -34,8 +34,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One request and its response, for the virtual thread of its handler. Reads and writes block, each
- * within the server's limits. A HEAD request gets the headers of whatever is sent.
+ * One request and its response, used on the handler's virtual thread. Reads and writes block,
+ * within the server's time limits. For a HEAD request, only the response headers are sent.
  */
 public final class Exchange {
   private static final Logger log = LoggerFactory.getLogger(Exchange.class);
@@ -44,7 +44,7 @@ public final class Exchange {
       DateTimeFormatter.ofPattern("EEE, dd MMM yyyy HH:mm:ss 'GMT'", Locale.US)
           .withZone(ZoneOffset.UTC);
 
-  /** The most that a connection has on its way to the socket. */
+  /** The most bytes that a connection queues for its socket at a time. */
   private static final int PIECE_BYTES = 32 << 10;
 
   private final Connection connection;
@@ -62,7 +62,7 @@ public final class Exchange {
 
   /** Writes a body of unknown length. */
   public interface BodyWriter {
-    /** After an exception the connection is dropped, so that no partial body looks whole. */
+    /** If this throws, the connection is dropped, so that a partial body does not look complete. */
     void writeTo(OutputStream out) throws IOException;
   }
 
@@ -106,7 +106,7 @@ public final class Exchange {
     }
   }
 
-  /** The server's own last word on a connection. */
+  /** An error response from the server itself, after which the connection is closed. */
   static FullHttpResponse refusal(int status, String why) {
     FullHttpResponse response =
         new DefaultFullHttpResponse(
@@ -142,17 +142,20 @@ public final class Exchange {
     return body;
   }
 
-  /** Its reads throw {@link ClientGoneException} if the client goes or is too slow. */
+  /**
+   * The request body. Reads throw {@link ClientGoneException} if the client disconnects or is too
+   * slow.
+   */
   public InputStream body() {
     return body;
   }
 
-  /** False once the client has reset the connection, so that work for it can be spared. */
+  /** False once the client has reset the connection, so that the handler can skip its work. */
   public boolean isOpen() {
     return connection.isOpen();
   }
 
-  /** Drops the connection. Any thread. */
+  /** Drops the connection. May be called from any thread. */
   public void abort() {
     connection.abort();
   }
@@ -175,7 +178,7 @@ public final class Exchange {
     last = whole(status, ByteBuffer.allocate(0));
   }
 
-  /** Sends a body that is in memory. A small one leaves when the handler returns. */
+  /** Sends a body that is in memory. A small body is written only when the handler returns. */
   public void send(int status, String type, ByteBuffer content) throws IOException {
     responseHeaders.set("Content-Type", type).setInt("Content-Length", content.remaining());
     if (head.isHead() || content.remaining() <= PIECE_BYTES) {
@@ -187,13 +190,16 @@ public final class Exchange {
     }
   }
 
-  /** Sends a body that holds memory while it is written, and so has a time limit as a whole. */
+  /**
+   * Sends a chunked body. The whole transfer has a time limit, because the writer holds memory
+   * until it ends.
+   */
   public void sendChunked(String type, BodyWriter writer) throws IOException {
     responseHeaders.set("Content-Type", type);
     if (!head.isHttp10()) {
       responseHeaders.set("Transfer-Encoding", "chunked");
     }
-    // HTTP/1.0 has no chunks: a close ends the body, and only a reset tells of a failure.
+    // HTTP/1.0 has no chunks: closing ends the body, and only a TCP reset can signal a failure.
     keepsAlive &= !head.isHttp10();
     if (head.isHead()) {
       responseHeaders.remove("Transfer-Encoding");
@@ -212,7 +218,7 @@ public final class Exchange {
   /** Sends a body for as long as the client keeps reading. */
   public void stream(String type, BodyWriter writer) throws IOException {
     writePatienceNs = Long.MAX_VALUE;
-    // Or nginx holds events back until its buffer is full.
+    // Without this header, nginx holds events back until its buffer is full.
     responseHeaders.set("X-Accel-Buffering", "no");
     sendChunked(type, writer);
   }
@@ -228,7 +234,8 @@ public final class Exchange {
 
   private HttpResponseStatus begin(int status) {
     hasBegun = true;
-    // Without the 100 that it expects, the client may send the body or not.
+    // Close if the client never got the 100 Continue that it expects, since it may or may not send
+    // the body.
     keepsAlive &= body.isWanted() || head.bodyLength() == 0 || head.header("Expect").isEmpty();
     if (!keepsAlive || head.isHttp10()) {
       responseHeaders.set("Connection", keepsAlive ? "keep-alive" : "close");

@@ -30,8 +30,8 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves HTTP/1.1 on one port. It takes the port when it is made, and accepts connections once it
- * is started. It has an event loop of its own, so the load of one port delays no other.
+ * Serves HTTP/1.1 on one port. It binds the port on construction, and accepts connections once
+ * started. Each server has its own event loop, so load on one port does not delay another.
  */
 public final class HttpServer implements AutoCloseable {
   private static final Duration CERTIFICATE_CHECK = Duration.ofSeconds(5);
@@ -56,7 +56,7 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * How a server encrypts. It follows changes of the files.
+   * A server's TLS settings. Changed key and certificate files are reloaded.
    *
    * @param asksForCertificates whether {@code ssl.client.auth} applies
    */
@@ -75,9 +75,9 @@ public final class HttpServer implements AutoCloseable {
       Handler handler, Site site, ServerLimits limits, ConnectionTable table, Executor threads) {}
 
   /**
-   * Takes the address.
+   * Binds the address.
    *
-   * @throws IOException if it can't be had
+   * @throws IOException if binding fails
    */
   public HttpServer(InetSocketAddress wanted, Optional<Tls> tls) throws IOException {
     this.tls = tls;
@@ -92,9 +92,9 @@ public final class HttpServer implements AutoCloseable {
   }
 
   /**
-   * Begins to respond.
+   * Starts serving requests.
    *
-   * @param probes the paths that get through when all connections are taken; at most eight
+   * @param probes the paths that are served even at the connection limit; at most eight
    */
   public void start(Handler handler, Site site, ServerLimits limits, Set<String> probes) {
     Service service =
@@ -105,7 +105,7 @@ public final class HttpServer implements AutoCloseable {
                 "http-" + address.getPort(), Thread.currentThread().isDaemon()),
             NioIoHandler.newFactory());
     loop = group;
-    // Small chunks, and no cache for each thread: an idle server holds next to nothing.
+    // Small chunks and no per-thread caches keep an idle server's memory use low.
     ByteBufAllocator allocator = new PooledByteBufAllocator(true, 1, 1, 8192, 4, 0, 0, false);
     new ServerBootstrap()
         .group(group)
@@ -142,12 +142,12 @@ public final class HttpServer implements AutoCloseable {
     return group != null && !group.isShuttingDown() && socket.isOpen();
   }
 
-  /** The address that it listens on. */
+  /** The address that the server listens on. */
   public InetAddress host() {
     return address.getAddress();
   }
 
-  /** Its address, as a person would type it. */
+  /** The server's URL, as a user would type it. */
   public String url() {
     boolean isLocal = host().isAnyLocalAddress() || host().isLoopbackAddress();
     return (tls.isPresent() ? "https://" : "http://")

@@ -10,7 +10,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 
-/** Writes the JSON of all responses, and makes the readers of bodies. */
+/** Writes the JSON of all responses, and creates the readers for request bodies. */
 public final class JsonCodec {
   private static final JsonMapper WRITER =
       JsonMapper.builder()
@@ -20,7 +20,10 @@ public final class JsonCodec {
 
   private JsonCodec() {}
 
-  /** A reader of exactly one document that rounds no number, within the factory's limits. */
+  /**
+   * Builds a reader that accepts exactly one document, does not round numbers, and applies the
+   * factory's limits.
+   */
   public static JsonMapper.Builder reader(JsonFactory bounded) {
     return JsonMapper.builder(bounded)
         .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
@@ -36,7 +39,7 @@ public final class JsonCodec {
     }
   }
 
-  /** Closing it neither closes the stream nor completes the document. */
+  /** Closing the generator neither closes the stream nor completes the document. */
   public static JsonGenerator generator(OutputStream out) throws IOException {
     return WRITER.createGenerator(out);
   }

@@ -14,10 +14,10 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Supplier;
 
 /**
- * Checks passwords, remembers the right ones, and limits the wrong ones. Those who guess lock out
- * themselves, and at worst new clients, but none that is remembered.
+ * Checks passwords, caches successful logins, and throttles failed ones. Guessing can lock out the
+ * guesser, and at worst new clients, but not other clients whose login is cached.
  *
- * @param <U> who a password proves somebody to be
+ * @param <U> the type of an authenticated user
  */
 public final class PasswordCheck<U> {
   static final int MAX_REMEMBERED = 4096;
@@ -25,10 +25,10 @@ public final class PasswordCheck<U> {
   private final FailedLogins attempts;
   private final byte[] salt = new byte[16];
 
-  /** The least recently used first. */
+  /** The cached logins, least recently used first. */
   private final LinkedHashMap<String, Known<U>> known = new LinkedHashMap<>(16, 0.75f, true);
 
-  /** Guessing takes one processor at most. */
+  /** Serializes hashing, so that password guessing uses at most one core. */
   private final ReentrantLock hashing = new ReentrantLock(true);
 
   public enum Result {
@@ -49,11 +49,12 @@ public final class PasswordCheck<U> {
   }
 
   /**
-   * Checks one.
+   * Checks a password.
    *
-   * @param client whose failures are counted together, such as an address
-   * @param stamp differs between the users of one client, and changes with the user's password
-   * @param hash the slow check
+   * @param client the key under which failures are counted, such as an address
+   * @param stamp a value that differs between the users of one client, and changes with the user's
+   *     password
+   * @param hash the slow check, used on a cache miss
    */
   public Verdict<U> check(
       String client, String password, Object stamp, Supplier<Optional<U>> hash) {
@@ -69,7 +70,8 @@ public final class PasswordCheck<U> {
       if (last != null && isCounted && last.digest().equals(offered)) {
         return new Verdict<>(Result.REMEMBERED, Optional.of(last.user()));
       }
-      // A miss tells that the guess was wrong, so it counts before the next one is compared.
+      // A cache miss already reveals that the guess is wrong, so count the failure before comparing
+      // another guess.
       if (isCounted) {
         attempts.failed(key);
       }
@@ -91,7 +93,10 @@ public final class PasswordCheck<U> {
     }
   }
 
-  /** For a plugin's check: it is not remembered, and one that hangs holds up no other. */
+  /**
+   * Checks a password with a plugin. The result is not cached, and a hung check does not block
+   * other checks.
+   */
   public Verdict<U> checkAnew(String client, Supplier<Optional<U>> plugin) {
     String key = digest(client);
     if (attempts.areTooManyOf(key)) {
@@ -113,7 +118,7 @@ public final class PasswordCheck<U> {
     }
   }
 
-  /** Salted, so that the time of a comparison tells nothing. */
+  /** The digest is salted, so that comparison timing reveals nothing. */
   private String digest(String text) {
     try {
       MessageDigest sha = MessageDigest.getInstance("SHA-256");

@@ -8,11 +8,14 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
 
-/** Hands a body from the event loop to a handler. The socket is read only as fast as that reads. */
+/**
+ * Passes a request body from the event loop to a handler. The socket is read only as fast as the
+ * handler reads.
+ */
 final class RequestBody extends InputStream {
   static final int AHEAD_BYTES = 16 << 10;
 
-  /** What a piece costs besides its bytes. */
+  /** The memory overhead of each queued piece. */
   private static final int PIECE_BYTES = 96;
 
   private final Queue<ByteBuffer> pieces = new ArrayDeque<>(2);
@@ -25,15 +28,15 @@ final class RequestBody extends InputStream {
   private boolean isWanted;
 
   /**
-   * @param patience how long the reader waits for the client in all
-   * @param demand called when the reader has run dry
+   * @param patience the total time that the reader may wait for the client
+   * @param demand called when the reader has consumed all queued bytes
    */
   RequestBody(Duration patience, Runnable demand) {
     this.patienceNs = patience.toNanos();
     this.demand = demand;
   }
 
-  /** Whether there is room for more. */
+  /** Queues a piece, and returns whether there is room for more. */
   synchronized boolean offer(byte[] piece, boolean isLast) {
     if (piece.length > 0) {
       pieces.add(ByteBuffer.wrap(piece));
@@ -45,7 +48,7 @@ final class RequestBody extends InputStream {
     return queuedBytes < AHEAD_BYTES;
   }
 
-  /** No more will come. */
+  /** Signals that no more data will arrive. */
   synchronized void breakOff() {
     isBroken = !isComplete;
     notifyAll();

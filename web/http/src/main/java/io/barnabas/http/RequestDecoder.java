@@ -10,7 +10,7 @@ import io.netty.handler.codec.http.TooLongHttpHeaderException;
 import io.netty.util.AsciiString;
 import java.util.List;
 
-/** Netty's decoder, held to one request at a time and to a bounded number of headers. */
+/** Netty's decoder, limited to one request at a time and to a maximum number of headers. */
 final class RequestDecoder extends HttpRequestDecoder {
   private static final int MAX_HEADER_BYTES = 64 << 10;
   private static final int SMALL_HEADER_BYTES = 8 << 10;
@@ -64,11 +64,13 @@ final class RequestDecoder extends HttpRequestDecoder {
     return super.splitHeaderName(line, start, length);
   }
 
-  /** A request that the end of input cuts short must not look whole. */
+  /** Does nothing, so that a request truncated by the end of input does not look complete. */
   @Override
   protected void decodeLast(ChannelHandlerContext context, ByteBuf in, List<Object> out) {}
 
-  /** Netty would read on while nothing is decoded, which defeats back-pressure. */
+  /**
+   * Overridden because Netty keeps reading while nothing is decoded, which defeats back-pressure.
+   */
   @Override
   public void channelReadComplete(ChannelHandlerContext context) {
     discardSomeReadBytes();

@@ -20,8 +20,8 @@ import java.util.regex.Pattern;
 /**
  * A request without its body.
  *
- * @param path as it was sent, with escapes that are well-formed
- * @param query decoded
+ * @param path the raw path, whose percent escapes are known to be well-formed
+ * @param query the decoded query parameters
  * @param bodyLength -1 for a chunked body
  */
 public record RequestHead(
@@ -34,7 +34,7 @@ public record RequestHead(
   private static final Pattern AUTHORITY = Pattern.compile("^(?i)https?://[^/?]*/?");
 
   /**
-   * @throws IllegalArgumentException if it is malformed
+   * @throws IllegalArgumentException if the request is malformed
    */
   static RequestHead of(HttpRequest request) {
     HttpHeaders headers = request.headers();
@@ -84,7 +84,7 @@ public record RequestHead(
     return URLDecoder.decode(text, UTF_8);
   }
 
-  /** The first value, empty for none. */
+  /** The header's first value, or an empty string. */
   public String header(String name) {
     return headers.get(name, "");
   }
@@ -93,14 +93,14 @@ public record RequestHead(
     return method.equals("HEAD");
   }
 
-  /** Whether it is a GET or a HEAD. */
+  /** Whether the method is GET or HEAD. */
   public boolean isRead() {
     return method.equals("GET") || isHead();
   }
 
-  /** Why the guard refuses this request. */
+  /** Why the guard rejects this request; empty if it is allowed. */
   public Optional<String> refusalBy(BrowserGuard guard) {
-    // Load balancers check so, and no browser does.
+    // Allow HTTP/1.0 without Host: load balancers send such health checks, and browsers never do.
     return isHttp10() && header("Host").isEmpty()
         ? Optional.empty()
         : guard.refusal(isRead(), this::header);

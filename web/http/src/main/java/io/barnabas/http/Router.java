@@ -9,14 +9,13 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 
 /**
- * Finds the handler for a method and a path such as {@code /subjects/{subject}}; the first wins.
- * HEAD is routed as GET. Fixed segments match only as they are spelled, so no escape gets a request
- * past a check of its path.
+ * Finds the handler for a method and a path such as {@code /subjects/{subject}}; the first match
+ * wins. HEAD is routed as GET. Fixed segments are compared without decoding, so percent escapes
+ * can't bypass a check of the path.
  */
 public final class Router<H> {
   private final List<Route<H>> routes = new ArrayList<>();
 
-  /** A handler, and what it serves. */
   public record Route<H>(String method, String pattern, List<String> segments, H handler) {
     private boolean matches(List<String> path) {
       if (path.size() != segments.size()) {
@@ -35,7 +34,7 @@ public final class Router<H> {
       for (int i = 0; i < path.size(); i++) {
         String segment = segments.get(i);
         if (segment.startsWith("{")) {
-          // In a path, a plus is no space.
+          // In a path, a plus sign does not stand for a space.
           names.put(
               segment.substring(1, segment.length() - 1),
               RequestHead.decode(path.get(i).replace("+", "%2B")));
@@ -46,9 +45,9 @@ public final class Router<H> {
   }
 
   /**
-   * Where a request leads.
+   * A matched route.
    *
-   * @param names the decoded segments that the pattern has in braces
+   * @param names the decoded values of the pattern's placeholders
    */
   public record Match<H>(H handler, Map<String, String> names) {}
 
@@ -61,9 +60,9 @@ public final class Router<H> {
   }
 
   /**
-   * What serves a request.
+   * Finds the route for a request.
    *
-   * @param rawPath as it was sent, so that a name may have a slash in it
+   * @param rawPath the undecoded path, so that a name may contain an escaped slash
    */
   public Optional<Match<H>> find(String method, String rawPath) {
     String wanted = method.equals("HEAD") ? "GET" : method;
@@ -76,7 +75,7 @@ public final class Router<H> {
     return Optional.empty();
   }
 
-  /** The methods that a path is served with. */
+  /** The HTTP methods that have a route for the path. */
   public SortedSet<String> methodsOf(String rawPath) {
     List<String> path = segments(rawPath);
     SortedSet<String> methods = new TreeSet<>();

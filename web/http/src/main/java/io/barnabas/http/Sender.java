@@ -8,10 +8,10 @@ import java.util.Optional;
 import java.util.regex.Pattern;
 
 /**
- * Where a request comes from, as far as its connection and its headers tell.
+ * The origin of a request, according to its connection and headers.
  *
- * @param peer the other end of the connection
- * @param local this end
+ * @param peer the connection's remote address
+ * @param local the connection's local address
  * @param certifiedName the subject of the client's certificate
  */
 public record Sender(
@@ -28,8 +28,8 @@ public record Sender(
   private static final Pattern PORT = Pattern.compile("^(\\[.*]|[^:]*):\\d+$");
 
   /**
-   * The client's address. Each proxy appends its peer to X-Forwarded-For, so the last entry that is
-   * no trusted proxy is the first that a client can't have made up.
+   * The client's address: the last entry of X-Forwarded-For that is not a trusted proxy. Each proxy
+   * appends its peer, so a client can forge only the entries before that one.
    */
   public InetAddress address() {
     InetAddress address = peer;
@@ -60,8 +60,9 @@ public record Sender(
   }
 
   /**
-   * Whether it comes straight from this machine. A foreign name may lead a browser here, and a
-   * proxy brings clients from anywhere. Not every proxy shows, so none may be configured.
+   * Whether the request comes directly from this machine. The Host must be this machine's, because
+   * another site's name may resolve here. Always false if a proxy is configured: it forwards remote
+   * clients, and may not be detectable.
    */
   public boolean isLocal() {
     return (peer.isLoopbackAddress() || peer.equals(local))
@@ -70,13 +71,16 @@ public record Sender(
         && !showsProxy();
   }
 
-  /** Whether it shows a proxy, or is addressed to the public URL. */
+  /** Whether the request shows signs of a proxy, or is addressed to the public URL. */
   public boolean isRelayed() {
     return showsProxy()
         || site.origin().endsWith("://" + head.header("Host").toLowerCase(Locale.ROOT));
   }
 
-  /** A bare {@code proxy_pass} of nginx adds no header; its HTTP/1.0 gives it away. */
+  /**
+   * Whether the request shows signs of a proxy. HTTP/1.0 is one, because nginx's plain {@code
+   * proxy_pass} uses it and adds no header.
+   */
   public boolean showsProxy() {
     return head.isHttp10()
         || head.headers().names().stream().anyMatch(PROXY_HEADER.asMatchPredicate())

@@ -5,12 +5,13 @@ import io.barnabas.environment.ResourceBudget.Share;
 import java.time.Duration;
 
 /**
- * The bounds of one server.
+ * The limits of one server.
  *
- * @param connections that are kept alive; see {@link ConnectionTable} for those beyond
- * @param headerTime for the TLS handshake, the request line and the headers together
- * @param stallTime how long a client may take no data
- * @param transferTime for a whole body in either direction, unless it is a stream
+ * @param connections the maximum number of keep-alive connections; see {@link ConnectionTable} for
+ *     excess connections
+ * @param headerTime the time limit for the TLS handshake, the request line and the headers together
+ * @param stallTime how long a client may go without reading
+ * @param transferTime the time limit for a whole request or response body, except streams
  */
 public record ServerLimits(
     int connections, Duration headerTime, Duration stallTime, Duration transferTime) {
@@ -37,7 +38,7 @@ public record ServerLimits(
     return new ServerLimits(connections, headerTime, stall, transfer);
   }
 
-  /** An address may be a load balancer's, so it gets most. */
+  /** A single address may use most of the connections, because it may be a load balancer. */
   int connectionsPerAddress() {
     return connections - connections / 8;
   }

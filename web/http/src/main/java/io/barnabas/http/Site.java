@@ -15,9 +15,9 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 
-/** How clients reach a server through reverse proxies: its public URL, and whom it believes. */
+/** How clients reach a server through reverse proxies: its public URL and its trusted proxies. */
 public final class Site {
-  /** No proxy is known. */
+  /** A server with no proxy configured. */
   public static final Site DIRECT = new Site("", "", List.of());
 
   private final String origin;
@@ -33,7 +33,7 @@ public final class Site {
   /**
    * Reads {@code SERVER.public.url} and {@code SERVER.trusted.proxies}.
    *
-   * @throws InvalidConfigException if one is malformed
+   * @throws InvalidConfigException if either setting is malformed
    */
   public static Site of(String server, BrokerConfig config) {
     return of(
@@ -42,7 +42,7 @@ public final class Site {
         Objects.requireNonNullElse(config.textOf(server, server + ".trusted.proxies"), ""));
   }
 
-  /** The same from their texts, each empty if it is not set. */
+  /** Parses the values of the public URL and trusted proxy settings. An empty value means unset. */
   public static Site of(String server, String publicUrl, String trustedProxies) {
     List<IpSubnetFilterRule> proxies = new ArrayList<>();
     for (String range : trustedProxies.split("[,\\s]+", -1)) {
@@ -54,7 +54,7 @@ public final class Site {
       return new Site("", "", proxies);
     }
     String url = publicUrl.strip().replaceFirst("/+$", "");
-    // The prefix goes into pages and cookies as it is.
+    // Validate strictly, because the path prefix is inserted unescaped into pages and cookies.
     if (!url.matches("(?i:https?)://([\\w.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/\\w[\\w.~-]*)*")) {
       throw new InvalidConfigException(
           server
@@ -70,7 +70,7 @@ public final class Site {
     try {
       String[] parts = range.split("/", 2);
       if (!NetUtil.isValidIpV4Address(parts[0]) && !NetUtil.isValidIpV6Address(parts[0])) {
-        // The JDK would take "10" and "10.1" too.
+        // The JDK would also accept "10" and "10.1" as addresses.
         throw new IllegalArgumentException(range);
       }
       InetAddress address = InetAddress.ofLiteral(parts[0]);
@@ -83,17 +83,20 @@ public final class Site {
     }
   }
 
-  /** The public URL up to its path, as a browser names it; empty for none. */
+  /** The public URL's origin, as a browser sends it; empty if no public URL is set. */
   String origin() {
     return origin;
   }
 
-  /** The guard of a server that listens on this address, and whose settings have this prefix. */
+  /**
+   * Creates the guard for a server that listens on {@code address} and whose setting names start
+   * with {@code server}.
+   */
   public BrowserGuard guard(InetAddress address, String server) {
     return new BrowserGuard(address, origin, server);
   }
 
-  /** Without a trailing slash; empty for none. */
+  /** The public URL without a trailing slash; empty if it is not set. */
   @Internal
   public String publicUrl() {
     return origin + prefix;
@@ -104,7 +107,7 @@ public final class Site {
     return prefix;
   }
 
-  /** Whether the operator has said that there is a proxy. */
+  /** Whether a public URL or a trusted proxy is configured. */
   public boolean isBehindProxy() {
     return !origin.isEmpty() || !proxies.isEmpty();
   }
@@ -114,7 +117,7 @@ public final class Site {
         && proxies.stream().anyMatch(it -> it.matches(new InetSocketAddress(address, 0)));
   }
 
-  /** A proxy may pass the prefix on, or strip it. */
+  /** Removes the public path prefix, unless the proxy has already stripped it. */
   public String withoutPrefix(String path) {
     if (path.equals(prefix)) {
       return "/";

@@ -1,6 +1,6 @@
 /**
- * The HTTP server of the console, the health checks, the schema registry and the proxy. Sockets
- * belong to one event loop, which is no shard; each request is handled on a virtual thread.
+ * The HTTP server of the console, the health checks, the schema registry and the proxy. Sockets run
+ * on one event loop, separate from the shards. Each request is handled on a virtual thread.
  */
 @Internal
 @NullMarked

@@ -45,7 +45,7 @@ class HttpServerTest {
   private static final Duration LONG = Duration.ofMinutes(5);
   private static final String OK = "HTTP/1.1 200";
 
-  /** Fourteen of them for one address, and a reserve of 32. */
+  /** A limit of 16 connections gives 14 per address and a reserve of 32. */
   private static final ServerLimits LIMITS = new ServerLimits(16, LONG, LONG, LONG);
 
   private final List<Socket> sockets = new ArrayList<>();
@@ -370,7 +370,7 @@ class HttpServerTest {
       long sent = 0;
       for (int round = 0; round < 500; round++) {
         sent += channel.write(ByteBuffer.allocate(1 << 20));
-        // The event loop has had a turn.
+        // A round trip on another connection ensures that the event loop has run.
         response(send(other, request("GET /")));
       }
       assertThat(sent).as("what the kernel buffers").isLessThan(32 << 20);
