@@ -8,7 +8,10 @@ import io.barnabas.schema.limit.SchemaJson;
 import java.util.List;
 import org.apache.avro.Schema;
 
-/** An Avro schema. Its texts only name the types that come from references. */
+/**
+ * An Avro schema. Its canonical and normalized texts mention referenced types by name, without
+ * defining them.
+ */
 public final class AvroSchema implements ParsedSchema {
   private final String text;
   private final Schema avro;
@@ -25,12 +28,15 @@ public final class AvroSchema implements ParsedSchema {
     heapBytes = 1000 + 6 * sources.characters() + parsed.heapBytes();
   }
 
-  /** Shared between threads: do not add properties or aliases to it. */
+  /** The returned schema is shared between threads: do not add properties or aliases to it. */
   public Schema avro() {
     return avro;
   }
 
-  /** Most parsers refuse a type that is defined after its use, or again after a reference. */
+  /**
+   * Falls back to the canonical text if most parsers would reject the original, for example if it
+   * defines a type after its use or redefines a referenced type.
+   */
   @Override
   public String source() {
     boolean redefines =
@@ -58,7 +64,10 @@ public final class AvroSchema implements ParsedSchema {
     return normalized;
   }
 
-  /** Properties have no order, and generated classes carry the types of references in place. */
+  /**
+   * Ignores the order of properties. Also matches a schema that inlines the referenced types, as
+   * generated classes do.
+   */
   @Override
   public boolean mayBeStoredAs(ParsedSchema stored) {
     if (!(stored instanceof AvroSchema other)) {
@@ -70,12 +79,13 @@ public final class AvroSchema implements ParsedSchema {
     try {
       return normalized.schema().equals(AvroNormalizer.normalize(other.avro.toString()));
     } catch (InvalidSchemaException _) {
-      // In one piece it is beyond the limits, which this one is not.
+      // With its references inlined, the stored schema exceeds the limits, so it can't equal this
+      // one.
       return false;
     }
   }
 
-  /** Confluent writes a default in the type of its field: 1 as 1.0, and a float rounded. */
+  /** Confluent converts a default to its field's type: 1 becomes 1.0, and a float is rounded. */
   @Override
   public boolean mayBeNormalizedAs(ParsedSchema stored) {
     try {
@@ -97,7 +107,7 @@ public final class AvroSchema implements ParsedSchema {
     return one.equals(other) ? 0 : 1;
   }
 
-  /** The format {@code resolved} defines the types of references in place. */
+  /** The format {@code resolved} inlines the referenced types. */
   @Override
   public String formatted(String format) {
     return format.equalsIgnoreCase("resolved") ? avro.toString() : canonical.schema();

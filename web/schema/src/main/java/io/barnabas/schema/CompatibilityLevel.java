@@ -3,7 +3,7 @@ package io.barnabas.schema;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Which schemas a subject takes as its next version. */
+/** Which schemas a subject accepts as its next version. */
 public enum CompatibilityLevel {
   NONE(false, false, false),
   BACKWARD(true, false, false),
@@ -28,7 +28,9 @@ public enum CompatibilityLevel {
     return transitive;
   }
 
-  /** Why a candidate is refused, by the newest version that objects; empty if none does. */
+  /**
+   * The candidate's violations against the newest incompatible version; empty if it is compatible.
+   */
   public List<String> violations(ParsedSchema candidate, List<ParsedSchema> earlierNewestFirst) {
     int count = transitive ? earlierNewestFirst.size() : Math.min(1, earlierNewestFirst.size());
     List<String> violations = new ArrayList<>();

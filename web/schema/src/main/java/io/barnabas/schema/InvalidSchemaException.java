@@ -8,7 +8,7 @@ public final class InvalidSchemaException extends Exception {
     super(Limits.abbreviate(message, 1000));
   }
 
-  /** The same problem, found in a schema that was referred to. */
+  /** Returns this error, attributed to the referenced schema {@code name}. */
   public InvalidSchemaException inReference(String name) {
     return new InvalidSchemaException("In the reference \"" + name + "\": " + getMessage());
   }

@@ -46,7 +46,7 @@ public final class JsonSchema implements ParsedSchema {
     return normalized;
   }
 
-  /** Karapace sorts all keys, and writes each fraction as the double that is nearest. */
+  /** Karapace sorts all keys, and rounds each decimal number to the nearest double. */
   @Override
   public boolean mayBeStoredAs(ParsedSchema stored) {
     try {

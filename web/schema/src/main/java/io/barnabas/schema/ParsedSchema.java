@@ -3,28 +3,28 @@ package io.barnabas.schema;
 import io.barnabas.environment.Internal;
 import java.util.List;
 
-/** A valid schema with all that it refers to. Immutable. */
+/** A valid schema with its references resolved. Immutable. */
 public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSchema {
-  /** The text as it was sent; the canonical one where clients could not read that. */
+  /** The text as it was sent, or the canonical text if clients could not parse the original. */
   @Internal
   String source();
 
-  /** The same for texts that differ only in white space and comments. */
+  /** A form that is equal for texts that differ only in white space and comments. */
   SchemaText canonical();
 
-  /** The same for schemas that differ only in an order or a spelling that has no meaning. */
+  /** A form that is equal for schemas that differ only in insignificant ordering or notation. */
   SchemaText normalized();
 
   /**
-   * Whether another registry might have stored this schema as that one. Never true for Protobuf
-   * files whose message indexes differ.
+   * Whether another registry might have stored this schema as {@code stored}. Never true for
+   * Protobuf files whose message indexes differ.
    */
   @Internal
   boolean mayBeStoredAs(ParsedSchema stored);
 
   /**
-   * Whether another registry might have normalized this schema to that one. It keeps the message
-   * indexes too.
+   * Whether another registry might have normalized this schema to {@code stored}. Never true for
+   * Protobuf files whose message indexes differ.
    */
   @Internal
   boolean mayBeNormalizedAs(ParsedSchema stored);
@@ -35,9 +35,12 @@ public sealed interface ParsedSchema permits AvroSchema, ProtobufSchema, JsonSch
    */
   String formatted(String format);
 
-  /** Why data written with a schema may be unreadable with this one; empty if all is readable. */
+  /**
+   * Why this schema may be unable to read data written with {@code writer}; empty if it can read
+   * all such data.
+   */
   List<String> whyCannotRead(ParsedSchema writer);
 
-  /** An upper estimate of the heap that it holds, for caches. */
+  /** An upper estimate of this schema's heap use, for caches. */
   long heapBytes();
 }

@@ -21,12 +21,15 @@ public final class ProtobufSchema implements ParsedSchema {
     heapBytes = 1000 + 6 * sources.characters() + file.heapBytes();
   }
 
-  /** Laid out as by protoc: the entry type of a map stands among the nested messages. */
+  /**
+   * The descriptor in protoc's layout, in which each map's entry type is one of the nested
+   * messages.
+   */
   public FileDescriptor descriptor() {
     return file.descriptor();
   }
 
-  /** What the descriptor does not say of the file. */
+  /** The parsed file, with details that the descriptor lacks. */
   @Internal
   public ProtoFile file() {
     return file;
@@ -47,7 +50,7 @@ public final class ProtobufSchema implements ParsedSchema {
     return normalized;
   }
 
-  /** Confluent prints oneofs behind the other fields. */
+  /** Confluent prints oneofs after the other fields. */
   @Override
   public boolean mayBeStoredAs(ParsedSchema stored) {
     return stored instanceof ProtobufSchema other

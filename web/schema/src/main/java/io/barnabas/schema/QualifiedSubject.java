@@ -3,10 +3,10 @@ package io.barnabas.schema;
 import io.barnabas.environment.Internal;
 
 /**
- * A subject and its context, written {@code :.context:subject}. Each context has ids of its own.
+ * A subject and its context, written {@code :.context:subject}. Each context has its own ids.
  *
- * @param context with its leading dot
- * @param subject empty where the context itself is meant
+ * @param context the context's name, with its leading dot
+ * @param subject empty to refer to the context itself
  */
 @Internal
 public record QualifiedSubject(String context, String subject) {
@@ -30,7 +30,7 @@ public record QualifiedSubject(String context, String subject) {
     return isQualified(name) ? of(name).context() : DEFAULT_CONTEXT;
   }
 
-  /** What a name means in a context: one that is not qualified belongs to it. */
+  /** Qualifies a name with the context, unless it is already qualified. */
   public static String resolve(String context, String name) {
     return (isQualified(name) ? of(name) : new QualifiedSubject(context, name)).toString();
   }
@@ -40,7 +40,7 @@ public record QualifiedSubject(String context, String subject) {
         reference.name(), resolve(context, reference.subject()), reference.version());
   }
 
-  /** A schema of a context, with references that mean the same anywhere. */
+  /** Qualifies a schema's references with the context. */
   public static SchemaText resolve(String context, SchemaText text) {
     return text.references().isEmpty()
         ? text
@@ -50,7 +50,7 @@ public record QualifiedSubject(String context, String subject) {
             text.references().stream().map(it -> resolve(context, it)).toList());
   }
 
-  /** As it is stored: the default context is left out. */
+  /** The stored form of the name, which omits the default context. */
   @Override
   public String toString() {
     return context.equals(DEFAULT_CONTEXT) ? subject : ":" + context + ":" + subject;

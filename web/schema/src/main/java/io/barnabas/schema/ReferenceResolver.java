@@ -2,7 +2,7 @@ package io.barnabas.schema;
 
 import java.util.Optional;
 
-/** Finds the schemas that references name. It is the only source that a parser may ask. */
+/** Resolves references to schemas. A parser must not load schemas from anywhere else. */
 @FunctionalInterface
 public interface ReferenceResolver {
   ReferenceResolver NONE = _ -> Optional.empty();

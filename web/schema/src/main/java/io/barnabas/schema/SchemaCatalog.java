@@ -8,20 +8,20 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /**
- * A schema registry: the one in this process, or another over HTTP. It checks no permission. Calls
- * block, and throw {@link IOException} while it can't answer. Subjects of other contexts than the
- * default are qualified, also in references.
+ * A schema registry, either in this process or remote over HTTP. It does no authorization. Calls
+ * block, and throw {@link IOException} while the registry is unavailable. Subjects outside the
+ * default context have qualified names, in references too.
  */
 public interface SchemaCatalog {
   /** A version of a subject. */
   record Version(String subject, int version, int id, SchemaText text) {}
 
   /**
-   * Whose ACLs a subject has, in any context: T for {@code T-key} and {@code T-value}, or else its
-   * whole name.
+   * The topic whose ACLs apply to a subject, ignoring its context: T for {@code T-key} and {@code
+   * T-value}, and otherwise the whole name.
    */
   static String topicOf(String name) {
-    // No spelling of a context may get past a denial.
+    // Strip every form of context prefix, so that none can bypass a DENY ACL.
     String subject =
         name.startsWith(":") ? name.replaceFirst("^(?::(?:\\.[^:]*|\\*):)++", "") : name;
     for (String suffix : List.of("-key", "-value")) {
@@ -32,7 +32,7 @@ public interface SchemaCatalog {
     return subject;
   }
 
-  /** Parses a registered schema, with the references that it has here. */
+  /** Parses a registered schema, resolving its references in this registry. */
   default ParsedSchema parse(SchemaText text) throws IOException, InvalidSchemaException {
     try {
       return SchemaParser.parseRegistered(text, this::resolve);
@@ -49,26 +49,35 @@ public interface SchemaCatalog {
     }
   }
 
-  /** Sorted, without deleted ones. */
+  /** The sorted subjects, excluding deleted ones. */
   List<String> subjects() throws IOException;
 
-  /** Ascending, without deleted ones; empty for an unknown subject. */
+  /**
+   * The subject's versions in ascending order, excluding deleted ones; empty for an unknown
+   * subject.
+   */
   List<Integer> versions(String subject) throws IOException;
 
-  /** Also one that is soft-deleted, as references may name it. */
+  /** Also finds a soft-deleted version, because references may point to it. */
   Optional<Version> version(String subject, int version) throws IOException;
 
   Optional<SchemaText> byId(int id) throws IOException;
 
-  /** In the first context where the subject has this id, or else in the default one. */
+  /**
+   * Finds a schema in the first context where the subject has this id, or else in the default
+   * context.
+   */
   default Optional<SchemaText> byId(int id, String subject) throws IOException {
     return byId(id);
   }
 
-  /** By the GUID that newer serializers put into a record's header. */
+  /** Finds a schema by the GUID that newer serializers put into a record header. */
   Optional<SchemaText> byGuid(String guid) throws IOException;
 
-  /** The subjects that have a schema, soft-deleted ones too. They say who may read it. */
+  /**
+   * The subjects that use a schema, including soft-deleted ones. Their ACLs decide who may read the
+   * schema.
+   */
   List<String> subjectsOf(int id) throws IOException;
 
   /** The subjects that have the schema which {@link #byId(int, String)} finds. */
@@ -79,7 +88,10 @@ public interface SchemaCatalog {
   /** As {@link #subjectsOf}, by the schema's GUID. */
   List<String> subjectsOfGuid(String guid) throws IOException;
 
-  /** The subject that a name is an alias of, unless the other calls follow aliases themselves. */
+  /**
+   * Resolves an alias to its target subject. Implementations whose other methods follow aliases may
+   * return the name unchanged.
+   */
   default String targetOf(String subject) throws IOException {
     return subject;
   }
@@ -90,15 +102,16 @@ public interface SchemaCatalog {
    */
   String compatibility(String subject) throws IOException;
 
-  /** Why the subject would refuse a schema as its next version; empty if it would take it. */
+  /** Why a schema is incompatible with the subject; empty if it is compatible. */
   List<String> whyIncompatible(String subject, SchemaText candidate)
       throws IOException, InvalidSchemaException;
 
   /**
-   * Makes a schema the subject's next version, unless the subject has it.
+   * Registers a schema as the subject's next version, unless the subject already has it.
    *
-   * @return its id
-   * @throws IOException also if the registry refuses it, with the reason
+   * @return the schema's id
+   * @throws IOException if the registry is unavailable or rejects the schema; the message gives the
+   *     reason
    */
   default int addVersion(String subject, SchemaText text)
       throws IOException, InvalidSchemaException {
@@ -106,9 +119,9 @@ public interface SchemaCatalog {
   }
 
   /**
-   * Soft-deletes one version, or without a version the whole subject.
+   * Soft-deletes one version, or the whole subject if {@code version} is empty.
    *
-   * @param isPermanent whether to delete for good what is soft-deleted already
+   * @param isPermanent whether to permanently delete an already soft-deleted version or subject
    */
   @Internal
   default void delete(String subject, OptionalInt version, boolean isPermanent) throws IOException {

@@ -2,7 +2,7 @@ package io.barnabas.schema;
 
 import java.util.List;
 
-/** Parses schemas of all formats. It takes processor time, so it is not called on a shard. */
+/** Parses schemas of all formats. Parsing is CPU-intensive, so it must not run on a shard. */
 public final class SchemaParser {
   private SchemaParser() {}
 

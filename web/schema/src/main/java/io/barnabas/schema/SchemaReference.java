@@ -1,8 +1,9 @@
 package io.barnabas.schema;
 
 /**
- * Says where a schema is registered that another one uses.
+ * Points to a registered schema that another schema uses.
  *
- * @param name as the user has it: Avro's full name, Protobuf's import, JSON Schema's {@code $ref}
+ * @param name the name in the referring schema: Avro's full name, Protobuf's import, or JSON
+ *     Schema's {@code $ref}
  */
 public record SchemaReference(String name, String subject, int version) {}

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A schema's text, and the texts of all that it refers to, directly or not. A name is resolved
- * once, depth first, as Confluent's Java client does; so a diamond costs no more than a chain.
+ * A schema's text, and the texts of its transitive references. Each name is resolved once, depth
+ * first, as in Confluent's Java client, so shared references cost nothing extra.
  */
 final class Sources {
   private final SchemaText root;
@@ -31,7 +31,7 @@ final class Sources {
     return root.schema();
   }
 
-  /** By name; each comes after those that it refers to. */
+  /** The referenced texts by name, each after its own dependencies. */
   Map<String, String> referenced() {
     return texts;
   }
@@ -40,7 +40,7 @@ final class Sources {
     return characters;
   }
 
-  /** The schema in its canonical text, which must be within the limit to be read again. */
+  /** Wraps the canonical text, and checks that it is small enough to be parsed again. */
   SchemaText canonical(String text) throws InvalidSchemaException {
     Limits.check(text.length(), Limits.MAX_CHARACTERS, "characters in its canonical form");
     return new SchemaText(root.type(), text, root.references());

@@ -16,7 +16,7 @@ final class AvroSamples {
     return record(choices, "R", 0).text();
   }
 
-  /** A type, and a default that is valid for it, or null. */
+  /** A type, and a valid default for it; the default is null if there is none. */
   private record Sample(String text, String defaultValue) {}
 
   private static String name(Evolution choices, String place) {

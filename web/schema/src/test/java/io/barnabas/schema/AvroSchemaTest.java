@@ -38,7 +38,7 @@ class AvroSchemaTest {
     avro.assertStable(union);
   }
 
-  /** COLOR and PAIR stand for definitions; a pair has a color. */
+  /** COLOR and PAIR are placeholders for type definitions. A Pair has a field of type Color. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -12,7 +12,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 class CompatibilityLevelTest {
   private final Schemas avro = new Schemas(SchemaType.AVRO);
 
-  /** An int can be read as a long, and that as a float. The earlier versions are newest first. */
+  /**
+   * An int can be read as a long, and a long as a float. Earlier versions are listed newest first.
+   */
   @ParameterizedTest
   @CsvSource({
     "long, long long, NONE BACKWARD BACKWARD_TRANSITIVE FORWARD FORWARD_TRANSITIVE FULL FULL_TRANSITIVE",

@@ -19,14 +19,18 @@ import org.apache.avro.io.EncoderFactory;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Whenever two schemas are called compatible, the real library reads data of one with the other.
+ * Tests that whenever two schemas are judged compatible, the format's own library can read the
+ * writer's data with the reader's schema.
  */
 @Tag("slow")
 class CompatibilityPropertyTest {
   private static final int PAIRS = 150;
   private static final int PADDING = 1000;
 
-  /** Returns how many values it has written and read. */
+  /**
+   * Writes values with one schema and reads them with the other. Returns the number of values
+   * checked.
+   */
   private interface Oracle {
     int assertReadable(ParsedSchema reader, ParsedSchema writer, Draw draw) throws Exception;
   }
@@ -92,7 +96,8 @@ class CompatibilityPropertyTest {
           .write(
               AvroSamples.value(written, draw, 0),
               EncoderFactory.get().directBinaryEncoder(bytes, null));
-      // The reader demands room for items of its own size, even where it promotes smaller ones.
+      // Pad the input, because Avro's reader checks the remaining bytes against its own item size,
+      // even when it promotes smaller items.
       bytes.write(new byte[PADDING]);
       var decoder = DecoderFactory.get().binaryDecoder(bytes.toByteArray(), null);
       assertThat(datumReader.read(null, decoder)).isNotNull();
@@ -130,7 +135,10 @@ class CompatibilityPropertyTest {
     check(SchemaType.JSON, JsonSamples::schema, CompatibilityPropertyTest::readJson, draw);
   }
 
-  /** The library reads the original texts here, so this also checks their translation to rules. */
+  /**
+   * The library validates against the original texts, so this also checks our translation of them
+   * to rules.
+   */
   private static int readJson(ParsedSchema reader, ParsedSchema writer, Draw draw) {
     SchemaRegistry library = SchemaRegistry.withDefaultDialect(SpecificationVersion.DRAFT_7);
     var read = library.getSchema(reader.canonical().schema());

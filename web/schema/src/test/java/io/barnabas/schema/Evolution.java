@@ -3,8 +3,8 @@ package io.barnabas.schema;
 import io.barnabas.property.Draw;
 
 /**
- * Draws the choices that make a schema. Two evolutions of one seed agree in most of their choices,
- * each of which is named by its place; so their schemas are related like two versions.
+ * Draws the random choices that generate a schema, each keyed by its place in the schema. Two
+ * evolutions of one seed agree on most choices, so their schemas resemble two versions.
  */
 record Evolution(long shared, long own, double change) {
   static Evolution first(long seed) {

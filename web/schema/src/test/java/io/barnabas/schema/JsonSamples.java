@@ -10,7 +10,7 @@ import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** Generates JSON schemas, and data from so small a world that much of it is valid. */
+/** Generates JSON schemas, and data from a domain so small that much of it is valid. */
 final class JsonSamples {
   private static final JsonNodeFactory JSON = JsonNodeFactory.instance;
 

@@ -180,7 +180,7 @@ class JsonSchemaTest {
     }
   }
 
-  /** In these, OPEN and CLOSED stand for the content model, and A for a property with a string. */
+  /** OPEN and CLOSED are placeholders for the content model, and A for a string property. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -91,7 +91,10 @@ final class ProtobufSamples {
     };
   }
 
-  /** Parsing alone proves little: a field of another wire type is silently put aside. */
+  /**
+   * Successful parsing proves little, because a field with a different wire type silently becomes
+   * an unknown field.
+   */
   static void assertNothingLost(DynamicMessage read, DynamicMessage written) {
     written
         .getAllFields()

@@ -21,7 +21,9 @@ class ProtobufSchemaTest {
 
   private final Schemas protobuf = new Schemas(SchemaType.PROTOBUF);
 
-  /** Each {@code .base64} is what protoc 35 makes of the {@code .proto} beside it. */
+  /**
+   * Each {@code .base64} resource is protoc 35's output for the {@code .proto} of the same name.
+   */
   private static ProtobufSchema resource(String name) throws Exception {
     try (InputStream in = ProtobufSchemaTest.class.getResourceAsStream(name)) {
       var text =
@@ -43,7 +45,8 @@ class ProtobufSchemaTest {
     var uncounted =
         new SchemaText(SchemaType.PROTOBUF, printed.file().asNormalizingWriterCounts(), List.of());
     assertThat(SchemaParser.parse(uncounted, protobuf).normalized()).isEqualTo(text.normalized());
-    // Only a descriptor declares the entries of maps, and shop has messages behind them.
+    // The two forms of shop differ: only the descriptor declares map entries, and shop has messages
+    // after them.
     assertThat(text.normalized().equals(compiled.normalized())).isEqualTo(name.equals("legacy"));
     assertThat(text.canonical().equals(compiled.canonical())).isEqualTo(name.equals("legacy"));
     assertThat(protobuf.parse(compiled.formatted("serialized")).canonical())

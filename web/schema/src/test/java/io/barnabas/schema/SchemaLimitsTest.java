@@ -35,7 +35,10 @@ class SchemaLimitsTest {
     return open.repeat(depth) + core + close.repeat(depth);
   }
 
-  /** Definitions 0 to {@code count - 1}, in which NEXT refers to the next; then {@code last}. */
+  /**
+   * Builds {@code count} definitions from {@code link}, in which NEXT refers to the following
+   * definition. The chain ends with {@code last}.
+   */
   private static String chain(int count, String link, String last) {
     String links =
         join(

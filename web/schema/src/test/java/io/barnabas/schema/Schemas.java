@@ -38,7 +38,9 @@ final class Schemas implements ReferenceResolver {
     return parse(reader).whyCannotRead(parse(writer));
   }
 
-  /** A null {@code reason} expects none. */
+  /**
+   * Asserts that {@code reasons} contains {@code reason}, or is empty if {@code reason} is null.
+   */
   static void assertReason(List<String> reasons, String reason) {
     if (reason == null) {
       assertThat(reasons).isEmpty();
@@ -53,7 +55,9 @@ final class Schemas implements ReferenceResolver {
         .hasMessageContaining(message);
   }
 
-  /** What is stored must come out the same when it is registered again. */
+  /**
+   * Asserts that the canonical and normalized texts do not change when they are registered again.
+   */
   void assertStable(ParsedSchema schema) throws InvalidSchemaException {
     assertThat(SchemaParser.parse(schema.canonical(), this).canonical())
         .isEqualTo(schema.canonical());

@@ -9,7 +9,10 @@ import java.nio.charset.CharacterCodingException;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 
-/** Writes an Avro value as JSON. It has passed {@link AvroSizeCheck}, so its lengths are sound. */
+/**
+ * Writes an Avro value as JSON. The value must have passed {@link AvroSizeCheck}, because its
+ * lengths are trusted.
+ */
 record AvroJson(BinaryDecoder in, JsonGenerator out) {
   void write(Schema schema) throws IOException {
     switch (schema.getType()) {

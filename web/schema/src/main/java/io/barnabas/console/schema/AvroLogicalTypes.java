@@ -25,8 +25,8 @@ import org.apache.avro.io.DecoderFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes numbers and bytes as what their logical type means. Times have a fixed width, so that they
- * sort as texts. A logical type that is unknown or invalid is ignored, as Avro specifies.
+ * Formats numbers and bytes according to their logical type. Times have a fixed width, so that they
+ * sort as strings. An unknown or invalid logical type is ignored, as Avro specifies.
  */
 final class AvroLogicalTypes {
   private static final int MAX_DECIMAL_BYTES = 256;

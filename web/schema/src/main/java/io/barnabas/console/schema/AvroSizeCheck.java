@@ -4,7 +4,9 @@ import java.io.IOException;
 import org.apache.avro.Schema;
 import org.apache.avro.io.BinaryDecoder;
 
-/** Walks an Avro value without building it, and refuses one of too large a {@link DecodedSize}. */
+/**
+ * Walks an Avro value without building it, and rejects it if its {@link DecodedSize} is too large.
+ */
 record AvroSizeCheck(BinaryDecoder in, DecodedSize size) {
   void walk(Schema schema, int depth) throws IOException {
     size.addValues(1, depth);

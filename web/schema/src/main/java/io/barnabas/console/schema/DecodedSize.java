@@ -4,14 +4,14 @@ import io.barnabas.environment.ResourceBudget;
 import io.barnabas.environment.ResourceBudget.Share;
 
 /**
- * Adds up what a value will take as objects and as JSON, before a library builds either: a few
- * bytes can stand for billions of elements.
+ * Estimates a value's size as objects and as JSON before it is decoded, because a few bytes can
+ * encode billions of elements.
  */
 final class DecodedSize {
   private static final int MAX_DEPTH = 200;
   private static final int VALUE_BYTES = 128;
 
-  /** Copies of a text, and its escapes. */
+  /** Allows for copies of a string and for its escapes. */
   private static final int BYTES_PER_CHARACTER = 8;
 
   private static final long SHARE_BYTES =

@@ -19,10 +19,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Turns a Protobuf message into what is written as JSON, by Protobuf's JSON mapping. But fields
- * keep their names, 64-bit integers stay numbers, and zeros that are not on the wire are shown.
+ * Converts a Protobuf message to objects for JSON output. It follows Protobuf's JSON mapping,
+ * except that field names are unchanged, 64-bit integers stay numbers, and implicit zero values are
+ * shown.
  *
- * @param types by their full names, for the contents of an {@code Any}
+ * @param types the message types by full name, for unpacking an {@code Any}
  */
 record ProtobufJson(Map<String, Descriptor> types, DecodedSize size) {
   @Nullable Object read(Descriptor type, ByteString bytes, int depth) throws IOException {
@@ -103,7 +104,7 @@ record ProtobufJson(Map<String, Descriptor> types, DecodedSize size) {
     return fields;
   }
 
-  /** Whether its absence on the wire means zero or empty, and not "unset". */
+  /** Whether the field's absence on the wire means zero or empty, rather than unset. */
   private static boolean isImplicit(FieldDescriptor field) {
     String syntax = field.getFile().toProto().getSyntax();
     return !field.hasPresence() && !syntax.isEmpty() && !syntax.equals("proto2");

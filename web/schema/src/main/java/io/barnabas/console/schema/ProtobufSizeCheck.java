@@ -8,7 +8,10 @@ import com.google.protobuf.WireFormat;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** Walks a Protobuf message without building it, and refuses too large a {@link DecodedSize}. */
+/**
+ * Walks a Protobuf message without building it, and rejects it if its {@link DecodedSize} is too
+ * large.
+ */
 record ProtobufSizeCheck(CodedInputStream in, DecodedSize size) {
   /** The type is null within a group that the schema does not know. */
   void walk(@Nullable Descriptor type, int depth) throws IOException {

@@ -2,7 +2,7 @@ package io.barnabas.console.schema;
 
 import java.io.IOException;
 
-/** A value would take more memory when decoded than one value may have. */
+/** Thrown when a decoded value would exceed the memory or nesting limit. */
 public final class ValueTooLargeException extends IOException {
   private static final long serialVersionUID = 1;
 

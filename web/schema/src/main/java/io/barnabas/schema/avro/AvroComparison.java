@@ -19,9 +19,9 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 
 /**
- * Avro's schema resolution. The library judges the simple types. The walk through the others is
- * ours: the library's recurses without bound, repeats a reason for every path to it, and accepts
- * branches of a union that no reader would choose.
+ * Checks compatibility by Avro's schema resolution rules, using the Avro library only for primitive
+ * types. For complex types, the library recurses without a limit, repeats an error for every path
+ * to it, and accepts union branches that no reader would choose.
  */
 public final class AvroComparison {
   private static final int STEPS_PER_PAIR = 25;
@@ -123,7 +123,9 @@ public final class AvroComparison {
     }
   }
 
-  /** An alias renames the writer's field, which is then gone under its old name. */
+  /**
+   * A reader's alias renames the writer's field, which then no longer matches under its old name.
+   */
   private void compareFields(Schema reader, Schema writer, String path) {
     Map<String, String> renamed = new HashMap<>();
     if (isKnownAs(reader, writer)) {
@@ -154,7 +156,7 @@ public final class AvroComparison {
     }
   }
 
-  /** The branch that a reader takes: by name, else by promotion. */
+  /** The union branch that a reader chooses: by name, or else by type promotion. */
   private Optional<Schema> branch(Schema union, Schema writer) {
     Map<String, Schema> byName = branches.computeIfAbsent(union, this::index);
     Schema named = byName.get(writer.getFullName());

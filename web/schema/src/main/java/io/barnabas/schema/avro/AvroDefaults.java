@@ -10,13 +10,16 @@ import org.apache.avro.util.internal.Accessor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks the defaults of fields. Avro's own check has no bound, though a record's default is
- * completed from the defaults of its fields, which may be cyclic or double at every level.
+ * Checks field defaults within a work limit, which Avro's own check lacks. A record's default is
+ * filled in from its fields' defaults, which may be cyclic or grow exponentially.
  */
 final class AvroDefaults {
   private final Budget budget = new Budget(1_000_000, Limits.MAX_JSON_DEPTH);
 
-  /** Refuses only what is beyond the limits. Other registries take a default of the wrong type. */
+  /**
+   * Rejects only defaults that exceed the limits. A default of the wrong type is accepted, as in
+   * other registries.
+   */
   void check(Schema type) throws InvalidSchemaException {
     if (type.getType() != Schema.Type.RECORD) {
       return;
@@ -32,7 +35,10 @@ final class AvroDefaults {
     }
   }
 
-  /** Whether a reader can fill the field in. Its schema has passed {@link #check}. */
+  /**
+   * Whether the field has a default that a reader can use. The schema must have passed {@link
+   * #check}.
+   */
   static boolean isUsable(Schema.Field field) {
     JsonNode value = Accessor.defaultValue(field);
     Schema type = field.schema();

@@ -13,7 +13,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Sorts what Avro prints in the order it was given: custom properties, aliases and the keys in
+ * Sorts the parts that Avro prints in input order: custom properties, aliases and the keys in
  * defaults. The result is still a canonical text.
  */
 public final class AvroNormalizer {
@@ -48,7 +48,9 @@ public final class AvroNormalizer {
         : node;
   }
 
-  /** Avro's own keys keep their places; the others are sorted into the rest. */
+  /**
+   * Avro's own keys keep their positions. Custom keys fill the remaining positions in sorted order.
+   */
   private static JsonNode object(JsonNode node, Predicate<String> isOwn) {
     Iterator<String> custom =
         node.propertyStream().map(Map.Entry::getKey).filter(isOwn.negate()).sorted().iterator();

@@ -17,13 +17,13 @@ import org.apache.avro.util.SchemaResolver;
 import org.apache.avro.util.Schemas;
 
 /**
- * Runs Avro's parser on the referenced schemas, and then on the one that uses them. Its last step,
- * which resolves names, is done apart: as it is, it takes quadratic time and unbounded stack.
+ * Runs Avro's parser on the referenced schemas, and then on the main schema. Names are resolved in
+ * a separate step, because the parser's own resolution takes quadratic time and unbounded stack.
  */
 public final class AvroParser {
   private static final int MAX_NAMES = 10_000;
 
-  /** {@code text} is the canonical one. */
+  /** A parsed schema with its canonical text. */
   public record Parsed(Schema schema, String text, long heapBytes) {}
 
   private final Schema.Parser parser =
@@ -36,8 +36,8 @@ public final class AvroParser {
 
   private AvroParser() {}
 
-  /** If {@code strict}, names must be valid. Those of references never have to be. */
-  @SuppressWarnings("deprecation") // Nothing else prints a schema without the types it refers to.
+  /** If {@code strict}, names are validated, except in referenced schemas. */
+  @SuppressWarnings("deprecation") // Only a deprecated method can omit referenced types.
   public static Parsed parse(String text, Map<String, String> referenced, boolean strict)
       throws InvalidSchemaException {
     AvroParser reader = new AvroParser();
@@ -68,7 +68,10 @@ public final class AvroParser {
     }
   }
 
-  /** A text as the specification has it; the same text if it is so already. */
+  /**
+   * Rewrites a schema to conform to the Avro specification. A conforming text is returned
+   * unchanged.
+   */
   @Internal
   public static String standard(String text) throws InvalidSchemaException {
     return AvroSpelling.standard(text, SchemaJson.readWithDoubles(text), Set.of());
@@ -92,7 +95,10 @@ public final class AvroParser {
     checkUses(documents.getLast(), "it");
   }
 
-  /** Each name and alias gets a copy of its namespace, so these are bounded beforehand. */
+  /**
+   * Limits the number and length of names and aliases before parsing, because the parser copies the
+   * namespace into each.
+   */
   private void measure(JsonNode node) throws InvalidSchemaException {
     heapBytes += 250;
     if (AvroSpelling.NAMED.contains(node.path("type").asText())) {
@@ -108,7 +114,7 @@ public final class AvroParser {
     }
   }
 
-  /** Finds names that nothing defines. The recursion is that of the text. */
+  /** Rejects uses of undefined names. Recurses only as deep as the text is nested. */
   private void checkUses(Schema type, String user) throws InvalidSchemaException {
     if (SchemaResolver.isUnresolvedSchema(type)) {
       String name = SchemaResolver.getUnresolvedSchemaName(type);
@@ -131,8 +137,8 @@ public final class AvroParser {
     }
   }
 
-  /** Closes the loops of recursive records, in one pass in the order of their definitions. */
-  @SuppressWarnings("deprecation") // The copies of fields take their checks from the thread.
+  /** Resolves the self-references of recursive records, in one pass in definition order. */
+  @SuppressWarnings("deprecation") // Copying a field uses thread-local validation settings.
   private Schema resolve() throws InvalidSchemaException {
     NameValidator validator = Schema.getNameValidator();
     boolean validatesDefaults = Schema.getValidateDefaults();
@@ -154,7 +160,7 @@ public final class AvroParser {
     }
   }
 
-  /** The library reports bad input by all kinds of exceptions. */
+  /** The library throws many different exception types for bad input. */
   private static InvalidSchemaException invalid(RuntimeException e) {
     return new InvalidSchemaException("Invalid Avro schema: " + e.getMessage());
   }

@@ -18,7 +18,7 @@ final class AvroRules {
 
   private AvroRules() {}
 
-  /** Names have to be valid in the types for which it {@code isStrict}. */
+  /** Names are validated only in the types that {@code isStrict} accepts. */
   static void check(Schema schema, Predicate<Schema> isStrict) throws InvalidSchemaException {
     AvroRules rules = new AvroRules();
     rules.height(schema, 0);
@@ -33,7 +33,10 @@ final class AvroRules {
     }
   }
 
-  /** Names let a flat text nest types without end, and the library recurses through them. */
+  /**
+   * Limits the nesting depth. With named types, even a flat text can nest arbitrarily deep, and the
+   * library recurses through every level.
+   */
   private int height(Schema type, int depth) throws InvalidSchemaException {
     Integer known = heights.putIfAbsent(type, 0);
     int height = known == null ? 1 : known;

@@ -14,9 +14,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Rewrites what Confluent's registry takes and the specification does not: {@code {"type":"Name"}}
- * becomes the name, and a definition moves to its first use. What is malformed is left to the
- * parser.
+ * Rewrites constructs that Confluent's registry accepts but the Avro specification forbids: {@code
+ * {"type":"Name"}} becomes the plain name, and a definition moves to its first use. Malformed input
+ * is left for the parser to reject.
  */
 final class AvroSpelling {
   static final Set<String> NAMED = Set.of("record", "error", "enum", "fixed");
@@ -32,7 +32,7 @@ final class AvroSpelling {
     defined = new HashSet<>(referenced);
   }
 
-  /** The text itself if it needs no change. The tree is used up. */
+  /** Returns the rewritten schema, or {@code text} if it needs no change. Modifies {@code tree}. */
   static String standard(String text, JsonNode tree, Set<String> referenced)
       throws InvalidSchemaException {
     AvroSpelling spelling = new AvroSpelling(referenced);
@@ -68,7 +68,10 @@ final class AvroSpelling {
     return withParts(type, namespace, (part, inner) -> rewrite(part, inner, depth + 1));
   }
 
-  /** As the parser does, it tries the name without the namespace too. */
+  /**
+   * Inlines a definition that comes after this use. Like Avro's parser, also tries the name without
+   * the namespace.
+   */
   private JsonNode use(String name, String namespace, int depth) throws InvalidSchemaException {
     String fullName = qualified(name, namespace);
     ObjectNode later = definitions.get(fullName);
@@ -84,7 +87,7 @@ final class AvroSpelling {
     return rewrite(later.objectNode().setAll(later), namespace, depth);
   }
 
-  /** Replaces each type that this one holds. */
+  /** Replaces each directly nested type with the result of {@code step}. */
   private static JsonNode withParts(JsonNode type, String namespace, Step step)
       throws InvalidSchemaException {
     for (int i = 0; type instanceof ArrayNode union && i < union.size(); i++) {

@@ -13,11 +13,11 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 
 /**
- * Keeps the decoders of the schemas that were used last. It checks no permission, and does not
- * remember which ids are unknown. Any thread but a shard's.
+ * Caches the decoders of recently used schemas. It does no authorization, and does not cache
+ * unknown ids. Thread-safe, but must not be called on a shard.
  */
 public final class DecoderCache {
-  /** A registry that was set up anew gives the same ids to other schemas. */
+  /** Entries expire, because a recreated registry assigns the same ids to different schemas. */
   private static final Duration FRESH = Duration.ofMinutes(1);
 
   private static final int ENTRY_BYTES = 1024;
@@ -26,13 +26,16 @@ public final class DecoderCache {
   private final InstantSource clock;
   private final LruCache<SchemaId, Entry> entries;
 
-  /** One at a time: a small request can name a schema that takes many megabytes. */
+  /**
+   * Allows one parse at a time, because even a small request can refer to a schema that takes many
+   * megabytes.
+   */
   private final ReentrantLock parsing = new ReentrantLock(true);
 
   private record Entry(PayloadDecoder decoder, long bytes, Instant readAt) {}
 
   /**
-   * @param maxBytes of heap; the last schema is kept even if it alone is larger
+   * @param maxBytes the heap limit; the latest schema is kept even if it alone is larger
    */
   public DecoderCache(SchemaCatalog catalog, long maxBytes, InstantSource clock) {
     this.catalog = catalog;
@@ -40,7 +43,7 @@ public final class DecoderCache {
     this.clock = clock;
   }
 
-  /** What is here already, however old. It never waits for the registry. */
+  /** Returns the cached decoder, even if it has expired. Never waits for the registry. */
   public Optional<PayloadDecoder> cached(SchemaId id) {
     return Optional.ofNullable(entries.get(id)).map(Entry::decoder);
   }
@@ -48,7 +51,7 @@ public final class DecoderCache {
   /**
    * Empty if the registry does not know the id.
    *
-   * @throws IOException if the registry can't answer, and the schema is not here from before
+   * @throws IOException if the registry is unavailable and the schema is not cached
    */
   public Optional<PayloadDecoder> find(SchemaId id) throws IOException, InvalidSchemaException {
     Entry known = entries.get(id);

@@ -6,11 +6,11 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A key or value in the wire format of Confluent's serializers: a zero and four bytes of id before
- * it, or the same in a header, where a one and sixteen bytes of GUID may stand instead.
+ * A key or value in Confluent's wire format. The schema id is magic byte 0 and a 4-byte id, either
+ * before the payload or in a header. A header may instead have magic byte 1 and a 16-byte GUID.
  *
- * @param body what follows the id; Protobuf's message indexes are still before it
- * @param headerIndexes what follows the id in a header; null if the id was not in one
+ * @param body the payload without the id, but still with any Protobuf message indexes
+ * @param headerIndexes the bytes after the id in the header; null if the id was not in a header
  */
 public record Framed(SchemaId id, ByteBuffer body, @Nullable ByteBuffer headerIndexes) {
   public static final String KEY_HEADER = "__key_schema_id";
@@ -20,8 +20,8 @@ public record Framed(SchemaId id, ByteBuffer body, @Nullable ByteBuffer headerIn
   private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
 
   /**
-   * Empty if the payload names no schema. Any binary value may look as if it did. The positions of
-   * the buffers stay as they are.
+   * Returns empty if there is no schema id. Arbitrary binary data may appear to have one. Does not
+   * change the buffers' positions.
    *
    * @param header the value of the last {@link #KEY_HEADER} or {@link #VALUE_HEADER}, if any
    */
@@ -43,7 +43,7 @@ public record Framed(SchemaId id, ByteBuffer body, @Nullable ByteBuffer headerIn
     return bytes.remaining() >= GUID_BYTES && bytes.get(bytes.position()) == 1;
   }
 
-  /** Ids begin at 1, so the small numbers that are common as keys name no schema. */
+  /** Ids start at 1. Rejecting 0 keeps small numeric keys from being mistaken for schema ids. */
   private static boolean hasId(ByteBuffer bytes) {
     return bytes.remaining() >= ID_BYTES
         && bytes.get(bytes.position()) == 0

@@ -12,7 +12,10 @@ import java.io.InputStreamReader;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 
-/** What a JSON Schema describes is JSON already. It is checked to be that, and not validated. */
+/**
+ * Decodes JSON Schema payloads, which are already JSON. They are checked for well-formedness, but
+ * not validated against the schema.
+ */
 final class JsonPayloads implements PayloadDecoder {
   private static final int MAX_DEPTH = 200;
 
@@ -26,7 +29,8 @@ final class JsonPayloads implements PayloadDecoder {
   public byte[] jsonOf(Framed payload) throws IOException {
     byte[] json = new byte[payload.body().remaining()];
     payload.body().duplicate().get(json);
-    // Given bytes, Jackson would take UTF-16 and a byte order mark too.
+    // Decode as strict UTF-8. Given raw bytes, Jackson would also accept UTF-16 and a byte order
+    // mark.
     try (JsonParser in =
         JSON.createParser(
             new InputStreamReader(

@@ -12,13 +12,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says which message of a Protobuf file was written. On the wire it is a count and the indexes, all
- * as zigzag varints; a count of zero stands for the first message.
+ * Identifies the message type of a payload within its Protobuf file. The wire form is a count and
+ * then the indexes, all zigzag varints; a count of zero means the first message.
  *
- * @param path the message's place in the file, then in each message that it is nested in
+ * @param path the index of the top-level message, followed by the index at each nesting level
  */
 public record MessageIndexes(List<Integer> path) {
-  /** A count below this is no tag, as no field has the number zero. */
+  /** A smaller count can't be mistaken for a field tag, because it would mean field number zero. */
   private static final int AMBIGUOUS_COUNT = 4;
 
   private static final int MAX_COUNT = 100;
@@ -26,7 +26,7 @@ public record MessageIndexes(List<Integer> path) {
   /**
    * Reads the indexes and moves the buffer's position past them.
    *
-   * @return null if a message begins at once, as KafkaJS writes it
+   * @return null if the payload has no indexes, as with KafkaJS
    */
   public static @Nullable MessageIndexes take(ByteBuffer bytes, FileDescriptor file) {
     CodedInputStream in = CodedInputStream.newInstance(bytes.duplicate());
@@ -51,8 +51,8 @@ public record MessageIndexes(List<Integer> path) {
   }
 
   /**
-   * The messages that it may stand for. A descriptor has a nested type for each map: Confluent's
-   * Python client counts these, and its JavaScript client does not. Python's comes first.
+   * The messages that these indexes may refer to. Confluent's Python client counts map entry types
+   * as nested messages, and its JavaScript client does not. Python's interpretation comes first.
    */
   public List<Descriptor> in(FileDescriptor file) {
     return Stream.of(follow(file, true), follow(file, false))

@@ -8,15 +8,15 @@ import io.barnabas.schema.ParsedSchema;
 import io.barnabas.schema.ProtobufSchema;
 import java.io.IOException;
 
-/** Turns what was written with one schema into JSON. Any thread. */
+/** Decodes the payloads of one schema to JSON. Thread-safe. */
 @FunctionalInterface
 public interface PayloadDecoder {
   /**
-   * One JSON value in UTF-8.
+   * Returns one JSON value in UTF-8.
    *
-   * @throws ValueTooLargeException if decoding would take more than 10 MB on a small heap, or 320
-   *     MB on the largest, or the value is nested deeper than 200
-   * @throws IOException if the schema does not fit
+   * @throws ValueTooLargeException if decoding would exceed the memory limit (10 to 320 MB,
+   *     depending on the heap), or the value is nested more than 200 deep
+   * @throws IOException if the payload does not match the schema
    */
   byte[] jsonOf(Framed payload) throws IOException;
 

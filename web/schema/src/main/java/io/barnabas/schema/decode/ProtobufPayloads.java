@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out which message of a Protobuf file a payload is, and decodes it. */
+/** Determines a payload's message type within a Protobuf file, and decodes the payload. */
 final class ProtobufPayloads implements PayloadDecoder {
   private static final int MAX_CANDIDATES = 32;
 
   private final ProtoFile source;
   private final FileDescriptor file;
 
-  /** For payloads without indexes, in the order of the file. */
+  /** The message types to try for payloads without indexes, in file order. */
   private final List<Descriptor> candidates;
 
   /** Null for a file without messages. */
@@ -52,8 +52,8 @@ final class ProtobufPayloads implements PayloadDecoder {
   }
 
   /**
-   * The message that the schema declares there, as Java's deserializer reads it. Some clients count
-   * map entries otherwise, so where that one does not fit or is unknown, the fields decide.
+   * Prefers the message that the Java deserializer would choose. Other clients count map entries
+   * differently, so if that message is unknown or does not match, the payload's fields decide.
    */
   private Descriptor indexed(MessageIndexes indexes, ByteBuffer body) throws IOException {
     Optional<Descriptor> declared = source.messageAt(indexes.path());
@@ -78,7 +78,10 @@ final class ProtobufPayloads implements PayloadDecoder {
     return fitsFirst ? types.getFirst() : types.getLast();
   }
 
-  /** The schema is the writer's own, so the message that was written has all the fields. */
+  /**
+   * Picks the first message type that has all of the payload's fields. The right type must have
+   * them all, because this is the writer's schema.
+   */
   private Descriptor firstThatFits(ByteBuffer body) throws IOException {
     for (Descriptor type : candidates) {
       if (hasAllFields(type, body)) {

@@ -17,14 +17,17 @@ import java.util.stream.Stream;
 /** The names by which Confluent's record name strategies form a subject. */
 @Internal
 public final class RecordNames {
-  /** A higher count is the first tag of a message without indexes, as KafkaJS writes it. */
+  /**
+   * A higher count is assumed to be the first field tag of a payload without indexes, as KafkaJS
+   * writes it.
+   */
   private static final int MAX_INDEXES = 3;
 
   private RecordNames() {}
 
   /**
-   * Empty if there is none. Clients count nested Protobuf messages in two ways, so there may be
-   * two.
+   * Returns the schema's record name, if any. Protobuf may yield two names, because clients count
+   * nested messages in two ways.
    */
   public static List<String> of(ParsedSchema schema, List<Integer> indexes) {
     return switch (schema) {
@@ -46,7 +49,10 @@ public final class RecordNames {
     }
   }
 
-  /** Protobuf's message indexes, read without the schema. Malformed ones name no message. */
+  /**
+   * Reads Protobuf message indexes without the schema. Malformed indexes yield a path that matches
+   * no message.
+   */
   public static List<Integer> indexesIn(Framed framed) {
     List<Integer> path = new ArrayList<>();
     CodedInputStream in =

@@ -8,19 +8,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 
-/** How a record names its schema. */
+/** The identifier by which a record refers to its schema. */
 public sealed interface SchemaId {
   Optional<SchemaText> textIn(SchemaCatalog catalog) throws IOException;
 
   List<String> subjectsIn(SchemaCatalog catalog) throws IOException;
 
-  /** What this means in a record that was written under a subject. */
+  /** Binds a numeric id to the record's subject, which determines the id's context. */
   @Internal
   default SchemaId under(String subject) {
     return this instanceof Numeric(int id) ? new UnderSubject(id, subject) : this;
   }
 
-  /** An id whose context the subject tells. */
+  /** A numeric id, and the subject that determines its context. */
   @Internal
   record UnderSubject(int id, String subject) implements SchemaId {
     @Override

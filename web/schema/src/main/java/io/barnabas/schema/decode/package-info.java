@@ -1,4 +1,4 @@
-/** Turns keys and values that name their schema in a registry into JSON. */
+/** Decodes keys and values that carry a registry schema id to JSON. */
 @NullMarked
 package io.barnabas.schema.decode;
 

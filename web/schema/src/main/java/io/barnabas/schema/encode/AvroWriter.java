@@ -16,11 +16,13 @@ import org.apache.avro.io.BinaryEncoder;
 import org.apache.avro.util.internal.Accessor;
 
 /**
- * Writes a value that is in Avro's JSON encoding. Unlike Avro's own reader it names the field that
- * is wrong, fills in defaults, and takes a union's value without its branch.
+ * Converts a value from Avro's JSON encoding to binary. Unlike Avro's JSON decoder, it names the
+ * invalid field, fills in defaults, and accepts a union value without its branch name.
  *
- * @param isDefault whether the value is a default in the schema, where no union names its branch
- * @param skipsFurtherFields of a record that has all of its own; otherwise one may be misspelt
+ * @param isDefault whether the value is a default from the schema, in which unions have no branch
+ *     names
+ * @param skipsFurtherFields whether to ignore unknown fields in a record that has all of its
+ *     schema's fields; in an incomplete record, they may be typos
  */
 record AvroWriter(
     BinaryEncoder out, EncodingBudget budget, boolean isDefault, boolean skipsFurtherFields) {
@@ -118,7 +120,7 @@ record AvroWriter(
     }
   }
 
-  /** An alias counts unless another field has that name. */
+  /** Finds a field's JSON key: its name, or an alias that is not another field's name. */
   private String keyOf(Schema record, Schema.Field field, JsonNode value) throws EncodingException {
     if (isDefault || value.has(field.name())) {
       return field.name();
@@ -135,7 +137,7 @@ record AvroWriter(
     if (!value.isMissingNode()) {
       write(field.schema(), value, depth);
     } else if (field.hasDefaultValue()) {
-      // The public accessor expands nested defaults without any bound.
+      // Avoid the public accessor, which expands nested defaults without a limit.
       new AvroWriter(out, budget, true, true)
           .write(field.schema(), Accessor.defaultValue(field), depth);
     } else {
@@ -155,7 +157,8 @@ record AvroWriter(
       }
     }
     List<Schema> fitting = branches.stream().filter(it -> fits(it, value)).toList();
-    // An integer takes the branch that keeps it exactly; any other choice would be a guess.
+    // If several branches match, an integer takes the most exact one. Other values are rejected as
+    // ambiguous.
     if (fitting.isEmpty() || (fitting.size() > 1 && !isDefault && !value.isIntegralNumber())) {
       throw EncodingException.expected(
           "{\"BRANCH\": value} with one of "
@@ -174,7 +177,7 @@ record AvroWriter(
         .orElse(fitting.getFirst());
   }
 
-  /** Looks at the value's kind only, so that nested unions cost no backtracking. */
+  /** Checks only the value's JSON type, so that nested unions need no backtracking. */
   private static boolean fits(Schema schema, JsonNode value) {
     return switch (schema.getType()) {
       case NULL -> value.isNull();

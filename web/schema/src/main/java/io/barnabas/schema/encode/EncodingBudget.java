@@ -1,6 +1,9 @@
 package io.barnabas.schema.encode;
 
-/** Bounds all that one request encodes: a schema's defaults can make much of little. One thread. */
+/**
+ * Limits the total encoded size of one request, because schema defaults can greatly expand a small
+ * input. Not thread-safe.
+ */
 public final class EncodingBudget {
   private static final int MAX_DEPTH = 200;
   private static final int CANDIDATES_PER_BYTE = 16;
@@ -12,7 +15,7 @@ public final class EncodingBudget {
     this.maxBytes = maxBytes;
   }
 
-  /** A value costs a byte even if it takes none. */
+  /** Charges one byte per value, even for a value that encodes to nothing. */
   void countValue(int depth) throws EncodingException {
     if (depth > MAX_DEPTH) {
       throw new EncodingException("nested deeper than the limit of " + MAX_DEPTH);
@@ -20,7 +23,10 @@ public final class EncodingBudget {
     count(1);
   }
 
-  /** Going through the fields or branches of a wide schema takes time, whatever the value. */
+  /**
+   * Charges for searching a wide schema's fields or branches, which takes time even for a small
+   * value.
+   */
   void countSearch(int candidates) throws EncodingException {
     count(candidates / CANDIDATES_PER_BYTE);
   }

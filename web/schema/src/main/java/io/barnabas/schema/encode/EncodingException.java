@@ -3,7 +3,7 @@ package io.barnabas.schema.encode;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Locale;
 
-/** A value does not fit its schema, or a limit. */
+/** Thrown when a value does not match its schema or exceeds a limit. */
 public final class EncodingException extends Exception {
   private static final long serialVersionUID = 1;
   private static final int MAX_NAME = 100;
@@ -33,7 +33,7 @@ public final class EncodingException extends Exception {
     return text.length() > MAX_NAME ? text.substring(0, MAX_NAME) + "..." : text;
   }
 
-  /** Where in the value, such as {@code .items[2].price}; empty for the value itself. */
+  /** The location of the error, such as {@code .items[2].price}; empty for the top-level value. */
   public String path() {
     return path;
   }

@@ -23,7 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import org.apache.avro.io.EncoderFactory;
 
-/** Turns JSON into the bytes of one schema. Any thread. */
+/** Encodes JSON values with one schema. Thread-safe. */
 public final class PayloadEncoder {
   /** Protobuf's message indexes for the first message of a file. */
   private static final int FIRST_MESSAGE = 0;
@@ -62,7 +62,10 @@ public final class PayloadEncoder {
     }
   }
 
-  /** What follows the id on the wire. Of a Protobuf file, the first message is written. */
+  /**
+   * Returns the bytes that follow the schema id on the wire. For Protobuf, uses the file's first
+   * message type.
+   */
   public byte[] encode(JsonNode value, EncodingBudget budget) throws EncodingException {
     ByteArrayOutputStream out = new ByteArrayOutputStream();
     try {
@@ -100,7 +103,7 @@ public final class PayloadEncoder {
     return Scalars.unicode(value.toString()).getBytes(UTF_8);
   }
 
-  /** A zero, four bytes of id, and what {@link #encode} gave. */
+  /** Prefixes the result of {@link #encode} with magic byte 0 and the 4-byte schema id. */
   public static byte[] framed(int id, byte[] encoded) {
     return ByteBuffer.allocate(1 + Integer.BYTES + encoded.length)
         .put((byte) 0)

@@ -25,7 +25,7 @@ import java.util.regex.Pattern;
 /**
  * Reads a message from Protobuf's JSON mapping. As in protobuf-java, a scalar may be quoted or not.
  *
- * @param types by their full names, for the contents of an {@code Any}
+ * @param types the message types by full name, for packing an {@code Any}
  */
 record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
   private static final Pattern NUMBER =
@@ -34,7 +34,7 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
   Message read(Descriptor type, JsonNode value, int depth) throws EncodingException {
     budget.countValue(depth);
     budget.countSearch(type.toProto().getFieldCount());
-    budget.count(type.toProto().getOneofDeclCount()); // each has a slot, set or not
+    budget.count(type.toProto().getOneofDeclCount()); // each oneof takes memory even if unset
     Optional<JsonNode> plain = WellKnownTypes.asFields(type, value);
     if (type.getFullName().equals(WellKnownTypes.ANY) && !(value.isObject() && value.isEmpty())) {
       return packed(type, value, depth);
@@ -72,7 +72,8 @@ record ProtobufReader(Map<String, Descriptor> types, EncodingBudget budget) {
       throw new EncodingException("must name a message of the schema or its imports").in("@type");
     }
     Message content = read(type, WellKnownTypes.contentOfAny(type, value), depth + 1);
-    // As any other fields: a schema may declare a message of this name, with other types.
+    // Set the fields with the usual checks, because a schema may declare its own Any with other
+    // field types.
     DynamicMessage.Builder message = DynamicMessage.newBuilder(any);
     set(message, fieldOf(any, "type_url"), TextNode.valueOf(url), depth + 1);
     budget.count(content.getSerializedSize());

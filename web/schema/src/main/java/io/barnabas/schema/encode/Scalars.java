@@ -6,7 +6,9 @@ import java.math.BigInteger;
 import java.nio.charset.StandardCharsets;
 import java.util.Set;
 
-/** Reads JSON scalars without loss: what would be rounded, cut or replaced is refused. */
+/**
+ * Reads JSON scalars losslessly. Values that would be rounded, truncated or replaced are rejected.
+ */
 final class Scalars {
   private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
   private static final int MAX_DIGITS = 20;
@@ -33,7 +35,7 @@ final class Scalars {
     if (value.isNumber()) {
       BigDecimal number = value.decimalValue();
       long digits = (long) number.precision() - number.scale();
-      // The exponent is checked first: 1e999999999 has that many digits.
+      // Check the digit count before converting: 1e999999999 would expand to a billion digits.
       if (number.signum() == 0) {
         return BigInteger.ZERO;
       }

@@ -41,7 +41,10 @@ final class WellKnownTypes {
     return type.getFullName().equals("google.protobuf." + type.getName()) ? type.getName() : "";
   }
 
-  /** The value as an object with the message's fields; empty if that is its form anyway. */
+  /**
+   * Converts a well-known type's special JSON form to an object with the message's fields; empty
+   * for other types.
+   */
   static Optional<JsonNode> asFields(Descriptor type, JsonNode value) throws EncodingException {
     ObjectNode fields = JsonNodeFactory.instance.objectNode();
     return Optional.ofNullable(
@@ -66,7 +69,7 @@ final class WellKnownTypes {
     return fields.without("@type");
   }
 
-  /** For any other field, null means unset. */
+  /** Whether JSON null is a real value for this field. For other fields, null means unset. */
   static boolean holdsNull(FieldDescriptor field) {
     return !field.isRepeated()
         && ((field.getJavaType() == FieldDescriptor.JavaType.MESSAGE

@@ -1,4 +1,4 @@
-/** Turns JSON into the bytes of a schema, as Confluent's serializers write them. */
+/** Encodes JSON with a schema, in the format of Confluent's serializers. */
 @NullMarked
 package io.barnabas.schema.encode;
 

@@ -8,7 +8,7 @@ import java.util.Set;
 
 /** Reads the keywords that have no subschemas. */
 final class Assertions {
-  /** Arithmetic on a number takes memory in proportion to its exponent. */
+  /** Limited because arithmetic on a number takes memory in proportion to its exponent. */
   private static final int MAX_EXPONENT = 400;
 
   private static final int MAX_DIGITS = 400;

@@ -9,9 +9,11 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 
 /**
- * A pattern that RE2 can't run, such as one with look-ahead. The JDK runs it on a text that charges
- * each access to a budget. A pattern can also backtrack without reading, so everything that may
- * match nothing gets an empty look-ahead, at which the JDK asks for the text's length.
+ * Runs a pattern that RE2 does not support, such as look-ahead, on the JDK's engine. Each access to
+ * the input is charged to a budget.
+ *
+ * <p>A pattern can also backtrack without reading input, so an empty look-ahead is added to every
+ * part that may match nothing. It makes the JDK call {@code length()}, which is charged too.
  */
 final class BacktrackingRegex {
   private static final String PROBE = "(?=)";
@@ -27,12 +29,18 @@ final class BacktrackingRegex {
           """,
           Pattern.COMMENTS | Pattern.DOTALL);
 
-  /** The JDK recurses for each repeat of a group. One match at a time gets this much stack. */
+  /**
+   * The stack size for retrying a match that overflowed; the JDK recurses for each repetition of a
+   * group. Only one such retry runs at a time.
+   */
   private static final int DEEP_STACK_BYTES = 16 << 20;
 
   private final Pattern compiled;
 
-  /** A class is a chain of tests, so a long pattern pays more for a character. */
+  /**
+   * Longer patterns are charged more per character, because the JDK tests a character class as a
+   * chain of checks.
+   */
   private final int stepsPerAccess;
 
   private BacktrackingRegex(String probed, int length) {
@@ -40,7 +48,7 @@ final class BacktrackingRegex {
     stepsPerAccess = 1 + length / 256;
   }
 
-  /** Empty for a syntax whose work is not known to be counted, which ECMA-262 does not have. */
+  /** Returns empty for syntax whose work might escape the budget. ECMA-262 has no such syntax. */
   static Optional<BacktrackingRegex> of(String pattern) {
     StringBuilder probed = new StringBuilder(PROBE);
     Matcher token = TOKEN.matcher(pattern);
@@ -76,7 +84,10 @@ final class BacktrackingRegex {
     };
   }
 
-  /** Throws {@link Budget.Exceeded}, and {@link StackOverflowError} for a group's many repeats. */
+  /**
+   * Throws {@link Budget.Exceeded} if the budget runs out, or {@link StackOverflowError} if a group
+   * repeats too often.
+   */
   boolean find(String text, Budget budget) {
     try {
       return match(text, budget);

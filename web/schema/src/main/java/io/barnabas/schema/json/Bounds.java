@@ -36,7 +36,7 @@ final class Bounds {
     return number.remainder(divisor).signum() == 0;
   }
 
-  /** A division takes time by the square of the digits that the numbers span. */
+  /** The cost of a division is quadratic in the number of digits that the operands span. */
   static long divisionSteps(BigDecimal number, BigDecimal divisor) {
     long digits =
         (long) number.precision()
@@ -45,7 +45,7 @@ final class Bounds {
     return digits * digits / 50;
   }
 
-  /** Whether all numbers are above a bound (sign 1) or below it (sign -1). */
+  /** Whether all of the writer's numbers are above the bound (sign 1) or below it (sign -1). */
   private static boolean staysBeyond(Case written, BigDecimal bound, int sign, boolean strictly) {
     Stream<BigDecimal> inclusive = written.numbers(sign > 0 ? "minimum" : "maximum");
     Stream<BigDecimal> exclusive =
@@ -74,7 +74,7 @@ final class Bounds {
     }
   }
 
-  /** {@code unit} is what follows "min" and "max" in the keywords. */
+  /** {@code unit} is the keyword's suffix, such as "Length" for minLength and maxLength. */
   static void checkSize(Rule reader, String unit, int least, int most, Reasons reasons) {
     if (reader.assertions.path("min" + unit).asInt(0) > least) {
       stricter(reader, "min" + unit, reasons);
@@ -84,7 +84,7 @@ final class Bounds {
     }
   }
 
-  /** Whether the bounds leave no value to both. */
+  /** Whether no value can satisfy the bounds of both the rule and the case. */
   static boolean areApart(Rule rule, Case written) {
     return switch (written.kind()) {
       case INTEGER, FRACTION ->

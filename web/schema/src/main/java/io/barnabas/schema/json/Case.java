@@ -16,19 +16,19 @@ import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * One sort of value that a writer may produce. It may describe more values than the writer allows,
- * never fewer: so what a reader accepts of it, it accepts of the writer.
+ * One class of values that a writer may produce. It may include values that the writer forbids, but
+ * omits none, so a reader that accepts every case accepts all of the writer's values.
  *
- * @param rules hold for the value; their alternatives are chosen and their conjuncts listed
- * @param excluded do not hold for the value
+ * @param rules the rules that the values satisfy, including conjuncts and the chosen alternatives
+ * @param excluded the rules that the values do not satisfy
  */
 record Case(Kind kind, List<Rule> rules, List<Rule> excluded) {
   private static final int MAX_CASES = 5000;
 
-  /** What is chosen so far. */
+  /** A partial case, with the alternatives chosen so far. */
   private record Choice(Set<Kind> kinds, List<Rule> rules, List<Rule> excluded) {}
 
-  /** The cases of the values for which all these rules hold. */
+  /** Splits the values that satisfy all of these rules into cases. */
   static List<Case> of(List<Rule> rules, Budget budget) {
     List<Choice> choices = List.of(new Choice(EnumSet.allOf(Kind.class), List.of(), List.of()));
     for (Rule rule : rules) {
@@ -92,7 +92,7 @@ record Case(Kind kind, List<Rule> rules, List<Rule> excluded) {
     return second.isEmpty() ? first : Stream.concat(first.stream(), second.stream()).toList();
   }
 
-  /** All its values, if they are few. */
+  /** All values of this case, if they can be enumerated. */
   Optional<List<JsonNode>> values() {
     Optional<List<JsonNode>> listed =
         rules.stream()

@@ -34,7 +34,7 @@ record Containers(JsonComparison comparison, Rule reader, Case written, Reasons 
     if (isUnique(reader) && most > 1 && written.rules().stream().noneMatch(Containers::isUnique)) {
       Bounds.stricter(reader, "uniqueItems", reasons);
     }
-    // The item after the longest prefix stands for all that follow.
+    // The first item after the longest prefixItems represents all later items.
     for (int i = 0; i <= prefix && i < most; i++) {
       int index = i;
       checkPart(
@@ -91,7 +91,10 @@ record Containers(JsonComparison comparison, Rule reader, Case written, Reasons 
     checkUnevaluated("unevaluatedProperties");
   }
 
-  /** Words the two outcomes that the content models are known for. */
+  /**
+   * Compares one property or item, with specific messages for the typical failures of open and
+   * closed content models.
+   */
   private void checkPart(Rule rule, List<Rule> writer, String part) {
     List<String> why = comparison.check(rule, writer);
     if (why.isEmpty()) {
@@ -125,7 +128,10 @@ record Containers(JsonComparison comparison, Rule reader, Case written, Reasons 
     }
   }
 
-  /** Properties that nobody names, except those that match one of {@code handled}. */
+  /**
+   * Checks the properties that neither schema declares, except those that match a pattern in {@code
+   * handled}.
+   */
   private void checkUndeclared(Rule rule, Set<String> handled, String part) {
     List<Rule> sources = List.of(Rule.ANYTHING);
     for (Rule own : written.rules()) {

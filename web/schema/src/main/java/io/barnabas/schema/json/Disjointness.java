@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /** Proves that no value of a case is valid for a rule, as {@code oneOf} and {@code not} need. */
 final class Disjointness {
-  /** How far below a value a property or item may be that tells alternatives apart. */
+  /** How many levels deep to search for a property or item that distinguishes alternatives. */
   private static final int LEVELS = 2;
 
   private final JsonComparison comparison;
@@ -43,7 +43,10 @@ final class Disjointness {
     return false;
   }
 
-  /** By types, listed values, bounds, and required properties and items alone. */
+  /**
+   * A simpler proof that uses only types, enumerated values, bounds, and required properties and
+   * items.
+   */
   boolean excludesPlainly(Case written, Rule rule) {
     return excludes(written, rule, LEVELS);
   }
@@ -101,7 +104,10 @@ final class Disjointness {
         .isPresent();
   }
 
-  /** A property that one side requires is there in any common value, and must suit both. */
+  /**
+   * Looks for a required property whose two schemas are disjoint. Any common value would need that
+   * property to satisfy both.
+   */
   private boolean byProperties(Case written, Rule rule, int levels) {
     Set<String> names = written.required();
     names.addAll(rule.required());
@@ -113,7 +119,10 @@ final class Disjointness {
     return false;
   }
 
-  /** Likewise an item below the least size. The item after a prefix stands for all that follow. */
+  /**
+   * Looks for an item required by {@code minItems} whose two schemas are disjoint. The first item
+   * after {@code prefixItems} represents all later items.
+   */
   private boolean byItems(Case written, Rule rule, int levels) {
     int least = Math.max(written.atLeast("minItems"), rule.assertions.path("minItems").asInt(0));
     return IntStream.range(0, Math.min(least, rule.all("prefixItems").size() + 1))

@@ -28,7 +28,7 @@ enum Draft {
     this.folder = folder;
   }
 
-  /** By a schema's {@code $schema}. One that is unknown is not fetched, but disregarded. */
+  /** Detects the draft from {@code $schema}. An unknown URI is ignored, and never fetched. */
   static Draft of(JsonNode schema, Draft otherwise) {
     String uri = schema.path("$schema").asText();
     return Arrays.stream(values())

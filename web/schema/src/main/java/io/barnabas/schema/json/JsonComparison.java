@@ -12,15 +12,16 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Proves that every value of a writer's schema is valid for a reader's. What it cannot prove, it
- * reports as incompatible. The writer is split into {@link Case}s, and each must meet every keyword
- * of the reader. The one exception: an object may match several alternatives of a {@code oneOf}.
+ * Proves that every value of a writer's schema is valid for a reader's schema, and reports anything
+ * unproven as incompatible. The writer is split into {@link Case}s, each of which must satisfy
+ * every keyword of the reader. As the only exception, an object may match several alternatives of a
+ * {@code oneOf}.
  */
 public final class JsonComparison {
   private static final int STEPS_PER_GOAL = 100;
   private static final int STEPS_PER_VALIDATION = 10;
 
-  /** A level takes kilobytes of stack, most in code of the first compiler. */
+  /** Each level takes kilobytes of stack, and the most in code from the JVM's C1 compiler. */
   private static final int MAX_DEPTH = 160;
 
   private record Goal(Rule reader, List<Rule> writer) {}
@@ -46,9 +47,9 @@ public final class JsonComparison {
   }
 
   /**
-   * Why the reader may refuse a value for which all of the writer's rules hold. A goal that comes
-   * up within itself is about a smaller value, so it is assumed; if it fails, what followed is
-   * undone.
+   * Why the reader may reject a value that satisfies all of the writer's rules. A goal that recurs
+   * within its own proof concerns a smaller value, so it is assumed to hold. If the goal then
+   * fails, the results based on that assumption are discarded.
    */
   List<String> check(Rule reader, List<Rule> writer) {
     budget.spend(1L + writer.size());
@@ -123,7 +124,7 @@ public final class JsonComparison {
   }
 
   private void checkValues(Rule reader, Case written, List<JsonNode> values, Reasons reasons) {
-    // Spares long lists of codes the validator, whose every run costs the length of the list.
+    // Use a set for a plain enum, because the validator would scan the whole list for each value.
     boolean onlyLists =
         reader.children.isEmpty()
             && reader.assertions.size() == 1
@@ -193,7 +194,8 @@ public final class JsonComparison {
     for (Rule branch : candidates) {
       List<String> why = check(branch, written);
       if (why.isEmpty()) {
-        // Event types share a topic as a oneOf of open objects, which can never be proven apart.
+        // Skip the exclusivity check for objects. Topics with several event types use a oneOf of
+        // open objects, which can never be proven disjoint.
         if (keyword.equals("oneOf") && written.kind() != Kind.OBJECT && !impliesObject(branch)) {
           checkOnly(branch, candidates, written, reasons);
         }
@@ -211,7 +213,10 @@ public final class JsonComparison {
     reasons.addAll(nearest);
   }
 
-  /** Authors often leave the type out where they list properties. */
+  /**
+   * Treats a schema with {@code properties} as an object, because authors often omit the type
+   * there.
+   */
   private static boolean impliesObject(Rule rule) {
     return rule.kinds.size() == Kind.values().length
         && (rule.has("properties") || (rule.has("$ref") && impliesObject(rule.one("$ref"))));

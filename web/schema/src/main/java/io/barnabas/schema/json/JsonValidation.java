@@ -19,7 +19,7 @@ import java.util.Set;
 
 /** One run of the library's validator, on a budget. */
 public final class JsonValidation extends ExecutionContext {
-  /** With the largest pattern at the bottom, a third of a thread's stack stays free. */
+  /** At this depth, a third of a thread's stack stays free even while the largest pattern runs. */
   private static final int MAX_DEPTH = 256;
 
   private static final long STEPS = 1_000_000;
@@ -29,7 +29,9 @@ public final class JsonValidation extends ExecutionContext {
   private static final ExecutionConfig CONFIG =
       ExecutionConfig.builder().locale(Locale.ENGLISH).build();
 
-  /** The library matches patterns without passing its context. */
+  /**
+   * Makes the current run available to pattern matching, to which the library passes no context.
+   */
   private static final ScopedValue<JsonValidation> CURRENT = ScopedValue.newInstance();
 
   private final Budget budget;
@@ -86,7 +88,8 @@ public final class JsonValidation extends ExecutionContext {
     budget.spend(rule.weight + (readsAll ? weigh(value, budget) : shallowWeight(value)));
     if (value.isContainerNode()
         && (isUnevaluatedPropertiesPresent() || isUnevaluatedItemsPresent())) {
-      // For these keywords the library keeps annotations to the end, and searches those of a value.
+      // For these keywords, the library keeps all annotations until the run ends, and searches each
+      // value's annotations.
       budget.limit(
           ++annotated, MAX_ANNOTATED, "subschemas under unevaluatedProperties or unevaluatedItems");
       budget.spend(getAnnotations().asMap().getOrDefault(at, List.of()).size());
@@ -96,7 +99,7 @@ public final class JsonValidation extends ExecutionContext {
           .ifPresent(divisor -> budget.spend(Bounds.divisionSteps(value.decimalValue(), divisor)));
     }
     if (rule.has("uniqueItems")) {
-      // Items whose hashes collide are compared with each other.
+      // Charge for hash collisions, because colliding items are compared with each other.
       Map<Integer, Integer> hashes = new HashMap<>();
       value.forEach(item -> budget.spend(hashes.merge(item.hashCode(), 1, Integer::sum) / 4));
     }
@@ -123,7 +126,7 @@ public final class JsonValidation extends ExecutionContext {
     return value.isTextual() ? value.asText().length() / 32 : value.size();
   }
 
-  /** Nested alternatives multiply the errors, of which only the first are reported. */
+  /** Drops the errors beyond the reporting limit, because nested alternatives multiply them. */
   @Override
   public void evaluationPathRemoveLast() {
     super.evaluationPathRemoveLast();

@@ -5,7 +5,7 @@ import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Set;
 
-/** The types of JSON Schema, cut so that no value has two. */
+/** The types of JSON Schema, with {@code number} split so that every value has exactly one kind. */
 enum Kind {
   NULL,
   BOOLEAN,
@@ -26,7 +26,7 @@ enum Kind {
     };
   }
 
-  /** Empty for a name that is no type. */
+  /** The kinds that a type name covers; empty for an unknown name. */
   static Set<Kind> named(String type) {
     return switch (type) {
       case "null", "boolean", "integer", "string", "array", "object" ->

@@ -10,8 +10,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A pattern of ECMA-262, run by RE2/J in linear time, or else as a {@link BacktrackingRegex}. One
- * that neither takes is not run at all: schemas may have it, but no string passes it.
+ * An ECMA-262 pattern, run by RE2/J in linear time, or else as a {@link BacktrackingRegex}. A
+ * pattern that neither supports is allowed in a schema, but no string passes validation against it.
  */
 final class Regex {
   static final int MAX_CHARACTERS = 4096;
@@ -26,7 +26,7 @@ final class Regex {
 
   private static final Pattern REPEATED_FLAGS = Pattern.compile("\\(\\?[a-zA-Z-]*\\)[{*+?]");
 
-  /** A value had to be matched with a pattern that is not run. */
+  /** Thrown when a value must be matched against a pattern that can't be run. */
   static final class NotRunnable extends RuntimeException {
     NotRunnable(String pattern) {
       super(
@@ -55,7 +55,7 @@ final class Regex {
     return compiled != null || fallback != null;
   }
 
-  /** Whether it is a pattern at all. The JDK only parses it. */
+  /** Whether the pattern is syntactically valid, even if it can't be run. */
   boolean isWellFormed() {
     try {
       if (!isRunnable()) {
@@ -68,13 +68,13 @@ final class Regex {
   }
 
   private String forJdk() {
-    // The JDK knows other names of properties and groups than ECMA-262.
+    // Replace property and group names, for which the JDK's rules differ from ECMA-262.
     return translate(source)
         .replaceAll("\\\\[pPk][{<][\\w=]*+[}>]", "x")
         .replaceAll("\\(\\?<\\w++>", "(");
   }
 
-  /** About the number of instructions. */
+  /** The approximate number of instructions in the compiled pattern. */
   long size() {
     return size;
   }
@@ -83,7 +83,7 @@ final class Regex {
     if (compiled == null) {
       return backtrack(text, budget);
     }
-    // At worst the matcher has a thread for each instruction, at each character.
+    // In the worst case, RE2/J runs every instruction for every character.
     budget.spend(1 + (text.length() + 1L) * size / 32);
     return compiled.matcher(text).find();
   }
@@ -95,7 +95,8 @@ final class Regex {
     try {
       return fallback.find(text, budget);
     } catch (StackOverflowError _) {
-      // The JDK recurses for each repeat of a group. Its matcher shares no state.
+      // The JDK recurses for each repetition of a group. Catching the overflow is safe, because the
+      // matcher shares no state.
       throw new NotRunnable(source);
     }
   }
@@ -108,14 +109,16 @@ final class Regex {
     }
   }
 
-  /** RE2/J does not return from folding the case of some letters beyond ASCII. */
+  /** RE2/J loops forever when it folds the case of some non-ASCII letters. */
   private static boolean mayFoldForever(String pattern) {
     return IGNORE_CASE.matcher(pattern).find()
         && (pattern.chars().anyMatch(c -> c > 127)
             || Stream.of("\\u", "\\x", "\\p", "\\P").anyMatch(pattern::contains));
   }
 
-  /** Rewrites what ECMA-262 spells or means differently. */
+  /**
+   * Rewrites the constructs whose syntax or meaning differs between ECMA-262 and the regex engines.
+   */
   private static String translate(String pattern) {
     StringBuilder out = new StringBuilder();
     boolean inClass = false;
@@ -157,10 +160,12 @@ final class Regex {
     return at + 2;
   }
 
-  /** RE2/J writes counted repetitions out, without a limit on nested ones. */
+  /**
+   * Estimates the compiled size. RE2/J expands counted repetitions, and does not limit nested ones.
+   */
   private static long size(String pattern) {
     if (REPEATED_FLAGS.matcher(pattern).find()) {
-      // This would repeat what stands before the flags.
+      // A quantifier after flags repeats the element before them, which this estimate would miss.
       return Long.MAX_VALUE;
     }
     Deque<Long> outer = new ArrayDeque<>();
@@ -176,7 +181,7 @@ final class Regex {
             repeat.group(2) == null || repeat.group(2).isEmpty()
                 ? min + 1
                 : Math.max(min, Long.parseLong(repeat.group(2)));
-        // RE2/J nests the optional repeats, and compiles them recursively.
+        // Optional repetitions cost extra, because RE2/J nests them and compiles them recursively.
         long repeated = Math.max(last, last * max + 4 * (max - min));
         total += repeated - last;
         last = repeated;

@@ -9,9 +9,9 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * A document, or a subschema with an id of its own: what a {@code $ref} is relative to.
+ * The base against which a {@code $ref} is resolved: a document, or a subschema with its own id.
  *
- * @param document the root of the text that contains it
+ * @param document the root of the enclosing document
  */
 record Resource(
     String uri,
@@ -25,7 +25,10 @@ record Resource(
     this(uri, node, document, draft, location, new HashMap<>(), new HashMap<>());
   }
 
-  /** Only computes a name. What is no URI, as a subject's name may be, stands for itself. */
+  /**
+   * Resolves a URI without loading anything. A name that is not a valid URI, such as some subject
+   * names, is returned unchanged.
+   */
   static String resolve(String base, String relative) {
     try {
       return relative.isEmpty() ? base : URI.create(base).resolve(relative).normalize().toString();

@@ -34,19 +34,19 @@ public final class Rule {
   final String location;
   final Set<Kind> kinds = EnumSet.allOf(Kind.class);
 
-  /** The keywords without subschemas, but for {@code type}. */
+  /** The keywords without subschemas, except {@code type}. */
   final ObjectNode assertions = JsonNodeFactory.instance.objectNode();
 
-  /** By keyword, then by name or index. */
+  /** The subschemas, by keyword and then by name or index. */
   final Map<String, Map<String, Rule>> children = new LinkedHashMap<>();
 
-  /** Of {@code pattern} and {@code patternProperties}. */
+  /** The compiled patterns of {@code pattern} and {@code patternProperties}. */
   final Map<String, Regex> patterns = new HashMap<>();
 
   /** What one application of this rule costs, in steps. */
   int weight = 1;
 
-  /** Made at the first validation. */
+  /** Created lazily, on the first validation. */
   volatile @Nullable Schema validator;
 
   Rule(String location) {
@@ -65,7 +65,7 @@ public final class Rule {
     return children.containsKey(keyword) || assertions.has(keyword);
   }
 
-  /** The subschema of a keyword that has one; without the keyword, anything is allowed. */
+  /** A keyword's single subschema, or {@link #ANYTHING} if the keyword is absent. */
   Rule one(String keyword) {
     return named(keyword).getOrDefault("0", ANYTHING);
   }
@@ -78,7 +78,7 @@ public final class Rule {
     return children.getOrDefault(keyword, Map.of());
   }
 
-  /** The rules that hold together with this one. */
+  /** The {@code $ref} and {@code allOf} rules, which a value must also satisfy. */
   List<Rule> conjuncts() {
     List<Rule> conjuncts = new ArrayList<>(all("$ref"));
     conjuncts.addAll(all("allOf"));
@@ -93,7 +93,10 @@ public final class Rule {
     return requireNonNull(patterns.get(pattern));
   }
 
-  /** The rules for a property. A pattern that cannot be run counts only if {@code inDoubt}. */
+  /**
+   * The rules for a property. A pattern that can't be run is assumed to match only if {@code
+   * inDoubt} is true.
+   */
   List<Rule> property(String name, boolean inDoubt, Budget budget) {
     List<Rule> rules = new ArrayList<>();
     Rule declared = named("properties").get(name);
@@ -117,7 +120,7 @@ public final class Rule {
     return rules;
   }
 
-  /** All values that it may allow, if it lists them. */
+  /** The values listed by {@code const} or {@code enum}, if the rule has either. */
   Optional<List<JsonNode>> values() {
     if (assertions.has("const")) {
       return Optional.of(List.of(assertions.path("const")));

@@ -23,9 +23,9 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * Hands rules to the library, one at a time. Each subschema is replaced by this keyword, which
- * charges the budget and goes on to the rule. So the library never sees a {@code $ref}, {@code $id}
- * or {@code $schema}, and has nothing to load.
+ * Passes rules to the validator library one at a time. Each subschema is replaced by this keyword,
+ * which charges the budget and then applies the rule. The library therefore never sees a {@code
+ * $ref}, {@code $id} or {@code $schema}, and loads nothing.
  */
 final class RuleKeyword extends AbstractKeyword {
   private static final String NAME = "rule";
@@ -71,7 +71,9 @@ final class RuleKeyword extends AbstractKeyword {
     };
   }
 
-  /** Two threads may both make it, with equal results. */
+  /**
+   * Creates the validator lazily. A race is harmless, because both threads create equal validators.
+   */
   private static Schema validator(Rule rule) {
     Schema validator = rule.validator;
     if (validator == null) {
@@ -110,7 +112,10 @@ final class RuleKeyword extends AbstractKeyword {
     return schema;
   }
 
-  /** The library would apply these keywords to other values too. */
+  /**
+   * Makes the array keywords conditional on the type, because the library would also apply them to
+   * non-arrays.
+   */
   private static void confineToArrays(ObjectNode schema) {
     ObjectNode forArrays = JSON.objectNode();
     for (String keyword : List.of("uniqueItems", "contains", "minContains", "maxContains")) {
@@ -129,7 +134,10 @@ final class RuleKeyword extends AbstractKeyword {
     return JSON.arrayNode().addAll(rules.stream().map(RuleKeyword::link).toList());
   }
 
-  /** The library words its errors better for a plain {@code false}. */
+  /**
+   * Uses a plain {@code false} for a rule that allows nothing, because the library then gives a
+   * clearer error.
+   */
   private static JsonNode link(Rule rule) {
     return rule.kinds.isEmpty() ? BooleanNode.FALSE : JSON.objectNode().putPOJO(NAME, rule);
   }

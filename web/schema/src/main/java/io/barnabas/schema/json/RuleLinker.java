@@ -119,7 +119,8 @@ public final class RuleLinker {
   private @Nullable Rule pointer(Resource resource, String pointer) throws InvalidSchemaException {
     JsonNode node = resource.node().at(pointer);
     if (node.isMissingNode()) {
-      // Generators give subschemas ids, and still point from the document's root.
+      // Schema generators give ids to subschemas, but still write pointers relative to the
+      // document's root.
       node = resource.document().at(pointer);
     }
     return node.isMissingNode() ? null : reader.read(node, resource, resource.location() + pointer);
@@ -141,7 +142,10 @@ public final class RuleLinker {
     return metaschema.isPresent() ? Optional.of(add(uri, metaschema.get())) : known;
   }
 
-  /** The outermost anchor of a name wins. That is certain if the root has it, or only one has. */
+  /**
+   * Resolves a dynamic anchor, for which the outermost definition wins. That definition is known in
+   * advance if it is the root's, or the only one.
+   */
   private Optional<Rule> dynamic(String name) {
     index();
     Set<Rule> candidates = dynamicAnchors.getOrDefault(name, Set.of());
@@ -150,7 +154,10 @@ public final class RuleLinker {
         .or(() -> candidates.size() == 1 ? candidates.stream().findFirst() : Optional.empty());
   }
 
-  /** The vocabularies of a metaschema all lead back to it, which was read before them. */
+  /**
+   * Picks the metaschema's own anchor, to which all its vocabularies resolve. It is the first
+   * candidate, because the metaschema is read first.
+   */
   private static @Nullable Rule metaschemaAnchor(Set<Rule> candidates) {
     boolean all =
         candidates.stream()
@@ -170,7 +177,10 @@ public final class RuleLinker {
     }
   }
 
-  /** A loop that does not descend into the data would never end. */
+  /**
+   * Limits nesting, and rejects a {@code $ref} cycle that does not descend into the data, because
+   * validation would never end.
+   */
   private int height(Rule rule, int depth) throws InvalidSchemaException {
     Integer known = heights.putIfAbsent(rule, -1);
     if (known != null && known < 0) {

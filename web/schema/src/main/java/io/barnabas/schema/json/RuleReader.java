@@ -23,7 +23,10 @@ final class RuleReader {
   final List<Resource> resources = new ArrayList<>();
   final Map<Rule, List<Reference>> references = new HashMap<>();
 
-  /** They count only in rules that are used, which a definition need not be. */
+  /**
+   * Errors that are reported only if their rule is reachable, so an unused definition may be
+   * invalid.
+   */
   final Map<Rule, InvalidSchemaException> flaws = new HashMap<>();
 
   private final IdentityHashMap<JsonNode, Rule> rules = new IdentityHashMap<>();
@@ -218,7 +221,8 @@ final class RuleReader {
     if (!references.containsKey(rule)
         && Rule.IN_PLACE.stream().noneMatch(rule::has)
         && !rule.has("contains")) {
-      // Nothing else evaluates anything here, so these mean what their simpler relatives do.
+      // No other keyword evaluates properties or items here, so the simpler keywords are
+      // equivalent.
       replace(rule, "unevaluatedProperties", "additionalProperties");
       replace(rule, "unevaluatedItems", "items");
     }
@@ -247,7 +251,7 @@ final class RuleReader {
         throw Assertions.invalid(rule, keyword, "a regular expression, not " + pattern);
       }
       patterns.put(pattern, regex);
-      // A Unicode class is a table of up to some hundred ranges.
+      // Charge extra for each Unicode class, which is a table of up to several hundred ranges.
       patternSize +=
           regex.size() + pattern.length() + 50L * (pattern.split("\\\\[pP]", -1).length - 1);
       Limits.check(patternSize, MAX_PATTERN_SIZE, "instructions in all patterns");

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.Set;
 
-/** Finds rules that say the same in the same words, whatever these mean. */
+/** Compares rules structurally, without interpreting their keywords. */
 final class Sameness {
   private static final Comparator<JsonNode> BY_VALUE =
       (a, b) ->
@@ -63,7 +63,7 @@ final class Sameness {
     return true;
   }
 
-  /** Whether both have the same subschemas under each of these keywords, or none. */
+  /** Whether each of these keywords is equal in both rules, or absent from both. */
   boolean sameIn(Rule left, Rule right, String... keywords) {
     return Arrays.stream(keywords)
         .allMatch(

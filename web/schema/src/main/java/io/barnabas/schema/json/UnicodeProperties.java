@@ -8,9 +8,11 @@ import java.util.regex.Pattern;
 import java.util.regex.PatternSyntaxException;
 import java.util.stream.Collectors;
 
-/** Spells the Unicode properties of ECMA-262 as the JDK does. */
+/** Translates ECMA-262's Unicode property names to the JDK's. */
 final class UnicodeProperties {
-  /** Other escapes match too, so that an escaped backslash begins no property. */
+  /**
+   * Matches all escapes, so that an escaped backslash is not mistaken for the start of a property.
+   */
   private static final Pattern ESCAPE =
       Pattern.compile("\\\\(?:([pP])\\{(?:gc=|General_Category=)?(\\w++)}|.)");
 
@@ -45,7 +47,10 @@ final class UnicodeProperties {
     return "\\" + escape.group(1) + "{" + (isKnown(name) ? "" : "Is") + name + "}";
   }
 
-  /** Scripts and binary properties are not: they need a prefix. */
+  /**
+   * Whether the JDK accepts the name as it is. Scripts and binary properties need the prefix {@code
+   * Is}.
+   */
   private static boolean isKnown(String name) {
     try {
       Pattern.compile("\\p{" + name + "}");

@@ -1,8 +1,11 @@
 package io.barnabas.schema.limit;
 
-/** Ends work that takes too many steps or nests too deeply. It counts, so all nodes agree. */
+/**
+ * Aborts work that takes too many steps or nests too deeply. It counts steps instead of time, so
+ * all nodes reach the same result.
+ */
 public final class Budget {
-  /** The message names the limit. */
+  /** Thrown when a limit is exceeded. The message names the limit. */
   public static final class Exceeded extends RuntimeException {
     Exceeded(String limit) {
       super("exceeds the limit of " + limit, null, false, false);
@@ -26,14 +29,17 @@ public final class Budget {
     }
   }
 
-  /** A further limit, on something that the work holds. {@code what} is a plural. */
+  /**
+   * Enforces an additional limit on retained objects. {@code what} is a plural noun for the error
+   * message.
+   */
   public void limit(int amount, int limit, String what) {
     if (amount > limit) {
       throw new Exceeded(limit + " " + what);
     }
   }
 
-  /** Takes one step, a level down. */
+  /** Enters a nesting level, which costs one step. */
   public void enter() {
     spend(1);
     if (++depth > maxDepth) {

@@ -30,7 +30,7 @@ public final class Limits {
     }
     int half = maxCharacters / 2;
     String shortened = text.substring(0, half) + "..." + text.substring(text.length() - half);
-    // Replaces the half of a surrogate pair, which JSON writers refuse.
+    // Re-encoding replaces any split surrogate pair, which JSON writers would reject.
     return new String(shortened.getBytes(UTF_8), UTF_8);
   }
 }

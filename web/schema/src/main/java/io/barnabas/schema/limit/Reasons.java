@@ -4,7 +4,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 
-/** Collects the first few distinct reasons, and says so if there are more. */
+/** Collects the first few distinct error reasons, and adds a note if there are more. */
 public final class Reasons {
   public static final int MAX = 20;
   private static final String MORE = "Further reasons are left out";
@@ -24,7 +24,7 @@ public final class Reasons {
     others.forEach(this::add);
   }
 
-  /** A comparison that was not finished proves nothing, so it counts as a reason. */
+  /** Records an aborted comparison as an incompatibility, because it has proven nothing. */
   public void gaveUp(Budget.Exceeded limit) {
     add("The schemas are too complex to compare: the comparison " + limit.getMessage());
   }

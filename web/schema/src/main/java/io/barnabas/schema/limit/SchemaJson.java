@@ -19,9 +19,9 @@ import java.io.IOException;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Reads the JSON of a schema within the limits. Numbers keep their digits. */
+/** Parses the JSON of a schema within the limits. Numbers keep their exact digits. */
 public final class SchemaJson {
-  /** Avro's parser has always taken comments. */
+  /** Allows comments, because Avro's parser has always accepted them. */
   private static final JsonMapper MAPPER =
       JsonMapper.builder()
           .enable(JsonReadFeature.ALLOW_JAVA_COMMENTS)
@@ -39,7 +39,7 @@ public final class SchemaJson {
     return read(text, MAPPER.reader());
   }
 
-  /** Reads fractions as Avro does, so that they are printed as Avro does. */
+  /** Reads decimal numbers as doubles, so that they are printed the way Avro prints them. */
   public static JsonNode readWithDoubles(String text) throws InvalidSchemaException {
     return read(text, MAPPER.reader().without(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS));
   }
@@ -74,7 +74,10 @@ public final class SchemaJson {
     }
   }
 
-  /** Whether every JSON parser reads it alike: it has no comment and repeats no key. */
+  /**
+   * Whether the text has no comments or duplicate keys, so that all JSON parsers read it the same
+   * way.
+   */
   @Internal
   public static boolean isStandard(String text) {
     try (JsonParser parser = STANDARD.createParser(text)) {

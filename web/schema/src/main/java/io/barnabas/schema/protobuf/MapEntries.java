@@ -10,10 +10,11 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Which entry types of maps a file's message indexes count. An index counts the messages that the
- * schema declares: all of a descriptor's, but not the entry that {@code map<K, V>} implies.
+ * The map entry types that count toward a file's message indexes. Indexes count only declared
+ * messages. A descriptor declares every entry type, but {@code map<K, V>} in a text only implies
+ * one.
  *
- * @param counted the full names of the declared entries that stand before another message
+ * @param counted the full names of the declared entry types that precede another message
  */
 record MapEntries(Set<String> counted) {
   static final MapEntries NONE = new MapEntries(Set.of());
@@ -37,12 +38,14 @@ record MapEntries(Set<String> counted) {
     return isEntry(message) && !counted.contains(message.getFullName());
   }
 
-  /** The nested messages, each at its index. Implied entries come last, where they shift none. */
+  /**
+   * The nested messages in index order. Implied map entries come last, so that they shift no index.
+   */
   List<Descriptor> nested(Descriptor message) {
     return message.getNestedTypes().stream().sorted(Comparator.comparing(this::isImplied)).toList();
   }
 
-  /** A message with all that is nested in it at its index. */
+  /** The message's descriptor, with nested messages recursively arranged in index order. */
   DescriptorProto arranged(Descriptor message) {
     DescriptorProto.Builder proto = message.toProto().toBuilder().clearNestedType();
     nested(message).forEach(it -> proto.addNestedType(arranged(it)));

@@ -11,9 +11,7 @@ import java.util.Queue;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
-/**
- * Takes printed options apart, so that {@code (a).b = 1} and {@code (a) = { b: [1.0] }} are equal.
- */
+/** Flattens printed options, so that {@code (a).b = 1} and {@code (a) = { b: [1.0] }} are equal. */
 final class OptionLeaves {
   private static final Pattern TOKEN =
       Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|\\[[\\w./]++]:|[{}\\[\\]]|[^\\s{}\\[\\],\"]++");

@@ -27,7 +27,7 @@ final class OptionText {
     }
   }
 
-  /** As it stands in a file: {@code (a.b).c = 1}. */
+  /** Prints an option in source form, such as {@code (a.b).c = 1}. */
   static String print(UninterpretedOption option) {
     return option.getNameList().stream()
         .map(part -> part.getIsExtension() ? "(" + part.getNamePart() + ")" : part.getNamePart())

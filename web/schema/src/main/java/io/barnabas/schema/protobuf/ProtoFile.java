@@ -20,7 +20,7 @@ public final class ProtoFile {
   private final Set<String> missingImports;
   private final long heapBytes;
 
-  /** Whether protoc gives some message another place than its index. */
+  /** Whether some message's position in protoc's descriptor differs from its message index. */
   private final boolean isShifted;
 
   ProtoFile(
@@ -57,26 +57,29 @@ public final class ProtoFile {
     return missingImports;
   }
 
-  /** For comparison only. */
+  /** Prints the file with oneofs after the other fields. Used only for comparison. */
   public String withOneofsLast() {
     return ProtoPrinter.withOneofsLast(descriptor, entries);
   }
 
-  /** Whether Confluent normalizes both alike. Their messages then have the same indexes. */
+  /**
+   * Whether Confluent normalizes both files to the same text. If so, their messages have the same
+   * indexes.
+   */
   public boolean isNormalizedAlike(ProtoFile other) {
     try {
       return ProtoPrinter.flattened(descriptor, entries)
           .equals(ProtoPrinter.flattened(other.descriptor, other.entries));
     } catch (IllegalArgumentException _) {
-      // That form is beyond the limits.
+      // The flattened form exceeds the limits.
       return false;
     }
   }
 
   /**
-   * The text as a writer means it that asks for normalization. Java's serializer then skips the
-   * entries that it declares. Others send descriptors, and count them all the same. A descriptor
-   * without a name of its own is taken for Java's.
+   * A text whose message indexes match those of a client that requests normalization. In that case
+   * the Java serializer skips declared map entries, while other clients send descriptors and count
+   * the entries. A descriptor with the default file name is assumed to come from Java.
    */
   public String asNormalizingWriterCounts() {
     boolean counts = ProtobufParser.isSerialized(text) && !ProtobufParser.hasDefaultName(text);
@@ -85,12 +88,15 @@ public final class ProtoFile {
         : ProtoPrinter.normalized(descriptor, MapEntries.NONE);
   }
 
-  /** Whether its canonical text would be taken for one with {@link #hasUnknownIndexes}. */
+  /** Whether {@link #hasUnknownIndexes} would be true for this file's canonical text. */
   public boolean isShifted() {
     return isShifted;
   }
 
-  /** What was sent, as text. Java's parser refuses a byte order mark. */
+  /**
+   * The submitted schema as text. A byte order mark is removed, because the Java client's parser
+   * rejects it.
+   */
   public String source() {
     return ProtobufParser.isSerialized(text) ? canonical : text.replaceFirst("^\\uFEFF", "");
   }
@@ -100,8 +106,9 @@ public final class ProtoFile {
   }
 
   /**
-   * Whether it is unknown if records count this text's map entries. The first release stored a
-   * canonical text with {@code map<K, V>}, also for a writer that had declared them.
+   * Whether message indexes are ambiguous: records may or may not count this text's map entries.
+   * Before 0.3.0, the canonical text used {@code map<K, V>} even if the writer had declared the
+   * entry types.
    */
   public boolean hasUnknownIndexes() {
     return isShifted && text.equals(canonical);
@@ -118,12 +125,14 @@ public final class ProtoFile {
     }
   }
 
-  /** The same file in a text that is not taken for one with {@link #hasUnknownIndexes}. */
+  /**
+   * Appends a line break to a text with maps, so that {@link #hasUnknownIndexes} is false for it.
+   */
   public static String withKnownIndexes(String text) {
     return text.contains("map<") ? text + "\n" : text;
   }
 
-  /** The message that a path of indexes names; empty if there is none, or that is unknown. */
+  /** The message at an index path; empty if there is none, or the indexes are ambiguous. */
   public Optional<Descriptor> messageAt(List<Integer> path) {
     List<Descriptor> choices = descriptor.getMessageTypes();
     Descriptor found = null;

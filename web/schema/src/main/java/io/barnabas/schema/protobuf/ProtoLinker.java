@@ -27,7 +27,7 @@ final class ProtoLinker {
     return new ProtoLinker(draft, strict).file(draft);
   }
 
-  /** Every kind of declaration has its options in a field of that name. */
+  /** Every kind of declaration keeps its options in a field named {@code options}. */
   private void interpret(Message.Builder declaration, String scope) {
     FieldDescriptor field = declaration.getDescriptorForType().findFieldByName("options");
     if (declaration.hasField(field)) {

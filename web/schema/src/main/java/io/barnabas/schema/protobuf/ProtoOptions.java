@@ -24,9 +24,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Converts options between text and their encoding in a descriptor, by the extensions that a file
- * and its imports define. An option that nothing defines is kept if it is text, and dropped if it
- * is encoded, since it has no name then.
+ * Converts options between text and their descriptor encoding, using the extensions that a file and
+ * its imports define. An undefined option is kept in text form, but dropped in encoded form, where
+ * it has no name.
  */
 final class ProtoOptions {
   private static final String UNINTERPRETED = "uninterpreted_option";
@@ -62,7 +62,7 @@ final class ProtoOptions {
 
   /**
    * Encodes the options that are still text. {@code scope} is the full name of their owner. Unless
-   * {@code strict}, one with an invalid value stays text.
+   * {@code strict}, an option with an invalid value is left as text.
    */
   void interpret(Message.Builder options, String scope, boolean strict) {
     admit(options.buildPartial(), scope);
@@ -99,7 +99,7 @@ final class ProtoOptions {
     }
   }
 
-  /** {@code (a).b = 1} is {@code [pkg.a] { b: 1 }}. */
+  /** Converts an option to text format: {@code (a).b = 1} becomes {@code [pkg.a] { b: 1 }}. */
   private Optional<String> inTextFormat(UninterpretedOption option, Descriptor type, String scope) {
     List<String> names = new ArrayList<>();
     for (UninterpretedOption.NamePart part : option.getNameList()) {
@@ -125,7 +125,7 @@ final class ProtoOptions {
             + " }".repeat(names.size() - 1));
   }
 
-  /** The text format wants the full names of the extensions within a value. */
+  /** Fully qualifies the extension names within a value, as the text format requires. */
   private String qualified(String value, String scope) {
     return STRING_OR_EXTENSION
         .matcher(value)
@@ -153,7 +153,7 @@ final class ProtoOptions {
     }
   }
 
-  /** Each option as {@code name = value}, by field number. */
+  /** Prints each option as {@code name = value}, ordered by field number. */
   List<String> print(Message options, String scope) {
     admit(options, scope);
     if (options.getSerializedSize() == 0) {
@@ -178,7 +178,10 @@ final class ProtoOptions {
     return printed;
   }
 
-  /** Two bytes can be a message, which takes room for every oneof of its type. */
+  /**
+   * Limits the size of options. Two bytes can encode a message, which takes memory for every oneof
+   * of its type.
+   */
   private void admit(Message options, String scope) {
     long limit = Math.min(MAX_BYTES, MAX_BYTES_TIMES_ONEOFS / mostOneofs);
     if (options.getSerializedSize() > limit) {
@@ -232,7 +235,7 @@ final class ProtoOptions {
     return text.append('}').toString();
   }
 
-  /** A field's value or values, with unsigned numbers as such. */
+  /** A field's values as a list, with unsigned integers converted to non-negative numbers. */
   static List<?> values(FieldDescriptor field, Object value) {
     List<?> values = value instanceof List<?> list ? list : List.of(value);
     return switch (field.getType()) {

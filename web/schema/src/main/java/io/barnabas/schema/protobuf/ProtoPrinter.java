@@ -26,15 +26,17 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Prints a file, with full names for types. Every message keeps its index. Stored ids depend on the
- * canonical text: keep it.
+ * Prints a file with fully qualified type names, preserving message indexes. The canonical text
+ * must never change, because stored ids depend on it.
  */
 final class ProtoPrinter {
   private enum Order {
     GIVEN,
     ONEOFS_LAST,
     SORTED,
-    /** Also sorts what has some meaning, as Confluent does. It is not valid Protobuf. */
+    /**
+     * Also sorts elements whose order matters, as Confluent does. The output is not valid Protobuf.
+     */
     FLATTENED
   }
 
@@ -53,7 +55,7 @@ final class ProtoPrinter {
     file(file);
   }
 
-  /** Fields, oneofs and nested messages keep their places among each other. */
+  /** Fields, oneofs and nested messages keep their relative order. */
   static String canonical(FileDescriptor file, MapEntries entries) {
     return new ProtoPrinter(file, entries, Order.GIVEN).out.toString();
   }
@@ -77,7 +79,7 @@ final class ProtoPrinter {
     }
     paragraph(imports(file.toProto()));
     paragraph(statements(file.toProto().getOptions(), file.getPackage()));
-    // Messages come first: KafkaJS takes the first type of a file for the record's.
+    // Messages come first, because KafkaJS uses a file's first type as the record's type.
     file.getMessageTypes().forEach(this::message);
     ordered(file.getEnumTypes(), Comparator.comparing(EnumDescriptor::getName))
         .forEach(this::enumeration);
@@ -133,7 +135,10 @@ final class ProtoPrinter {
     close();
   }
 
-  /** A map field declares its entry, so the messages before that entry are printed before it. */
+  /**
+   * A map field creates its entry type at the field's position, so nested messages that precede the
+   * entry type are printed before the field.
+   */
   private void members(Descriptor message) {
     Set<Descriptor> implied =
         message.getFields().stream()
@@ -162,7 +167,10 @@ final class ProtoPrinter {
     nested.forEach(this::message);
   }
 
-  /** An entry stays declared where an index counts it, or where it has a name of its own. */
+  /**
+   * Whether to print the field as a map. Its entry type is printed explicitly instead if message
+   * indexes count it, or if it has a non-standard name.
+   */
   private boolean isMap(FieldDescriptor field) {
     return field.isMapField()
         && entries.isImplied(field.getMessageType())
@@ -227,7 +235,8 @@ final class ProtoPrinter {
       line("reserved " + range(range.getStart(), range.getEnd(), Integer.MAX_VALUE) + ";");
     }
     reservedNames(proto.getReservedNameList());
-    // The first value is the default, and the first of several aliases names their number.
+    // Preserve the order that matters: the first value is the default, and the first alias is its
+    // number's name.
     Comparator<EnumValueDescriptor> defaultFirst =
         Comparator.comparing(value -> value.getIndex() > 0);
     Comparator<EnumValueDescriptor> byOrder =

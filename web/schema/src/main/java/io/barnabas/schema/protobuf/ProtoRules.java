@@ -15,7 +15,7 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Of the rules that protobuf-java leaves to protoc, those that protect data. */
+/** Checks the rules that protect data and that protoc enforces but protobuf-java does not. */
 final class ProtoRules {
   private static final Set<FieldDescriptor.JavaType> MAP_KEYS =
       EnumSet.of(
@@ -36,7 +36,7 @@ final class ProtoRules {
         "The field " + name + " is a group, which is not supported: use a nested message");
   }
 
-  /** Unless {@code strict}, only what reading data depends on is checked. */
+  /** Unless {@code strict}, checks only the rules that are needed to read data. */
   static void check(FileDescriptor file, boolean strict) throws InvalidSchemaException {
     List<EnumDescriptor> enums = new ArrayList<>(file.getEnumTypes());
     for (Descriptor message : messages(file)) {
@@ -134,7 +134,7 @@ final class ProtoRules {
     }
   }
 
-  /** With the nested ones. */
+  /** All messages of the file, including nested ones. */
   static List<Descriptor> messages(FileDescriptor file) {
     List<Descriptor> messages = new ArrayList<>(file.getMessageTypes());
     for (int i = 0; i < messages.size(); i++) {
@@ -143,14 +143,14 @@ final class ProtoRules {
     return messages;
   }
 
-  /** Of all messages, and the extensions. */
+  /** The fields of all messages, and all extensions. */
   static List<FieldDescriptor> fields(FileDescriptor file) {
     List<FieldDescriptor> fields = extensions(file);
     messages(file).forEach(message -> fields.addAll(message.getFields()));
     return fields;
   }
 
-  /** With those declared inside of messages. */
+  /** All extensions of the file, including those declared inside messages. */
   static List<FieldDescriptor> extensions(FileDescriptor file) {
     List<FieldDescriptor> extensions = new ArrayList<>(file.getExtensions());
     messages(file).forEach(message -> extensions.addAll(message.getExtensions()));

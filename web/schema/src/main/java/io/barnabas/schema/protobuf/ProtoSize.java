@@ -9,7 +9,10 @@ import io.barnabas.schema.InvalidSchemaException;
 import io.barnabas.schema.limit.Limits;
 import java.util.List;
 
-/** Bounds what files declare, before each declaration gets a copy of its scope's name. */
+/**
+ * Limits declarations before descriptors are built, because building copies the scope's name into
+ * each declaration.
+ */
 final class ProtoSize {
   private static final int MAX_DECLARATIONS = 50_000;
   private static final int MAX_DEPTH = 32;

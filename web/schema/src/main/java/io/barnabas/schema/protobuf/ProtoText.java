@@ -136,7 +136,7 @@ final class ProtoText {
         .build();
   }
 
-  /** An optional field of proto3 is alone in a oneof, whose name protoc makes up like this. */
+  /** Gives each proto3 optional field a synthetic oneof, named the way protoc names it. */
   private static void addFields(
       DescriptorProto.Builder message, Collection<FieldDescriptorProto.Builder> fields) {
     Set<String> names = new HashSet<>();
@@ -236,7 +236,7 @@ final class ProtoText {
     return camelCase("_" + field) + "Entry";
   }
 
-  /** A field's name in JSON, unless it declares another. */
+  /** A field's default JSON name. */
   static String camelCase(String name) {
     StringBuilder camel = new StringBuilder();
     for (int i = 0; i < name.length(); i++) {

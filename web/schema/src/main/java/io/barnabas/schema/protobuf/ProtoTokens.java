@@ -12,8 +12,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Prepares text for Wire's parser, which has no limits and misreads some literals. Comments go, as
- * joining them takes it quadratic time. Strings become one character for each byte. Lines stay.
+ * Prepares text for Wire's parser, which has no limits and misreads some literals. Comments are
+ * removed, because Wire takes quadratic time to join them. String literals are escaped byte by
+ * byte, and line numbers are preserved.
  */
 final class ProtoTokens {
   private static final int MAX_DEPTH = 64;
@@ -80,7 +81,7 @@ final class ProtoTokens {
       depth = Math.max(0, depth - 1);
     }
     if (c == '{' && depth == 1) {
-      // Wire compares each of these with all before it.
+      // Limited because Wire compares each top-level declaration with all earlier ones.
       Limits.check(++blocks, MAX_BLOCKS, "top-level declarations");
     }
     if ("{}[=:;,".indexOf(c) >= 0) {
@@ -158,7 +159,10 @@ final class ProtoTokens {
     return ByteString.copyFrom(literal, ISO_8859_1);
   }
 
-  /** A literal of these bytes. UTF-8 stays readable, as not all clients know octal escapes. */
+  /**
+   * Quotes bytes as a string literal. Valid UTF-8 is left unescaped, because some clients do not
+   * support octal escapes.
+   */
   static String quote(ByteString bytes) {
     if (!bytes.isValidUtf8()) {
       return '"' + TextFormat.escapeBytes(bytes) + '"';

@@ -20,9 +20,10 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Protobuf's rules for updating a message, and those that Confluent's registry adds: the package
- * and the names of messages stay, a oneof's fields go all together or not at all, no required field
- * goes, and no required number becomes optional.
+ * Checks Protobuf's rules for updating a message, and the extra rules of Confluent's registry.
+ * Under those, package and message names must not change, and a oneof's fields can only be removed
+ * together. A required field must not be removed, and a required numeric field must not become
+ * optional.
  */
 public final class ProtobufComparison {
   private record Pair(Descriptor reader, Descriptor writer) {}
@@ -70,7 +71,10 @@ public final class ProtobufComparison {
     }
   }
 
-  /** An extension is a field like any other on the wire, and may have been one before. */
+  /**
+   * Compares extensions with ordinary fields too: they are the same on the wire, and a field may
+   * have become an extension.
+   */
   private void extensions(FileDescriptor reader, FileDescriptor writer) {
     Map<String, FieldDescriptor> written = new HashMap<>();
     ProtoRules.fields(writer).forEach(field -> written.put(slot(field), field));
@@ -182,7 +186,7 @@ public final class ProtobufComparison {
     }
   }
 
-  /** Proto2 drops a value that its enum lacks, and then misses the field. */
+  /** Proto2 drops an unknown enum value, and then fails because the required field is missing. */
   private boolean knowsAllValues(FieldDescriptor reader, FieldDescriptor writer) {
     if (!reader.legacyEnumFieldTreatedAsClosed()) {
       return true;
@@ -196,7 +200,7 @@ public final class ProtobufComparison {
         .allMatch(value -> reader.getEnumType().findValueByNumber(value.getNumber()) != null);
   }
 
-  /** One type for each group of types that can be read as each other. */
+  /** Maps each group of wire-compatible types to one representative. */
   private static FieldDescriptor.Type encoding(FieldDescriptor.Type type) {
     return switch (type) {
       case INT32, UINT32, INT64, UINT64, BOOL, ENUM -> FieldDescriptor.Type.INT64;

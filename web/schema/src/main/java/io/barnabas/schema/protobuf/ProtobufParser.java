@@ -23,7 +23,7 @@ import java.util.stream.Collectors;
 
 /** Builds a file and its imports, each from text or from a descriptor in Base64. */
 public final class ProtobufParser {
-  /** The registry keeps no file name. Clients replace this one. */
+  /** A placeholder file name, because the registry stores none. Clients replace it. */
   private static final String NAME = "default";
 
   private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/\\r\\n]++={0,2}");
@@ -71,14 +71,17 @@ public final class ProtobufParser {
     FileDescriptor file = built.file();
     String canonical = ProtoPrinter.canonical(file, built.entries());
     if (!canonical.equals(text)) {
-      // The canonical text is read here once, so that all forms of a schema behave alike.
+      // Parse the canonical text too, so that all forms of a schema yield the same descriptor.
       file = build(NAME, canonical, new ProtoSize(), strict).file();
     }
     long heapBytes = importsSize.heapBytes() + size.heapBytes() + 4L * canonical.length();
     return new ProtoFile(file, built.entries(), text, canonical, missing, heapBytes);
   }
 
-  /** A descriptor with a name other than the default. Anything else stays as it is. */
+  /**
+   * Renames a serialized descriptor that has the default file name. Other input is returned
+   * unchanged.
+   */
   @Internal
   public static String withOwnName(String text) {
     try {
@@ -122,7 +125,8 @@ public final class ProtobufParser {
       FileDescriptor file =
           serialized ? draft : FileDescriptor.buildFrom(ProtoLinker.link(draft, strict), imports);
       ProtoRules.check(file, strict);
-      // A text's own map_entry option is not yet interpreted in the draft.
+      // In the draft of a text, only implied entries have map_entry set; explicit options are not
+      // interpreted yet.
       Set<String> implied =
           ProtoRules.messages(draft).stream()
               .filter(it -> !serialized && MapEntries.isEntry(it))
@@ -138,7 +142,10 @@ public final class ProtobufParser {
     }
   }
 
-  /** Files that only define options are rarely registered, so an unknown import is empty. */
+  /**
+   * Treats an unknown import as an empty file, because files that only define options are rarely
+   * registered.
+   */
   private FileDescriptor imported(String path) throws InvalidSchemaException {
     FileDescriptor known = StandardImports.compiled(path).orElse(built.get(path));
     if (known != null) {
@@ -200,7 +207,7 @@ public final class ProtobufParser {
     return serialize(file.toProto());
   }
 
-  /** Without the options that no import defines: they have no encoding, and clients refuse them. */
+  /** Omits the options that no import defines: they have no encoding, and clients reject them. */
   static String serialize(FileDescriptorProto file) {
     return Base64.getEncoder().encodeToString(withoutTextOptions(file).toByteArray());
   }
@@ -224,7 +231,8 @@ public final class ProtobufParser {
   }
 
   /**
-   * The libraries report bad input by all kinds of exceptions. Wire's columns are not the user's.
+   * The libraries throw many different exception types for bad input. Wire's column numbers are
+   * dropped, because they refer to the preprocessed text.
    */
   private static InvalidSchemaException invalid(Exception e) {
     String message = String.valueOf(e.getMessage()).replaceAll("\\bline:(\\d+):\\d+", "line $1");

@@ -55,7 +55,8 @@ final class StandardImports {
   private StandardImports() {}
 
   /**
-   * The files of protobuf-java. A reference cannot replace them: options extend these very types.
+   * The files built into protobuf-java. A reference can't replace them, because options must extend
+   * exactly these types.
    */
   static Optional<FileDescriptor> compiled(String path) {
     return Optional.ofNullable(
@@ -76,7 +77,7 @@ final class StandardImports {
   }
 
   static Optional<String> text(String path) {
-    // Confluent's Python client has this file in another folder than its Java client.
+    // Confluent's Python and Java clients import this file from different folders.
     String name =
         path.equals("confluent/types/decimal.proto") ? "confluent/type/decimal.proto" : path;
     if (!BUNDLED.contains(name)) {

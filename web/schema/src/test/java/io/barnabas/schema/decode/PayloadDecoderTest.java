@@ -32,7 +32,7 @@ class PayloadDecoderTest {
       """;
 
   private static ByteBuffer hex(String digits) {
-    // Not at the buffer's start, as in a batch.
+    // Start at a non-zero position, like a payload inside a batch.
     return ByteBuffer.wrap(HexFormat.of().parseHex("ff" + digits.replace(" ", ""))).position(1);
   }
 

@@ -27,7 +27,10 @@ import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.DecoderFactory;
 import org.junit.jupiter.api.Test;
 
-/** The formats' own libraries read what is written. Single quotes stand for double ones. */
+/**
+ * Checks encoded payloads by reading them with each format's own library. Single quotes stand for
+ * double quotes.
+ */
 class PayloadEncoderTest {
   private static final ObjectMapper JSON =
       new ObjectMapper().enable(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
