@@ -36,8 +36,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The schema registry of one node. It checks no permission. Calls block, so any thread but a
- * shard's may make them.
+ * The schema registry of one node. It does no authorization. Calls block, so they may be made from
+ * any thread except a shard.
  */
 public final class Registry implements SchemaCatalog, AutoCloseable {
   private static final Logger logger = LoggerFactory.getLogger(Registry.class);
@@ -72,7 +72,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     return start(cluster, config, config.ownMemory(), _ -> 0, () -> 0);
   }
 
-  /** The same inside a broker, with whose state the schemas share the heap. */
+  /** Starts a registry inside a broker, where the schemas share memory with the broker's state. */
   @Internal
   public static Registry start(
       Cluster cluster,
@@ -110,7 +110,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     }
   }
 
-  /** A stored schema's text in a {@code format} of the API. */
+  /** A stored schema's text, in the form that the API's {@code format} parameter selects. */
   public String formatted(StoredVersion stored, String format) {
     return schemas.formatted(log.known().orElseGet(log::current), stored, format);
   }
@@ -128,7 +128,8 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
   }
 
   /**
-   * Gives the schema's id, and makes it the subject's next version unless the subject has it.
+   * Registers the schema as the subject's next version, unless the subject already has it, and
+   * returns its id.
    *
    * @throws RegistryException with the API's error code
    */
@@ -183,7 +184,10 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     }
   }
 
-  /** The caller has checked the right to this name, which gives none to an alias's target. */
+  /**
+   * Rejects an alias, because the caller has checked permissions on this name but not on its
+   * target.
+   */
   private static String requireNoAlias(RegistryState state, String subject) {
     String target = Settings.target(state, subject);
     if (!target.equals(subject)) {
@@ -249,7 +253,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
                 .anyMatch(it -> QualifiedSubject.of(it.subject()).subject().equals(subject))
             || log.known().filter(state -> state.contexts().size() > 1).isEmpty();
     try {
-      // Another node may just have given the same id in the subject's own context.
+      // Another node may have just assigned the same id in the subject's own context.
       return isSure ? found : log.findEvenIfCutOff(search);
     } catch (RegistryException e) {
       throw new IOException(e.getMessage(), e);
@@ -276,7 +280,10 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     return find(state -> state.firstWithGuid(parsed));
   }
 
-  /** Decoders ask for each message, so what is known is given without a look at the log. */
+  /**
+   * Checks the log for updates only if the in-memory state has no match, because decoders call this
+   * for each message.
+   */
   private List<StoredVersion> find(Function<RegistryState, List<StoredVersion>> find)
       throws IOException {
     List<StoredVersion> known = log.known().map(find).orElse(List.of());

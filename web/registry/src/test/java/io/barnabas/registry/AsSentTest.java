@@ -13,7 +13,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A schema is served in the text that it came in; a normal form only decides what is equal. */
+/**
+ * Tests that a schema is served exactly as it was sent. Normal forms are used only for comparison.
+ */
 class AsSentTest {
   private static final String PROTOBUF = "'schemaType':'PROTOBUF'";
 
@@ -62,7 +64,7 @@ class AsSentTest {
         .isEqualTo(first.replace('\'', '"'));
   }
 
-  /** Confluent 8.2.3 gave this GUID. */
+  /** The expected GUID comes from Confluent 8.2.3. */
   @Test
   void aSpellingDoesNotChangeTheGuid() {
     assertThat(api.register("guid", "{ 'type': 'string' }").text())

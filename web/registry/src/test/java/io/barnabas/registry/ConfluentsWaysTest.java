@@ -12,7 +12,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What Confluent's registry takes and gives beyond its documentation. */
+/** Tests compatibility with undocumented behaviour of Confluent's registry. */
 class ConfluentsWaysTest {
   private static RegistryNode node;
   private static RegistryCalls api;

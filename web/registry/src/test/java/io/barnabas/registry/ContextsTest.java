@@ -177,7 +177,7 @@ class ContextsTest {
     assertThat(api.get("/subjects/remote/versions").error()).isEqualTo(40401);
   }
 
-  /** The console has checked only the right to the name that it passes. */
+  /** The console checks permissions only on the name that it passes, not on an alias's target. */
   @Test
   void theConsoleRegistersNothingThroughAnAlias() throws IOException {
     api.put("/config/mine", "{'alias':'theirs'}").json();

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** In generated files, each message is fetched at the index path that its writer gives it. */
+/**
+ * Tests on generated Protobuf files that a fetched schema has each message at the index path that
+ * its serializer uses.
+ */
 @Tag("slow")
 class MessageIndexesTest {
   private static final int FILES = 25;
@@ -65,7 +68,9 @@ class MessageIndexesTest {
     node.close();
   }
 
-  /** All spellings of a file go to one subject, where they could be taken for each other. */
+  /**
+   * All variants of a file are registered under one subject, where the registry could confuse them.
+   */
   @ParameterizedTest
   @EnumSource
   void everyMessageKeepsItsIndexPath(Normalize normalize) throws Exception {
@@ -78,7 +83,7 @@ class MessageIndexesTest {
       String declared = MAP.matcher(implied).replaceAll(DECLARED);
       String mixed = MAP.matcher(implied).replaceAll(_ -> random.nextBoolean() ? DECLARED : "$0");
       String path = "/subjects/%s-%d/versions?normalize=%s".formatted(normalize, seed, isAsked);
-      // Java's serializer skips the entries that it declares if it asks for normalization itself.
+      // When the Java serializer requests normalization, its indexes skip declared map entries.
       UnaryOperator<String> counted = text -> isAsked ? implied : text;
       for (String text : List.of(implied, declared, mixed)) {
         assertKept(path, text, pathsInText(counted.apply(text)));
@@ -89,11 +94,14 @@ class MessageIndexesTest {
     assertThat(shifted).isGreaterThan(FILES / 2);
   }
 
-  /** With schema.format=serialized it sends a descriptor, and skips the entries all the same. */
+  /**
+   * With schema.format=serialized, the Java serializer sends a descriptor but still skips map
+   * entries in its indexes.
+   */
   @Test
   void javasSerializerIsToldFromOthersThatSendDescriptors() throws Exception {
     String text = "syntax = 'proto3'; message A { map<string, string> f1 = 1; message B {} }";
-    // This client names itself as the serializers' does.
+    // URLConnection sends the same kind of User-Agent as the Java serializer.
     URLConnection java =
         URI.create(api.url() + "/subjects/java/versions?normalize=true").toURL().openConnection();
     java.setRequestProperty("Content-Type", "application/json");
@@ -139,7 +147,7 @@ class MessageIndexesTest {
     return Base64.getEncoder().encodeToString(schema.descriptor().toProto().toByteArray());
   }
 
-  /** Counts the declared messages, without the parser under test. */
+  /** Computes the index path of each declared message, without using the parser under test. */
   private static Map<String, String> pathsInText(String text) {
     record Scope(String path, List<String> messages) {}
     Map<String, String> paths = new TreeMap<>();

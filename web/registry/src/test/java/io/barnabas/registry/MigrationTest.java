@@ -22,7 +22,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Producers find the ids that another registry gave. Each test has subjects and ids of its own. */
+/**
+ * Tests that producers find the ids that another registry assigned. Each test uses its own subjects
+ * and ids.
+ */
 @Tag("slow")
 class MigrationTest {
   private static final String PROTOBUF = "'schemaType':'PROTOBUF'";
@@ -100,7 +103,7 @@ class MigrationTest {
     assertFound(2001, "imported", absolute, PROTOBUF);
   }
 
-  /** Confluent stores its own print, so the producer's file is never the exact text. */
+  /** Confluent reformats a file before storing it, so the producer's text never matches exactly. */
   @ParameterizedTest
   @CsvSource({
     "1, message M { M m = 1; }, message M { .M m = 1; }",
@@ -185,9 +188,10 @@ class MigrationTest {
     String rules =
         "'ruleSet':{'domainRules':[{'type':'CEL','name':'n','expr':'e','disabled':true}]}";
     foreign("guid", 1, 5000, "'int'", metadata, rules);
-    // As the classes of Confluent 8.2.3 compute it.
+    // The GUID that Confluent 8.2.3's classes compute.
     String guid = "3a92f97e-aef3-7b5b-15dc-07a40ee6b183";
-    // The first release hashed their JSON, and records may carry that GUID.
+    // Before 0.3.0, the GUID hashed the JSON of the metadata and rules. Records may still carry
+    // that GUID.
     String first =
         "'int'{'properties':{'k':'v'},'sensitive':['z','y'],'tags':{'p':['U','T']}}"
             + "{'domainRules':[{'disabled':true,'expr':'e','name':'n','type':'CEL'}]}";
@@ -219,7 +223,7 @@ class MigrationTest {
         .contains("'version':2");
   }
 
-  /** The GUID is the one that Confluent 8.2.3 gave. */
+  /** The expected GUID comes from Confluent 8.2.3. */
   @Test
   void emptyMetadataIsPartOfTheGuid() {
     foreign("empty", 1, 8000, "'float'", "'metadata':{}");
@@ -252,7 +256,10 @@ class MigrationTest {
     assertThat(api.register("meaning", "'long'").text()).contains("'confluent:version':'2'");
   }
 
-  /** Confluent's community server drops the rules of a registration, but not of a look-up. */
+  /**
+   * Confluent's community server ignores rules when registering a schema, but not when looking it
+   * up.
+   */
   @Test
   void rulesThatAnotherRegistryDroppedMakeANewVersion() {
     foreign("dropped", 1, 9500, "'int'");
@@ -265,7 +272,7 @@ class MigrationTest {
     assertThat(api.get("/schemas/ids/9500").text()).contains("int").doesNotContain("ruleSet");
   }
 
-  /** The stored texts are what Confluent 8.2.3 made of those that are sent. */
+  /** Each row has a submitted text, and the normalized text that Confluent 8.2.3 stored for it. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',

@@ -39,7 +39,7 @@ class MirroredSchemasTest {
       assertThat(registry.register("b", avro("B")).body()).contains("42205", "is a mirror");
 
       promote(admin, registry);
-      // The source may have given 2 just before the failover.
+      // Ids are skipped, because the source may have assigned id 2 just before the failover.
       assertThat(registry.register("b", avro("B")).id()).isEqualTo(100_002);
       assertThat(registry.register(":.other:b", avro("B")).id()).isEqualTo(100_001);
       fresh.produce(0, FOREIGN);

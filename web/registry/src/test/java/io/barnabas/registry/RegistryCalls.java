@@ -69,7 +69,7 @@ public record RegistryCalls(String url, String user) {
     return body.put("schema", schema.replace('\'', '"'));
   }
 
-  /** Users have their name as their password. */
+  /** Returns a client for another user. Each test user's password equals the user name. */
   public RegistryCalls as(String other) {
     return new RegistryCalls(url, other);
   }
@@ -94,7 +94,7 @@ public record RegistryCalls(String url, String user) {
     return call("DELETE", path, "");
   }
 
-  /** Repeats what the registry calls retriable, as clients do. */
+  /** Retries on HTTP 503, as clients do. */
   public Reply call(String method, String path, String body) {
     AtomicReference<Reply> reply = new AtomicReference<>();
     RegistryNode.await(() -> reply.updateAndGet(_ -> once(method, path, body)).status() != 503);

@@ -25,7 +25,10 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 
-/** A broker in this process, on which registries can be started. Closing ends all of it. */
+/**
+ * An in-process broker on which registries can be started. Closing it stops the broker and its
+ * registries.
+ */
 public final class RegistryNode implements AutoCloseable {
   public static final StoreConfig DEFAULTS = new StoreConfig(false, 3, 512 << 20);
 
@@ -51,12 +54,12 @@ public final class RegistryNode implements AutoCloseable {
     return broker;
   }
 
-  /** A client that may do everything. */
+  /** A shared client with all permissions. */
   public Cluster cluster() {
     return cluster;
   }
 
-  /** Another, which the caller closes. */
+  /** Opens a new client, which the caller must close. */
   public Cluster connect() {
     return access().connect("test", 30_000);
   }
@@ -65,7 +68,7 @@ public final class RegistryNode implements AutoCloseable {
     return broker.accessAt(endpoint.listener());
   }
 
-  /** Starts a registry that has read nothing yet, and ignores what earlier tests have deleted. */
+  /** Starts a fresh registry that skips no ids for earlier tests' deletions of the topic. */
   public RegistryCalls serve(StoreConfig store) {
     return serve(store, () -> 0);
   }
@@ -89,7 +92,10 @@ public final class RegistryNode implements AutoCloseable {
     closers.clear();
   }
 
-  /** Writes as another registry would, with single quotes in the place of double ones. */
+  /**
+   * Writes to {@code _schemas} as another registry would. Single quotes are replaced with double
+   * quotes.
+   */
   public void produce(int partition, String... keysAndValues) {
     try (Producer<String, String> producer =
         Producer.open(

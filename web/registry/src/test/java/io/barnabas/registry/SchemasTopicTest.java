@@ -31,7 +31,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the registry makes of the topic it finds, and what it leaves there. */
+/** Tests how the registry reads an existing {@code _schemas} topic, and what it writes there. */
 @Tag("slow")
 class SchemasTopicTest {
   private static final StoreConfig WRITES_EXISTING = new StoreConfig(true, 3, 512 << 20);
@@ -75,7 +75,7 @@ class SchemasTopicTest {
         .formatted(subject, version, id, type, more);
   }
 
-  /** Each as its key, a space and its value. */
+  /** The topic's records, each formatted as its key, a space and its value. */
   private static List<String> records() {
     var topic =
         new FetchRequest.FetchTopic()

@@ -7,7 +7,7 @@ import io.barnabas.registry.store.RegistryException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** Tells the audit log of writes, also of those whose outcome is unknown. */
+/** Records writes in the audit log, including writes whose outcome is unknown. */
 final class Audited {
   private Audited() {}
 

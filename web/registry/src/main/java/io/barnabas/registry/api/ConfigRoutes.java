@@ -56,8 +56,8 @@ record ConfigRoutes(Registry registry) {
   }
 
   /**
-   * An alias also turns the deletions of other users to its target, so it takes the right to alter
-   * that.
+   * Creating an alias needs ALTER_CONFIGS on the target, because the alias also redirects other
+   * users' deletions there.
    */
   private static void requireAliasAllowed(Request request, @Nullable String subject, String alias) {
     if (subject == null || SubjectNames.isContext(subject)) {
@@ -69,7 +69,9 @@ record ConfigRoutes(Registry registry) {
         Parameters.relative(subject, alias, RegistryError.INVALID_SUBJECT));
   }
 
-  /** A null clears its field. */
+  /**
+   * Validates one config field and copies it into {@code fields}. A null value clears the field.
+   */
   private static void take(String name, JsonNode value, ObjectNode fields) {
     switch (name) {
       case "compatibility", Settings.LEVEL -> takeLevel(name, value, fields);
@@ -99,7 +101,10 @@ record ConfigRoutes(Registry registry) {
     }
   }
 
-  /** Clients with one class for requests and responses send both names, and one is null. */
+  /**
+   * Clients that use one class for requests and responses send both {@code compatibility} and
+   * {@code compatibilityLevel}, one of them null.
+   */
   private static void takeLevel(String name, JsonNode value, ObjectNode fields) {
     if (!value.isNull()) {
       fields.put(

@@ -20,7 +20,7 @@ record ContextRoutes(Registry registry) {
                 .filter(it -> isSeen(request, state, it)));
   }
 
-  /** By those who may read one of its subjects, or delete it. */
+  /** A context is visible to users who may read one of its subjects, or may delete the context. */
   private static boolean isSeen(Request request, RegistryState state, String context) {
     return context.equals(DEFAULT_CONTEXT)
         || SubjectRights.mayAlterCluster(request)

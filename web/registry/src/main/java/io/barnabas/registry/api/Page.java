@@ -22,7 +22,7 @@ record Page(long offset, long limit) {
     return respond(elements, element -> element);
   }
 
-  /** Each element becomes JSON as it is sent, so that a long list is never held. */
+  /** Serializes each element as it is sent, so that a long list is never held in memory. */
   <T> Response respond(Stream<T> elements, Function<T, ?> toJson) {
     return new Response.Chunked(
         json -> {

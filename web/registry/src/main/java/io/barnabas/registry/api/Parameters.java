@@ -15,9 +15,9 @@ import io.barnabas.schema.protobuf.ProtobufParser;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what several routes have in their paths, queries and bodies. */
+/** Parses the path, query and body parameters that several routes share. */
 final class Parameters {
-  /** Of metadata, and of a rule set. */
+  /** The size limit for a schema's metadata, and for its rule set. */
   private static final int MAX_CONTRACT_CHARS = 64 << 10;
 
   private Parameters() {}
@@ -37,7 +37,8 @@ final class Parameters {
   }
 
   /**
-   * The context of the URL, in which names without one are meant. Its dot and colons are optional.
+   * The context in the URL, which applies to unqualified subject names. The URL may omit its
+   * leading dot and surrounding colons.
    */
   static String context(Request request) {
     String given = request.names().get("context");
@@ -51,14 +52,17 @@ final class Parameters {
     return name.startsWith(".") ? name : "." + name;
   }
 
-  /** A subject of the path or the query, in the context of the URL. It is not checked. */
+  /**
+   * Qualifies a subject name with the URL's context, unless it already has a context. Does not
+   * validate the name.
+   */
   static String qualified(Request request, String name) {
     return QualifiedSubject.isQualified(name)
         ? name
         : QualifiedSubject.resolve(context(request), name);
   }
 
-  /** Confluent's Python client calls it {@code deleted_only}. */
+  /** Also accepts {@code deleted_only}, which Confluent's Python client sends. */
   static boolean deletedOnly(Request request) {
     return request.flag("deletedOnly") || request.flag("deleted_only");
   }
@@ -70,7 +74,10 @@ final class Parameters {
     return request.json();
   }
 
-  /** The schema in the body. The caller must be allowed to read what it refers to. */
+  /**
+   * Parses the schema in the request body. The caller must be authorized to read the subjects that
+   * it references.
+   */
   static Submission submission(Request request, String subject) {
     JsonNode body = body(request);
     for (String field : List.of("schemaTagsToAdd", "schemaTagsToRemove")) {
@@ -95,7 +102,10 @@ final class Parameters {
     }
   }
 
-  /** The store takes a descriptor without a name of its own for that of Java's serializer. */
+  /**
+   * Gives a file name to Protobuf descriptors from non-Java clients, because the store assumes that
+   * an unnamed descriptor comes from the Java serializer.
+   */
   private static SchemaText textOf(Request request, JsonNode body) {
     SchemaText text = StoredJson.schemaText(body);
     boolean isFromJava =
@@ -118,8 +128,8 @@ final class Parameters {
   }
 
   /**
-   * Clients resolve a name without a context in that of its parent, so none can leave it for the
-   * default.
+   * Rejects a reference from another context to the default context. Its name would be stored
+   * unqualified, and clients would resolve it in the parent's context.
    */
   static String relative(String parent, String name, RegistryError refusal) {
     String stored = SubjectNames.checked(name);

@@ -37,7 +37,8 @@ public final class RegistryApi {
     addReads(table, new SubjectReads(registry), new SchemaReads(registry));
     addWrites(table, new SubjectWrites(registry));
     addSettings(table, new ConfigRoutes(registry), new ModeRoutes(registry));
-    // Adds each route twice: as it is, and below a context, for clients that only take a URL.
+    // Adds each route twice: at the root, and under a context for clients that can select one only
+    // through their base URL.
     return routes.addAll("", table).addAll(CONTEXT, table);
   }
 

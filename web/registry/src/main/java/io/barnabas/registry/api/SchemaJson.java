@@ -12,7 +12,7 @@ import io.barnabas.registry.store.StoredVersion;
 
 /** Shows stored schemas in the {@code format} that a request asks for. */
 record SchemaJson(Registry registry, Request request) {
-  /** What an id stands for. */
+  /** The schema's content, without its subject, version or id. */
   ObjectNode content(StoredVersion stored) {
     return put(StoredJson.object(), stored);
   }

@@ -57,7 +57,7 @@ record SchemaReads(Registry registry) {
                     : json.version(it));
   }
 
-  /** The aliases that the filter matches, by the subject that they stand for. */
+  /** The aliases that match the filter, grouped by target subject. */
   private static Map<String, List<String>> aliases(
       Request request, RegistryState state, SubjectFilter filter) {
     return Settings.aliases(state)
@@ -74,7 +74,10 @@ record SchemaReads(Registry registry) {
     return Response.json(json);
   }
 
-  /** A schema with one of its versions: of the subject that is asked for, and live, if possible. */
+  /**
+   * Describes a schema with one of its versions, preferring the requested subject and then a live
+   * version.
+   */
   private ObjectNode described(Request request, List<StoredVersion> versions) {
     String asked = registry.log().known().map(state -> subject(request, state)).orElse("");
     String subject = QualifiedSubject.resolve(versions.getLast().context(), asked);
@@ -129,7 +132,7 @@ record SchemaReads(Registry registry) {
                 .distinct());
   }
 
-  /** The parameter {@code subject}, which says in which context an id is meant. */
+  /** The {@code subject} parameter, which selects the context in which to look up an id. */
   private static String subject(Request request, RegistryState state) {
     String given = Parameters.qualified(request, request.parameter("subject").orElse(""));
     return Settings.target(state, SubjectNames.prefix(given));
@@ -155,7 +158,10 @@ record SchemaReads(Registry registry) {
     }
   }
 
-  /** A refusal names no subject, since the caller may see none of them. */
+  /**
+   * Returns the matching versions that the caller may read. The authorization error names no
+   * subject, because the caller is not allowed to see them.
+   */
   private List<StoredVersion> readable(
       Request request, String name, Function<RegistryState, List<StoredVersion>> find) {
     List<StoredVersion> all = registry.log().findEvenIfCutOff(find);

@@ -8,7 +8,7 @@ import io.barnabas.registry.store.StoredJson;
 
 /** The routes under {@code /v1/metadata}. */
 record ServerMetadata(Registry registry) {
-  /** The default name of a group of Confluent's registries. */
+  /** The default group id of a Confluent Schema Registry cluster. */
   private static final String REGISTRY_CLUSTER = "schema-registry";
 
   Response id() {

@@ -6,14 +6,16 @@ import io.barnabas.schema.QualifiedSubject;
 import java.util.Optional;
 import java.util.stream.Stream;
 
-/** The subjects that {@code subjectPrefix} asks for: of one context, or with {@code :*:} of all. */
+/**
+ * Selects subjects by {@code subjectPrefix}, in one context or, with {@code :*:}, in all contexts.
+ */
 record SubjectFilter(Optional<String> context, String prefix) {
   static final String ALL_CONTEXTS = ":*:";
 
   /**
-   * Confluent's Python client calls the parameter {@code subject}.
+   * Reads {@code subjectPrefix}, which Confluent's Python client sends as {@code subject}.
    *
-   * @param otherwise the filter where neither the query nor the URL has one
+   * @param otherwise the filter to use if the request has neither a prefix nor a context
    */
   static SubjectFilter of(Request request, String otherwise) {
     String given =
@@ -29,7 +31,7 @@ record SubjectFilter(Optional<String> context, String prefix) {
     return new SubjectFilter(Optional.of(parts.context()), parts.subject());
   }
 
-  /** Sorted. */
+  /** The matching subjects, sorted by name. */
   Stream<String> subjectsIn(RegistryState state) {
     return context
         .map(it -> state.subjects(it, prefix))

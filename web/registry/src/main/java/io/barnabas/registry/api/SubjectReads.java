@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 
 /** The routes that read subjects. */
 record SubjectReads(Registry registry) {
-  /** The subject that the path stands for, and the state in which it does. */
+  /** The subject in the path after resolving aliases, and the state in which it was resolved. */
   private record Target(String subject, RegistryState state) {}
 
   Response list(Request request) {
@@ -52,7 +52,7 @@ record SubjectReads(Registry registry) {
         .respond(all.stream().filter(it -> isWanted.test(it.isLive())).map(StoredVersion::version));
   }
 
-  /** Whether a list is to have what is live, or is not. */
+  /** Returns a filter that takes whether an entry is live, and decides whether to list it. */
   private static Predicate<Boolean> wanted(Request request) {
     boolean deletedOnly = Parameters.deletedOnly(request);
     boolean withDeleted = request.flag("deleted");
@@ -138,7 +138,10 @@ record SubjectReads(Registry registry) {
     return Response.json(result);
   }
 
-  /** As in Confluent's registry, {@code verbose} makes an invalid schema one more reason. */
+  /**
+   * As in Confluent's registry, {@code verbose} reports an invalid schema as an incompatibility
+   * instead of an error.
+   */
   private List<String> violations(Request request, String subject) {
     try {
       Submission submission = Parameters.submission(request, subject).withoutNumbers();

@@ -10,22 +10,28 @@ import io.barnabas.registry.store.Settings;
 import io.barnabas.registry.store.SubjectNames;
 import org.jspecify.annotations.Nullable;
 
-/** A subject has the ACLs of its topic. They are checked before it is told whether it exists. */
+/**
+ * Authorizes access to a subject by its topic's ACLs. The check comes first, so unauthorized
+ * callers do not learn whether the subject exists.
+ */
 final class SubjectRights {
   private SubjectRights() {}
 
-  /** The name in the path, if the caller may do that with it. */
+  /** Authorizes the operation on the subject in the path, and returns the subject's name. */
   static String subject(Request request, Operation operation) {
     return require(request, operation, Parameters.qualified(request, request.path("subject")));
   }
 
-  /** The subject that a name stands for. An alias gives no right to its target. */
+  /**
+   * Resolves an alias and authorizes the operation on its target. Permission on the alias alone is
+   * not enough.
+   */
   static String target(Request request, Operation operation, String name, RegistryState state) {
     String target = Settings.target(state, name);
     return target.equals(name) ? name : require(request, operation, target);
   }
 
-  /** Gives the name as it is stored. */
+  /** Authorizes the operation, and returns the subject's name in its stored form. */
   static String require(Request request, Operation operation, String name) {
     String subject = SubjectNames.checked(name);
     request.caller().require(operation, ResourceType.TOPIC, topicOf(subject));
@@ -36,7 +42,10 @@ final class SubjectRights {
     return request.caller().allows(Operation.DESCRIBE, ResourceType.TOPIC, topicOf(subject));
   }
 
-  /** Whose config or mode is read; null for the default context. All may read those of contexts. */
+  /**
+   * The subject or context whose config or mode is read; null for the default context. Reading a
+   * context's settings needs no permission.
+   */
   static @Nullable String scopeToRead(Request request) {
     String scope = scope(request);
     return scope == null || SubjectNames.isContext(scope)
@@ -70,7 +79,7 @@ final class SubjectRights {
         .require(Operation.ALTER_CONFIGS, ResourceType.CLUSTER, ResourceType.CLUSTER_NAME);
   }
 
-  /** For the audit log. */
+  /** Describes the scope for the audit log. */
   static String describe(@Nullable String scope) {
     return scope == null
         ? "all subjects"

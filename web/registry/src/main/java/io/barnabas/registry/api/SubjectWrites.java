@@ -16,7 +16,8 @@ record SubjectWrites(Registry registry) {
     String subject = SubjectRights.subject(request, Operation.WRITE);
     Submission submission = Parameters.submission(request, subject);
     if (submission.id() != 0) {
-      // All subjects share the ids: an import could use them up, or revive a deleted one.
+      // Choosing an id needs cluster permission: ids are shared by all subjects, and an import
+      // could exhaust them or revive a deleted id.
       SubjectRights.requireCluster(request);
     }
     Registered registered =
@@ -31,7 +32,8 @@ record SubjectWrites(Registry registry) {
                         submission),
             Registered::isNew);
     StoredVersion stored = registered.version();
-    // Clients take a schema in the response for a changed one, and cache it instead of their own.
+    // Return the schema only if it has metadata or rules. Clients assume that a returned schema was
+    // changed, and cache it instead of their own.
     boolean hasContract =
         !stored.content().metadata().isEmpty() || !stored.content().ruleSet().isEmpty();
     ObjectNode json = StoredJson.object().put("id", stored.id()).put("version", stored.version());

@@ -18,7 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 
-/** Finds out who sent a request, by the rules of the endpoint's listener. */
+/** Authenticates a request, using the security settings of the endpoint's listener. */
 final class Authenticator {
   private final String server;
   private final HttpEndpoint endpoint;
@@ -41,7 +41,7 @@ final class Authenticator {
   }
 
   /**
-   * @throws HttpError 40101, or 42901 after too many wrong passwords
+   * @throws HttpError 40101 if authentication fails, or 42901 after too many wrong passwords
    */
   Caller callerOf(Exchange exchange) {
     InetAddress address = exchange.sender().address();
@@ -74,7 +74,7 @@ final class Authenticator {
       case Credentials.Bearer(String token) -> byToken(address, token, plugins);
       case Credentials.Malformed() ->
           throw refused(address, "Basic credentials must be user:password in base64");
-      // Many clients wait for the challenge before they send a password: no event to audit.
+      // Not audited, because many clients wait for this challenge before they send a password.
       case Credentials.None() -> throw new HttpError(40101, "Authentication is required");
     };
   }

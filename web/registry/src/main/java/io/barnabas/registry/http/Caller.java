@@ -9,7 +9,10 @@ import io.barnabas.metadata.acl.UserGroups;
 import io.barnabas.observability.http.ListenerAccess;
 import java.util.function.BooleanSupplier;
 
-/** The authenticated sender of a request. As a {@link Permit} it filters, and audits nothing. */
+/**
+ * The authenticated sender of a request. Its {@link Permit} methods are for filtering, and do not
+ * write to the audit log.
+ */
 public final class Caller implements Permit {
   private final Requester requester;
   private final UserGroups groups;
@@ -18,10 +21,10 @@ public final class Caller implements Permit {
   private final BooleanSupplier isCurrent;
 
   /**
-   * A sender.
+   * Creates a caller without groups.
    *
-   * @param server names it in the audit log
-   * @param isCurrent whether its credentials still hold
+   * @param server the server's name for the audit log
+   * @param isCurrent whether the caller's credentials are still valid
    */
   public Caller(
       Requester requester, ListenerAccess access, String server, BooleanSupplier isCurrent) {
@@ -55,9 +58,9 @@ public final class Caller implements Permit {
   }
 
   /**
-   * Checks what was asked for by name; the audit log hears of a refusal.
+   * Authorizes an operation on a resource that the request names, and audits a denial.
    *
-   * @throws HttpError 40301
+   * @throws HttpError 40301 if the operation is denied
    */
   public void require(Operation operation, ResourceType type, String name) {
     if (!allows(operation, type, name)) {
@@ -68,9 +71,10 @@ public final class Caller implements Permit {
   }
 
   /**
-   * For a response that lasts.
+   * Rechecks the credentials during a long-running response.
    *
-   * @throws HttpError 40101 once the password has changed, the user is gone or the token expired
+   * @throws HttpError 40101 if the password has changed, the user was deleted or the token has
+   *     expired
    */
   public void requireCurrent() {
     if (!isCurrent.getAsBoolean()) {

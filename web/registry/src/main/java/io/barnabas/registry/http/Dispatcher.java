@@ -24,23 +24,32 @@ import java.util.concurrent.Semaphore;
 import java.util.regex.Pattern;
 
 /**
- * Takes a request through the guard, authentication and the limits to its route. Slow senders can
- * delay other large bodies, but no small one.
+ * Passes a request through the browser guard, authentication and the limits to its route. Slow
+ * senders can delay other large bodies, but never small ones.
  */
 final class Dispatcher implements HttpServer.Handler {
 
-  /** A body of this size needs no turn: the number of connections bounds them. */
+  /**
+   * Bodies up to this size are read without reserving memory, because the connection limit bounds
+   * their total.
+   */
   private static final int SMALL_BYTES = 16 << 10;
 
   private static final int BYTES_PER_REQUEST = 64 << 10;
 
-  /** The tree of a body, and what a route makes of it. */
+  /**
+   * The estimated memory per body byte, for the JSON tree and the objects that the route builds
+   * from it.
+   */
   private static final int BYTES_PER_BODY_BYTE = 16;
 
-  /** What a route keeps of an upload, and its copy in the producer's batches. */
+  /**
+   * The estimated memory per uploaded byte, for the route's data and its copy in the producer's
+   * batches.
+   */
   private static final int BYTES_PER_UPLOAD_BYTE = 3;
 
-  /** What a form in a web page can send is none of these. */
+  /** The accepted content types. An HTML form can't send any of them. */
   private static final Pattern JSON_TYPE =
       Pattern.compile("application/(json|octet-stream|.*\\+json)");
 
@@ -127,7 +136,9 @@ final class Dispatcher implements HttpServer.Handler {
     }
   }
 
-  /** The path as it was sent comes first: a prefix may be spelled like the start of a route. */
+  /**
+   * Tries the unmodified path first, because the public path prefix may equal the start of a route.
+   */
   private Router.Match<Routes.Target> route(Exchange exchange) {
     String method = exchange.head().method();
     String sent = exchange.head().path();
@@ -143,13 +154,16 @@ final class Dispatcher implements HttpServer.Handler {
     }
     exchange.setHeader("Allow", String.join(", ", allowed));
     if (method.equals("OPTIONS")) {
-      // HAProxy checks so unless it is told otherwise.
+      // HAProxy's health checks use OPTIONS by default.
       return new Router.Match<>(new Routes.Parsed(_ -> Response.json(Map.of())), Map.of());
     }
     throw new HttpError(405, "HTTP 405 Method Not Allowed");
   }
 
-  /** A script of another site can leave the type out too, but not its Origin. */
+  /**
+   * A missing Content-Type is allowed. A cross-site script can omit it too, but is still detected
+   * by its Origin header.
+   */
   private static void requireJson(RequestHead head) {
     String type = Request.mediaType(head.header("Content-Type"));
     if (head.bodyLength() != 0 && !type.isEmpty() && !JSON_TYPE.matcher(type).matches()) {
@@ -169,7 +183,7 @@ final class Dispatcher implements HttpServer.Handler {
     return new Request(caller, match.names(), head.query(), headers, body, (int) bodyBytes);
   }
 
-  /** The lease ends with the call, or with the response if that holds memory. */
+  /** Releases the lease when the call returns, or after sending if the response holds memory. */
   private void respond(Exchange exchange, MemoryPool.Lease lease, Call call) throws IOException {
     try (lease) {
       Response response;

@@ -8,15 +8,15 @@ public final class HttpError extends RuntimeException {
   private final int retryAfterSeconds;
 
   /**
-   * An error for the client.
+   * Creates an error for the client.
    *
-   * @param code an HTTP status, or one followed by two digits as in 40401
+   * @param code an HTTP status, optionally followed by two more digits, as in 40401
    */
   public HttpError(int code, String message) {
     this(code, message, 0);
   }
 
-  /** The same with a Retry-After header. */
+  /** Creates an error with a Retry-After header. */
   public HttpError(int code, String message, int retryAfterSeconds) {
     super(message, null, false, false);
     this.code = code;

@@ -22,8 +22,8 @@ import java.util.Set;
 import java.util.function.Supplier;
 
 /**
- * Puts routes on an {@link HttpServer}. It takes its port before the broker starts, and responds
- * once it is started itself.
+ * Serves routes on an {@link HttpServer}. It binds its port before the broker starts, but responds
+ * only after {@link #start}.
  */
 public final class HttpFront implements AutoCloseable {
   private final String name;
@@ -36,10 +36,10 @@ public final class HttpFront implements AutoCloseable {
   private volatile Supplier<BrokerConfig> config;
 
   /**
-   * Takes the address.
+   * Binds the address.
    *
-   * @param name for the audit log, such as "schema registry"
-   * @throws InvalidConfigException if the address or TLS can't be had
+   * @param name the server's name for the audit log, such as "schema registry"
+   * @throws InvalidConfigException if the address can't be bound or TLS can't be set up
    */
   public HttpFront(String name, HttpEndpoint endpoint, BrokerConfig started) {
     this.name = name;
@@ -82,10 +82,10 @@ public final class HttpFront implements AutoCloseable {
   }
 
   /**
-   * Begins to respond.
+   * Starts serving requests.
    *
-   * @param mediaType of JSON responses
-   * @param access at the endpoint's listener
+   * @param mediaType the content type of JSON responses
+   * @param access the authentication and authorization of the endpoint's listener
    */
   public void start(Routes routes, String mediaType, ListenerAccess access) {
     start(routes, mediaType, access, limits);
@@ -103,7 +103,7 @@ public final class HttpFront implements AutoCloseable {
         Set.of());
   }
 
-  /** Empty while it accepts connections. */
+  /** Empty while the server accepts connections. */
   public Optional<String> whyNotReady() {
     return server.isServing() ? Optional.empty() : Optional.of("the " + name + " is not serving");
   }
@@ -116,7 +116,7 @@ public final class HttpFront implements AutoCloseable {
     return limits;
   }
 
-  /** Whether only this machine reaches it. */
+  /** Whether the server is reachable only from this machine. */
   public boolean isLoopback() {
     return server.host().isLoopbackAddress();
   }

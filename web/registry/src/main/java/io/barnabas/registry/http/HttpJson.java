@@ -25,8 +25,8 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Reads JSON within limits and without rounding numbers, and writes it. Of equal keys the last
- * counts.
+ * Reads and writes JSON. Reading enforces size limits and does not round numbers. If a key is
+ * repeated, its last value wins.
  */
 public final class HttpJson {
   private static final int MAX_DEPTH = 100;
@@ -52,15 +52,15 @@ public final class HttpJson {
                 .maxNestingDepth(MAX_DEPTH)
                 .maxTokenCount(maxTokens)
                 .build())
-        // The table of names would outlive the request.
+        // Jackson's cache of field names would outlive the request.
         .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
         .build();
   }
 
   /**
-   * A missing node for no bytes.
+   * Parses a document. Empty input gives a missing node.
    *
-   * @throws HttpError 400 for what is no JSON, 413 for too much of it
+   * @throws HttpError 400 for invalid JSON, 413 for JSON that exceeds the limits
    */
   public JsonNode read(byte[] bytes) {
     try {
@@ -72,17 +72,18 @@ public final class HttpJson {
     }
   }
 
-  /** Takes a document apart token by token. */
+  /** Parses a document token by token. */
   @Internal
   public interface Scan<T> {
-    /** Ends at the document's last token. */
+    /** Must leave the parser at the document's last token. */
     T read(JsonParser parser) throws IOException;
   }
 
   /**
-   * Reads a document as it arrives. The limit on tokens holds for each value that is copied.
+   * Parses a document as it arrives. The token limit applies to each copied value, not to the whole
+   * document.
    *
-   * @throws HttpError as {@link #read}
+   * @throws HttpError in the same cases as {@link #read}
    */
   public <T> T scan(InputStream body, Scan<T> scan) throws IOException {
     try (JsonParser parser = STREAMS.createParser(strictly(body))) {
@@ -97,7 +98,7 @@ public final class HttpJson {
   }
 
   /**
-   * Copies a value with all its keys.
+   * Copies a value, including any duplicate keys.
    *
    * @deprecated use {@link #copyFindingRepeats}
    */
@@ -108,9 +109,10 @@ public final class HttpJson {
   }
 
   /**
-   * Copies the value that begins at the parser's token, and ends at its last.
+   * Copies the value at the parser's current token, and leaves the parser at the value's last
+   * token.
    *
-   * @return whether an object in it has a key twice
+   * @return whether any object in the value has a duplicate key
    */
   @Internal
   public boolean copyFindingRepeats(JsonParser from, JsonGenerator to) throws IOException {
@@ -144,7 +146,10 @@ public final class HttpJson {
     };
   }
 
-  /** Given bytes, Jackson would replace what is malformed. */
+  /**
+   * Decodes the characters strictly. Given raw bytes, Jackson would silently replace malformed
+   * sequences.
+   */
   private static Reader strictly(InputStream bytes) throws IOException {
     PushbackInputStream in = new PushbackInputStream(bytes, HEAD_BYTES);
     byte[] head = in.readNBytes(HEAD_BYTES);

@@ -5,17 +5,17 @@ import io.barnabas.environment.ResourceBudget.Share;
 import java.time.Duration;
 
 /**
- * The bounds of one server.
+ * The limits of one server.
  *
- * @param memoryBytes for the requests in progress
+ * @param memoryBytes the memory for requests in progress
  * @param queueTime how long a request waits for memory
- * @param transferTime how long a body may take to arrive, or a response to leave
+ * @param transferTime the time limit for receiving a body or sending a response
  */
 public record HttpLimits(
     long memoryBytes, int bodyBytes, int streams, Duration queueTime, Duration transferTime) {
   private static final int MB = 1 << 20;
 
-  /** Streams leave half of the connections to requests. */
+  /** Streams may use at most half of the connections, which leaves the rest for other requests. */
   static HttpLimits of(ResourceBudget budget, int connections) {
     long memory = budget.of(Share.CONSOLE) / 2;
     return new HttpLimits(
@@ -26,7 +26,7 @@ public record HttpLimits(
         Duration.ofSeconds(60));
   }
 
-  /** Of one body. A token becomes a node of about a hundred bytes. */
+  /** The maximum number of tokens in one body. Each token becomes a node of about 100 bytes. */
   public int jsonTokens() {
     return bodyBytes / 8;
   }

@@ -3,14 +3,14 @@ package io.barnabas.registry.http;
 import java.io.IOException;
 import java.io.InputStream;
 
-/** A body that ends with 413 where it exceeds its limit. */
+/** A request body that fails with HTTP 413 when it exceeds its size limit. */
 final class LimitedBody extends InputStream {
   private final InputStream in;
   private final int maxBytes;
   private long count;
 
   /**
-   * @param length as it was announced, -1 if it was not
+   * @param length the Content-Length, or -1 if there is none
    */
   LimitedBody(InputStream in, long length, int maxBytes) {
     this.in = in;

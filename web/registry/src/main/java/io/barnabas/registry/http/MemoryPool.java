@@ -4,22 +4,24 @@ import io.barnabas.http.Capacity;
 import java.time.Duration;
 import java.util.Optional;
 
-/** Lends bytes to requests in the order they came. One that needs more than all runs alone. */
+/**
+ * Grants memory to requests in arrival order. A request that needs more than the total runs alone.
+ */
 public final class MemoryPool {
   private final String what;
   private final Duration queueTime;
   private final Capacity capacity;
 
-  /** Bytes that are lent until it is closed, which may be done twice. */
+  /** Reserved memory, which is released on close. Closing twice is harmless. */
   public interface Lease extends AutoCloseable {
     @Override
     void close();
   }
 
   /**
-   * A pool.
+   * Creates a pool.
    *
-   * @param what its users, for the error
+   * @param what the purpose of the memory, for the error message
    */
   public MemoryPool(String what, long totalBytes, Duration queueTime) {
     this.what = what;
@@ -27,15 +29,15 @@ public final class MemoryPool {
     capacity = new Capacity(totalBytes);
   }
 
-  /** Empty unless the bytes are free now. */
+  /** Reserves memory without waiting; empty if not enough is free. */
   public Optional<Lease> tryTake(long bytes) {
     return capacity.take(bytes, Duration.ZERO).map(giveBack -> giveBack::run);
   }
 
   /**
-   * Waits for bytes.
+   * Reserves memory, waiting if necessary.
    *
-   * @throws HttpError 503 if they do not come in time
+   * @throws HttpError 503 if the wait times out
    */
   public Lease take(long bytes) {
     return capacity.take(bytes, queueTime).orElseThrow(this::exhausted)::run;

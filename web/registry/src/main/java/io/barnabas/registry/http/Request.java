@@ -11,8 +11,8 @@ import java.util.Optional;
 /**
  * An authenticated request.
  *
- * @param names the decoded path segments that the route has in braces
- * @param query decoded
+ * @param names the decoded values of the route's path placeholders
+ * @param query the decoded query parameters
  * @param json the body; a missing node if there is none
  */
 public record Request(
@@ -22,7 +22,7 @@ public record Request(
     Headers headers,
     JsonNode json,
     int bodyBytes) {
-  /** The segment that the route calls {@code {name}}. */
+  /** The value of the path placeholder {@code {name}}. */
   public String path(String name) {
     return Objects.requireNonNull(names.get(name), name);
   }
@@ -32,15 +32,15 @@ public record Request(
     return query.getOrDefault(name, List.of());
   }
 
-  /** The first value; empty also for {@code name=}. */
+  /** The parameter's first value; empty if the parameter is absent or has no value. */
   public Optional<String> parameter(String name) {
     return parameters(name).stream().findFirst().filter(it -> !it.isEmpty());
   }
 
   /**
-   * True or false in any case; false if absent.
+   * Parses {@code true} or {@code false}, ignoring case; false if the parameter is absent.
    *
-   * @throws HttpError 400 for another value
+   * @throws HttpError 400 for any other value
    */
   public boolean flag(String name) {
     return switch (parameter(name).orElse("false").toLowerCase(Locale.ROOT)) {
@@ -51,9 +51,9 @@ public record Request(
   }
 
   /**
-   * A whole number.
+   * Parses an integer parameter.
    *
-   * @throws HttpError 400 for another value
+   * @throws HttpError 400 if the value is not an integer
    */
   public long number(String name, long otherwise) {
     try {
@@ -67,7 +67,7 @@ public record Request(
     return Optional.ofNullable(headers.getFirst(name));
   }
 
-  /** In lower case and without parameters; empty if there is none. */
+  /** The content type in lower case and without parameters; empty if there is none. */
   public String contentType() {
     return mediaType(header("Content-Type").orElse(""));
   }

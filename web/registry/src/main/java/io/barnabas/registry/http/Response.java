@@ -7,18 +7,20 @@ import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** What a route returns. JSON has the server's media type. */
+/** The result of a route. JSON is sent with the server's media type. */
 public sealed interface Response {
   /** A body that is in memory. */
   record Whole(int status, ByteBuffer body) implements Response {}
 
-  /** A large body whose memory the route has taken; the lease is closed once it is sent. */
+  /**
+   * A large body whose memory the route has reserved. The lease is closed after the body is sent.
+   */
   record Leased(ByteBuffer body, MemoryPool.Lease lease) implements Response {}
 
-  /** JSON that is too large to hold. If writing fails, the connection is dropped. */
+  /** JSON that is too large to buffer. If writing fails, the connection is dropped. */
   record Chunked(JsonWriting writing) implements Response {}
 
-  /** Server-sent events. They count against the limit of streams, and hold no other turn. */
+  /** Server-sent events. They count against the stream limit, but not against request memory. */
   record Events(Source source) implements Response {}
 
   /** Writes one JSON value. */
@@ -26,7 +28,7 @@ public sealed interface Response {
     void writeTo(JsonGenerator json) throws IOException;
   }
 
-  /** Writes events until the client goes or it is interrupted. */
+  /** Writes events until the client disconnects or the thread is interrupted. */
   interface Source {
     void writeTo(OutputStream out) throws IOException;
   }
@@ -40,7 +42,7 @@ public sealed interface Response {
     return new Whole(status, ByteBuffer.wrap(HttpJson.bytes(value)));
   }
 
-  /** Status 200 with bytes as they are, such as a schema's text. */
+  /** Status 200 with raw bytes, such as a schema's text. */
   static Response bytes(byte[] body) {
     return new Whole(200, ByteBuffer.wrap(body));
   }

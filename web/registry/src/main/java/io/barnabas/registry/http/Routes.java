@@ -8,7 +8,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the handler for a method and a path such as {@code /subjects/{subject}}; the first wins.
+ * Finds the handler for a method and a path such as {@code /subjects/{subject}}; the first match
+ * wins.
  */
 public final class Routes {
   private final Router<Target> router = new Router<>();
@@ -16,20 +17,22 @@ public final class Routes {
   /** Runs on a virtual thread, and may block. */
   public interface Handler {
     /**
-     * The response.
+     * Handles a request.
      *
-     * @throws HttpError for the client; anything else is logged, and becomes a 500
+     * @throws HttpError to send an error to the client; any other exception is logged and becomes a
+     *     500
      */
     Response handle(Request request) throws IOException;
   }
 
-  /** Reads its body as it arrives; the request's own JSON is missing. */
+  /** A handler that reads the body as a stream. The request's {@code json} is a missing node. */
   @Internal
   public interface Upload {
     /**
-     * The response.
+     * Handles a request.
      *
-     * @throws HttpError for the client; anything else is logged, and becomes a 500
+     * @throws HttpError to send an error to the client; any other exception is logged and becomes a
+     *     500
      */
     Response handle(Request request, InputStream body) throws IOException;
   }
@@ -56,7 +59,9 @@ public final class Routes {
     return add("DELETE", pattern, handler);
   }
 
-  /** A POST that takes a body of up to so many bytes, and keeps no tree of it. */
+  /**
+   * Adds a POST route that streams a body of up to {@code maxBytes}, without building a JSON tree.
+   */
   public Routes upload(String pattern, int maxBytes, Upload upload) {
     router.add("POST", trimmed(pattern), new Streamed(upload, maxBytes));
     return this;
@@ -77,7 +82,7 @@ public final class Routes {
     return this;
   }
 
-  /** No name is empty. */
+  /** A placeholder never matches an empty path segment. */
   Optional<Router.Match<Target>> find(String method, String rawPath) {
     return router.find(method, trimmed(rawPath)).filter(it -> !it.names().containsValue(""));
   }

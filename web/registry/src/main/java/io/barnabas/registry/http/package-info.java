@@ -1,4 +1,4 @@
-/** What the routes of the schema registry and of the proxy are written against. */
+/** The HTTP layer that the routes of the schema registry and the proxy share. */
 @NullMarked
 package io.barnabas.registry.http;
 

@@ -12,17 +12,17 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys, or the values, of a produce request as bytes, still without a schema's id.
+ * The encoded keys or values of a produce request, before the schema id is prepended.
  *
- * @param payloads null where a record has none
+ * @param payloads one entry per record; null if the record has no key or value
  */
 record Column(List<byte @Nullable []> payloads, Optional<ProxySchemas.Chosen> schema) {
   /**
-   * Encodes one field of each record.
+   * Encodes the key or value of each record.
    *
-   * @param texts JSON; each is replaced by its payload, so that memory holds only one of them
+   * @param texts the JSON texts, which are replaced in place by their payloads to save memory
    * @param part "key" or "value"
-   * @throws HttpError that names the record and the field
+   * @throws HttpError if encoding fails; the message names the record and the field
    */
   static Column of(
       List<byte @Nullable []> texts,
@@ -72,7 +72,7 @@ record Column(List<byte @Nullable []> payloads, Optional<ProxySchemas.Chosen> sc
     }
   }
 
-  /** One record's bytes as they are stored. */
+  /** One record's payload as it is stored, with the schema id if there is one. */
   byte @Nullable [] framed(int index, @Nullable Integer id) {
     byte[] payload = payloads.get(index);
     return payload == null || id == null ? payload : PayloadEncoder.framed(id, payload);

@@ -4,7 +4,7 @@ import io.barnabas.registry.http.HttpError;
 import io.barnabas.schema.SchemaType;
 import java.util.Optional;
 
-/** How the keys and values of a produce request are written, by its content type. */
+/** The encoding of a produce request's keys and values, which its content type selects. */
 enum EmbeddedFormat {
   BINARY,
   JSON,
@@ -13,7 +13,8 @@ enum EmbeddedFormat {
   JSONSCHEMA;
 
   /**
-   * Confluent takes plain JSON types as binary; a text that happens to be base64 would be garbled.
+   * Rejects generic JSON content types. Confluent treats them as binary, which garbles text that
+   * happens to be valid base64.
    */
   static EmbeddedFormat of(String contentType) {
     return switch (contentType) {

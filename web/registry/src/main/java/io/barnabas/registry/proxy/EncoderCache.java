@@ -9,12 +9,15 @@ import io.barnabas.schema.limit.LruCache;
 import java.io.IOException;
 import java.util.concurrent.locks.ReentrantLock;
 
-/** Keeps the encoders that were used last, so that a device's schema is not parsed each time. */
+/** Caches recently used encoders, so that a client's schema is not parsed for every request. */
 final class EncoderCache {
   private final SchemaCatalog catalog;
   private final LruCache<SchemaText, Entry> entries;
 
-  /** One at a time: a small request can name a schema that takes many megabytes. */
+  /**
+   * Allows one parse at a time, because even a small request can refer to a schema that takes many
+   * megabytes.
+   */
   private final ReentrantLock parsing = new ReentrantLock(true);
 
   private record Entry(PayloadEncoder encoder, long bytes) {}
@@ -40,7 +43,7 @@ final class EncoderCache {
 
   private PayloadEncoder parse(SchemaText text) throws IOException, InvalidSchemaException {
     ParsedSchema schema = catalog.parse(text);
-    // Confluent's proxy skips further fields.
+    // Ignore fields that are not in the schema, as Confluent's proxy does.
     PayloadEncoder encoder = new PayloadEncoder(schema, true);
     entries.put(text, new Entry(encoder, schema.heapBytes() + 2L * text.schema().length()));
     return encoder;

@@ -28,7 +28,8 @@ public final class HttpProxy implements AutoCloseable {
     ProxyQuotas quotas = new ProxyQuotas(access);
     PartitionLeaders leaders = new PartitionLeaders(cluster);
     PageReader pages = new PageReader(leaders, schemas, limits);
-    // What is in the buffer belongs to requests, whose memory is taken already.
+    // The producer buffer needs no budget of its own: its records are already counted in their
+    // requests' memory.
     int bufferBytes =
         Math.clamp(limits.memoryBytes() / 2, 4 * limits.bodyBytes(), Integer.MAX_VALUE);
     ProduceRoute produce =
@@ -38,7 +39,7 @@ public final class HttpProxy implements AutoCloseable {
             quotas,
             new SharedProducer(cluster, bufferBytes),
             new HttpJson(limits.jsonTokens()));
-    // 16 MB from a heap of 400 MB on.
+    // The default is 16 MB if the heap is at least 400 MB.
     int maxBody =
         access
             .config()

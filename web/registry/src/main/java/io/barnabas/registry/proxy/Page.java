@@ -14,7 +14,8 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The rendered records of one fetch, up to a count and a size. The first record is always taken.
+ * The rendered records of one fetch, limited in count and size. The first record is always
+ * included.
  */
 final class Page {
   private static final int MAX_MARKER_BYTES = 1024;
@@ -27,7 +28,7 @@ final class Page {
   private long bytes;
   private long fetchedBytes;
 
-  /** One record. */
+  /** One record as JSON. */
   @SuppressWarnings("ArrayRecordComponent") // never compared
   record Line(long offset, byte[] json) {}
 
@@ -38,7 +39,7 @@ final class Page {
     this.maxBytes = maxBytes;
   }
 
-  /** A corrupt batch ends the page, and is an error when it comes first. */
+  /** A corrupt batch ends the page. It causes an error only if the page is still empty. */
   void fill(PartitionData data, RecordRenderer renderer) {
     if (data.records() == null) {
       return;
@@ -64,13 +65,16 @@ final class Page {
     }
   }
 
-  /** A batch that is read in several pages counts once over all of them. */
+  /**
+   * Prorates a batch's size by the offsets read, so that a batch that spans several pages is
+   * counted only once.
+   */
   private static long shareOf(RecordBatch batch, long offsets) {
     long all = Math.max(1, batch.nextOffset() - batch.baseOffset());
     return Math.ceilDiv(batch.sizeBytes() * Math.clamp(offsets, 0, all), all);
   }
 
-  /** Whether all of it is dealt with. */
+  /** Adds a batch's records, and returns whether the whole batch was consumed. */
   private boolean take(RecordBatch batch, AbortedTransactions aborted, RecordRenderer renderer) {
     if (!batch.isCrcValid()) {
       throw new InvalidBatchException(
@@ -107,7 +111,7 @@ final class Page {
     return lines;
   }
 
-  /** Behind the last record, and behind markers and aborted records that follow it. */
+  /** The offset after the last record, and after any markers and aborted records that follow it. */
   long nextOffset() {
     return nextOffset;
   }
@@ -116,7 +120,7 @@ final class Page {
     return bytes;
   }
 
-  /** The stored size of what was read, for quotas. */
+  /** The size in the log of the records read, for quotas. */
   long fetchedBytes() {
     return fetchedBytes;
   }

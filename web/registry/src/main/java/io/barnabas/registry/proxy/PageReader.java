@@ -9,14 +9,17 @@ import io.barnabas.registry.http.MemoryPool;
 import java.util.Optional;
 
 /**
- * Reads pages within the memory limit. Fetching and sending draw on different pools, and a small
- * page on neither, so a slow client holds up only other large pages.
+ * Reads pages of records within the memory limit. Fetching and sending use separate pools, and
+ * small pages are sent without a lease, so a slow client delays only other large pages.
  */
 final class PageReader {
-  /** A page of this size needs no lease: the number of connections bounds them. */
+  /**
+   * Pages up to this size are sent without a lease, because the connection limit bounds their
+   * total.
+   */
   static final int SMALL_BYTES = 32 << 10;
 
-  /** A fetch, its copy, and the JSON made of it. */
+  /** The estimated memory per fetched byte, for the response, its copy and the rendered JSON. */
   private static final int BYTES_PER_PAGE_BYTE = 4;
 
   private static final int LEAST_FETCH_BYTES = 1 << 20;
@@ -30,10 +33,10 @@ final class PageReader {
   private final MemoryPool sending;
   private final MemoryPool catchingUp;
 
-  /** Where a page begins, and how long it may be. */
+  /** The start offset and size limits of a page. */
   record Range(TopicView topic, int partition, long offset, int maxCount, int maxBytes) {}
 
-  /** A page, whose lease is closed when it is sent. */
+  /** A page and its memory lease, which must be closed after the page is sent. */
   record Held(Page page, MemoryPool.Lease lease) {}
 
   PageReader(PartitionLeaders leaders, ProxySchemas schemas, HttpLimits limits) {
@@ -53,12 +56,15 @@ final class PageReader {
     if (free.isPresent()) {
       return new Held(page, free.get());
     }
-    // Those who wait must hold nothing, so the page is read again.
+    // A request must hold no memory while it waits, so drop the page and fetch it again afterwards.
     page.lines().clear();
     return fetchUnder(sending.take(Math.max(bytes, range.maxBytes())), caller, options, range);
   }
 
-  /** For a stream that is behind: a large page if there is memory now, or else the small one. */
+  /**
+   * Reads a page for a lagging stream. The page is large if memory is free right now, and small
+   * otherwise.
+   */
   Held readAhead(Caller caller, ReadOptions options, Range small) {
     Range large =
         new Range(

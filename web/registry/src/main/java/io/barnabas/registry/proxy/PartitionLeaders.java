@@ -29,7 +29,10 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 
-/** Asks the leaders that a topic has now, once each: callers decide whether to wait for others. */
+/**
+ * Sends requests to a topic's current leaders. It does not wait for new leaders; callers decide
+ * whether to retry.
+ */
 record PartitionLeaders(Cluster cluster) {
   private static final int TIMEOUT_MS = 15_000;
 
@@ -71,7 +74,10 @@ record PartitionLeaders(Cluster cluster) {
     return offsets;
   }
 
-  /** The same for all of them, or a retriable {@link ClientException}. */
+  /**
+   * Like {@link #offsets}, but throws a retriable {@link ClientException} if any partition is
+   * missing.
+   */
   Map<Integer, Long> allOffsets(
       TopicView topic, Collection<Integer> partitions, OffsetSpec spec, boolean readCommitted) {
     Map<Integer, Long> offsets = offsets(topic, partitions, spec, readCommitted);
@@ -86,10 +92,11 @@ record PartitionLeaders(Cluster cluster) {
   }
 
   /**
-   * The batches from an offset on; the first is whole even if it is larger than {@code maxBytes}.
+   * Fetches the batches from an offset on. The first batch is complete even if it exceeds {@code
+   * maxBytes}.
    *
-   * @throws ClientException if the leader does not give them now
-   * @throws HttpError if it never will
+   * @throws ClientException if the fetch fails
+   * @throws HttpError if the offset is out of range, or its batch is too large to ever read
    */
   PartitionData fetch(
       TopicView topic, int partition, long offset, int maxBytes, boolean readCommitted) {
@@ -116,7 +123,8 @@ record PartitionLeaders(Cluster cluster) {
         throw e;
       }
     }
-    // A response that is too large fails all on its connection, so it may have been another's.
+    // An oversized response fails every request on its connection, and may have belonged to another
+    // request. Retry on a dedicated connection.
     try (BrokerConnection own = cluster.newConnection(cluster.view().node(leader).address())) {
       return own.ask(request, FetchResponse.class);
     } catch (ClientException e) {

@@ -6,16 +6,16 @@ import io.barnabas.registry.http.HttpError;
 import java.time.Duration;
 import java.util.function.Supplier;
 
-/** Waits between attempts, a little longer each time. One thread. */
+/** Sleeps between attempts, with increasing backoff. Not thread-safe. */
 final class Pauses {
-  /** Long enough for a new leader after a node has died. */
+  /** How long to retry: enough to elect a new leader after a node has died. */
   static final Duration PATIENCE = Duration.ofSeconds(20);
 
   private static final Backoff BACKOFF = new Backoff(10, 500);
 
   private int count;
 
-  /** The result of the first attempt that has no retriable failure. */
+  /** Retries on retriable failures, for up to {@link #PATIENCE}. */
   static <T> T retry(Supplier<T> attempt) {
     Pauses pauses = new Pauses();
     long endNs = System.nanoTime() + PATIENCE.toNanos();

@@ -25,16 +25,19 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A produce request, read as it arrives. Of each key and value it keeps the JSON text and no tree,
- * since the schema may follow the records. An unknown field is refused.
+ * A produce request, parsed as it arrives. Keys and values are kept as JSON text rather than trees,
+ * and encoded later because the schema may follow the records. Unknown fields are rejected.
  */
 final class ProduceBody {
-  /** A record costs memory beside its text, so only this many may be tiny on average. */
+  /**
+   * The record limit for a request whose records average less than {@link #TINY_BYTES}. Each record
+   * has a memory overhead beyond its text.
+   */
   private static final int MAX_TINY_RECORDS = 250_000;
 
   private static final int MAX_SCHEDULED_RECORDS = 10_000;
 
-  /** Less than a log line with a timestamp. */
+  /** Smaller than even a log line with a timestamp. */
   private static final int TINY_BYTES = 24;
 
   private static final List<String> FIELDS =
@@ -70,7 +73,7 @@ final class ProduceBody {
   }
 
   /**
-   * @param ofPath the partition of records that name none
+   * @param ofPath the partition from the URL, used for records that specify none
    */
   static ProduceBody read(InputStream in, HttpJson json, @Nullable Integer ofPath)
       throws IOException {
@@ -194,7 +197,10 @@ final class ProduceBody {
     return headers.isEmpty() ? List.of() : headers.getOrDefault(index, List.of());
   }
 
-  /** An ordinary topic would show a scheduled record at once. */
+  /**
+   * Checks that records have scheduling fields if and only if the topic is a schedule topic. An
+   * ordinary topic would deliver a scheduled record immediately.
+   */
   void requireSuitedTo(String topic, boolean isScheduleTopic) {
     if (!isScheduleTopic && !headers.isEmpty()) {
       throw new HttpError(
@@ -224,13 +230,13 @@ final class ProduceBody {
     return repeatsAKey ? HttpJson.bytes(json.read(text.toByteArray())) : text.toByteArray();
   }
 
-  /** Clients made from templates send an empty text for what they do not have. */
+  /** Treats a blank string like null, because template-based clients send it for missing values. */
   private boolean isBlank() throws IOException {
     return parser.currentToken() == JsonToken.VALUE_NULL
         || (parser.currentToken() == JsonToken.VALUE_STRING && parser.getText().isBlank());
   }
 
-  /** Confluent's proxy takes 1, "1" and 1.0 alike. */
+  /** Accepts 1, "1" and 1.0, as Confluent's proxy does. */
   private int number(String otherwise) throws IOException {
     Matcher number = NUMBER.matcher(parser.getText().strip());
     if (!number.matches() || Long.parseLong(number.group(1)) > Integer.MAX_VALUE) {
@@ -254,27 +260,27 @@ final class ProduceBody {
             .formatted(name, field, String.join(", ", known)));
   }
 
-  /** The fields that name schemas. */
+  /** The request's schema and schema id fields. */
   JsonNode schemas() {
     return schemas;
   }
 
-  /** Null where a record has none. The caller may change the list. */
+  /** Each record's key, or null if it has none. The caller may modify the list. */
   List<byte @Nullable []> keys() {
     return keys;
   }
 
-  /** Null for a tombstone. The caller may change the list. */
+  /** Each record's value, or null for a tombstone. The caller may modify the list. */
   List<byte @Nullable []> values() {
     return values;
   }
 
-  /** Null where the producer chooses. */
+  /** Each record's partition, or null to let the producer choose. */
   List<@Nullable Integer> partitions() {
     return partitions;
   }
 
-  /** Of all keys, values and schemas. */
+  /** The total size of all keys, values and schemas. */
   long textBytes() {
     return textBytes;
   }

@@ -7,7 +7,7 @@ import java.io.IOException;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** What became of the records of one request, in their order and in 16 bytes each. */
+/** The outcome of each record of a produce request, in order. Uses 16 bytes per record. */
 final class ProduceResults {
   private static final int NOT_RETRIABLE = 1;
   private static final int RETRIABLE = 2;
@@ -28,7 +28,7 @@ final class ProduceResults {
     offsets[count++] = record.offset();
   }
 
-  /** Equal failures share one exception, whose stack trace is large. */
+  /** Consecutive equal failures share one exception, because stack traces are large. */
   void failed(ClientException failure) {
     ClientException last = count == 0 ? null : failures[count - 1];
     boolean isSame = last != null && Objects.equals(last.getMessage(), failure.getMessage());
@@ -47,7 +47,7 @@ final class ProduceResults {
     return count;
   }
 
-  /** Whether the last record met trouble that the next would meet too. */
+  /** Whether the last record failed with a retriable error, which the next record would hit too. */
   boolean isStalled() {
     return count > 0 && isRetriable(failures[count - 1]);
   }

@@ -32,10 +32,10 @@ record ProduceRoute(
     ProxyQuotas quotas,
     SharedProducer producer,
     HttpJson json) {
-  /** About what a record adds to a batch. */
+  /** The approximate overhead of one record in a batch. */
   private static final int RECORD_BYTES = 8;
 
-  /** The response to more records is written as it is sent. */
+  /** With more records than this, the response is streamed instead of buffered. */
   private static final int FEW_RECORDS = 1_000;
 
   Response produce(Request request, InputStream in) throws IOException {
@@ -88,8 +88,9 @@ record ProduceRoute(
   }
 
   /**
-   * The JSON format stores a string key with its quotes. A record that a Kafka client scheduled
-   * with the same key may therefore be in another partition.
+   * Also sends each cancellation under its unquoted key. The JSON format stores a string key with
+   * its quotes, so a record that a Kafka client scheduled with the same key may be in another
+   * partition.
    */
   private void cancelByPlainKeys(TopicView topic, ProduceBody body) {
     List<ProducerRecord<byte[], byte[]>> copies = new ArrayList<>();
@@ -112,7 +113,7 @@ record ProduceRoute(
     producer.write(topic, copies.size(), copies::get).requireAllWritten();
   }
 
-  /** As in Confluent's proxy, a format without schemas ignores the fields that name them. */
+  /** As in Confluent's proxy, the schema fields are ignored if the format uses no schemas. */
   private Optional<ProxySchemas.Chosen> schemaOf(
       Request request, ProduceBody body, String part, EmbeddedFormat format) {
     return format.schemaType().flatMap(type -> schemas.chosen(request, body.schemas(), part, type));
@@ -139,7 +140,10 @@ record ProduceRoute(
     return Response.bytes(whole.toByteArray());
   }
 
-  /** The broker would refuse the whole batch, which may hold the records of other requests. */
+  /**
+   * Rejects keyless records early. The broker would reject the whole batch, which may contain other
+   * requests' records.
+   */
   private void requireKeysIfCompacted(String topic, Column keys) {
     int keyless = keys.payloads().indexOf(null);
     if (keyless >= 0 && topics.isCompacted(topic)) {

@@ -5,7 +5,10 @@ import io.barnabas.observability.http.ListenerAccess;
 import io.barnabas.registry.http.Caller;
 import io.barnabas.registry.http.HttpError;
 
-/** Keeps callers to their byte rates. A request over them is refused: waiting would hold memory. */
+/**
+ * Enforces callers' byte-rate quotas. A request over quota is rejected rather than delayed, because
+ * waiting would hold memory.
+ */
 record ProxyQuotas(ListenerAccess access) {
   /**
    * @throws HttpError 42902 while earlier requests exceed the quota
@@ -22,7 +25,7 @@ record ProxyQuotas(ListenerAccess access) {
     }
   }
 
-  /** Gives how long the caller is to wait, in milliseconds. */
+  /** Charges bytes to the quota, and returns the throttle time in milliseconds. */
   int charge(Caller caller, QuotaKey quota, long bytes) {
     return access.charge(caller.requester(), ListenerAccess.PROXY_CLIENT_ID, quota, (double) bytes);
   }

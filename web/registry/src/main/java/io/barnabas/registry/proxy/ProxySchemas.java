@@ -26,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 
-/** The registry of this process as a caller may use it. */
+/** Gives the proxy access to this process's registry, subject to the caller's permissions. */
 final class ProxySchemas {
   private final Optional<Parts> parts;
 
@@ -35,7 +35,7 @@ final class ProxySchemas {
   /**
    * The schema of a request's keys or values.
    *
-   * @param id empty while it is yet to be registered
+   * @param id empty if the schema still has to be registered
    */
   record Chosen(SchemaText text, PayloadEncoder encoder, OptionalInt id) {}
 
@@ -62,7 +62,8 @@ final class ProxySchemas {
   }
 
   /**
-   * What {@code PART_schema} or {@code PART_schema_id} names; the id wins, as in Confluent's proxy.
+   * Returns the schema given by {@code PART_schema} or {@code PART_schema_id}. The id takes
+   * precedence, as in Confluent's proxy.
    *
    * @param part "key" or "value"
    */
@@ -134,7 +135,10 @@ final class ProxySchemas {
     return "schema " + id + " does not exist, or you may read none of its subjects";
   }
 
-  /** Registers the schema if need be. The caller may write to the subject's topic. */
+  /**
+   * Returns the schema's id, registering the schema if necessary. The caller must already be
+   * authorized to write to the subject's topic.
+   */
   int idOf(Caller caller, String subject, Chosen schema) {
     if (schema.id().isPresent()) {
       return schema.id().getAsInt();
@@ -161,7 +165,10 @@ final class ProxySchemas {
     }
   }
 
-  /** An alias gives no right to its target. */
+  /**
+   * Resolves an alias, and requires WRITE on its target. Permission on the alias alone is not
+   * enough.
+   */
   private static String target(Caller caller, RegistryState state, String subject) {
     String target = Settings.target(state, subject);
     if (!target.equals(subject)) {
@@ -170,7 +177,7 @@ final class ProxySchemas {
     return target;
   }
 
-  /** Empty if there is no such schema for this caller. */
+  /** Empty if the schema does not exist, or the caller may not read it. */
   Optional<PayloadDecoder> decoder(Caller caller, SchemaId id) throws InvalidSchemaException {
     try {
       return mayRead(caller, id) ? parts().decoders().find(id) : Optional.empty();

@@ -23,7 +23,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Pattern;
 
-/** Finds topics for callers, and creates them where a producer's metadata request would. */
+/** Looks up topics, and auto-creates them when a producer's Metadata request would. */
 final class ProxyTopics {
   private static final Pattern LEGAL = Pattern.compile("[a-zA-Z0-9._-]{1,249}");
 
@@ -32,7 +32,10 @@ final class ProxyTopics {
 
   private static final int MAX_DESCRIBED = 1_000;
 
-  /** The node that described a topic may have been behind this one. */
+  /**
+   * Cached metadata expires even without a known change, because it may have come from a lagging
+   * node.
+   */
   private static final long DESCRIBED_NS = TimeUnit.SECONDS.toNanos(1);
 
   private final Cluster cluster;
@@ -54,7 +57,7 @@ final class ProxyTopics {
     return access.isCompacted(topic);
   }
 
-  /** Those that the caller may describe, but for the coordinators' own. */
+  /** The topics that the caller may describe, except internal topics. */
   List<String> names(Caller caller) {
     return cluster.describeAllTopics().allTopics().stream()
         .filter(it -> !it.internal() && caller.allows(Operation.DESCRIBE, TOPIC, it.name()))
@@ -63,7 +66,10 @@ final class ProxyTopics {
         .toList();
   }
 
-  /** A Kafka client needs the topic's metadata too, which an ACL may deny by itself. */
+  /**
+   * Also requires DESCRIBE, which a Kafka client needs for metadata and which an ACL can deny
+   * separately.
+   */
   static void authorize(Caller caller, Operation operation, String topic) {
     caller.require(operation, TOPIC, topic);
     caller.require(Operation.DESCRIBE, TOPIC, topic);
@@ -73,7 +79,7 @@ final class ProxyTopics {
     return find(name).orElseThrow(() -> notFound(name));
   }
 
-  /** Asks the cluster again only when the topic has changed, or after a second. */
+  /** Uses cached metadata until the topic changes, for at most a second. */
   @SuppressWarnings("ReferenceEquality")
   TopicView existingOrCreated(Caller caller, String name) {
     Optional<Object> stamp = access.topicStamp(name);
@@ -130,7 +136,7 @@ final class ProxyTopics {
     return topic;
   }
 
-  /** The errors of a topic that is being created are retriable. */
+  /** Throws a retriable error while the topic is still being created. */
   private static TopicView created(TopicView topic) {
     if (!collides(topic)) {
       ServerErrorException.check(
@@ -140,7 +146,7 @@ final class ProxyTopics {
     return topic;
   }
 
-  /** Its name is known to be legal. */
+  /** The name was validated earlier, so INVALID_TOPIC_EXCEPTION can only mean a name collision. */
   private static boolean collides(TopicView topic) {
     return topic.error() == ErrorCode.INVALID_TOPIC_EXCEPTION;
   }
@@ -149,7 +155,7 @@ final class ProxyTopics {
     return new HttpError(40401, "Topic not found: " + name);
   }
 
-  /** The index of a partition that a path or a parameter names. */
+  /** Parses a partition number from a path or query parameter. */
   static int index(String text) {
     if (!text.matches("\\d{1,9}")) {
       throw new HttpError(40402, "Partition not found: a partition is a number from 0");

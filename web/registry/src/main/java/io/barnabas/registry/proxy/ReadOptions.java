@@ -19,7 +19,7 @@ record ReadOptions(Format keys, Format values, boolean readCommitted) {
   }
 
   /**
-   * @param others the route's own parameters; any further one is refused
+   * @param others the route's own parameters; unknown parameters are rejected
    */
   static ReadOptions of(Request request, ProxySchemas schemas, String... others) {
     List<String> known = Stream.concat(Stream.of(others), NAMES.stream()).toList();

@@ -26,7 +26,10 @@ import java.util.Map;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Turns the records of one page into lines of JSON. What can't be shown as asked for says why. */
+/**
+ * Renders the records of one page as lines of JSON. Data that can't be rendered in the requested
+ * format gets an error field.
+ */
 final class RecordRenderer {
   private static final int MAX_HEADERS = 1000;
   private static final int MAX_MISSES = 32;
@@ -37,7 +40,10 @@ final class RecordRenderer {
   private final HttpJson json;
   private final int maxRecordBytes;
 
-  /** The schema of the last key and the last value: permissions are not looked up per record. */
+  /**
+   * Caches the schemas of the previous key and value, so that permissions are not checked for every
+   * record.
+   */
   private final Map<String, Map.Entry<SchemaId, Optional<PayloadDecoder>>> last = new HashMap<>();
 
   private int misses;
@@ -51,7 +57,10 @@ final class RecordRenderer {
     this.maxRecordBytes = maxRecordBytes;
   }
 
-  /** Each unknown schema id costs a request to the registry's leader. */
+  /**
+   * Whether the page should end because of too many unknown schema ids. Each costs a request to the
+   * leader of {@code _schemas}.
+   */
   boolean hasMissedEnough() {
     return misses >= MAX_MISSES;
   }
@@ -91,7 +100,7 @@ final class RecordRenderer {
     return HttpJson.bytes(out);
   }
 
-  @SuppressWarnings("ByteBufferBackingArray") // a copy fills its own array
+  @SuppressWarnings("ByteBufferBackingArray") // the copy spans its whole backing array
   private void put(
       ObjectNode out,
       String part,
@@ -111,7 +120,7 @@ final class RecordRenderer {
         case SCHEMA -> putDecoded(out, part, bytes, header);
       }
     } catch (IOException | InvalidSchemaException e) {
-      // Without the field itself, so that nobody takes it for a tombstone.
+      // Omit the key or value field, because null would look like a tombstone.
       out.put(part + "_error", e.getMessage()).put(part + "_base64", bytes);
     }
   }
@@ -150,7 +159,7 @@ final class RecordRenderer {
     }
     PayloadDecoder decoder =
         known.getValue().orElseThrow(() -> new IOException(ProxySchemas.notFound(framed.id())));
-    // In JSON a line break is only white space, but it would end an event.
+    // A line break is only white space in JSON, but would end a server-sent event.
     String line = text(decoder.jsonOf(framed)).replace('\n', ' ').replace('\r', ' ');
     out.putRawValue(part, new RawValue(line));
     if (framed.id() instanceof SchemaId.Numeric(int id)) {

@@ -17,11 +17,14 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Sends a topic's records as they come. It polls the end offsets, and fetches only what is there: a
- * fetch that waits would hold a connection and its memory for each idle stream.
+ * Streams a topic's records as they arrive. It polls the end offsets and fetches only existing
+ * records, because a long-poll fetch would hold a connection and memory for each idle stream.
  */
 final class RecordStream {
-  /** With the record that crosses it, a page is usually still small. */
+  /**
+   * Leaves room for the record that crosses this limit, so a page usually stays within {@link
+   * PageReader#SMALL_BYTES}.
+   */
   private static final int PAGE_BYTES = PageReader.SMALL_BYTES * 3 / 4;
 
   private final StreamRoute route;
@@ -64,7 +67,9 @@ final class RecordStream {
     }
   }
 
-  /** One page of each partition that has records; false if none had. */
+  /**
+   * Sends one page from each partition that has new records. Returns false if no partition had any.
+   */
   private boolean round() throws IOException {
     authorize();
     TopicView topic = route.topics().existing(request.path("topic"));
@@ -85,7 +90,8 @@ final class RecordStream {
       if (offset == null || end == null) {
         failed.add(partition);
       } else if (!offset.equals(end)) {
-        // Also beyond the end: only the fetch can tell a lagging leader from a truncated log.
+        // Fetch even if the offset is past the end: only a fetch can distinguish a lagging leader
+        // from a truncated log.
         hasAdvanced |= sendPage(topic, partition, offset, failed);
       }
     }
@@ -119,7 +125,7 @@ final class RecordStream {
     Page page = held.page();
     isBehind = page.bytes() >= PAGE_BYTES;
     try (MemoryPool.Lease _ = held.lease()) {
-      // After the fetch, so that nothing that was written after a revocation is sent.
+      // Authorize after the fetch, so that records written after access was revoked are never sent.
       authorize();
       route.quotas().charge(request.caller(), QuotaKey.FETCHED_BYTES, page.fetchedBytes());
       for (Page.Line line : page.lines()) {

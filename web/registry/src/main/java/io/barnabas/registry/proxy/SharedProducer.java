@@ -32,13 +32,16 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the records of all requests, idempotently and with acks=all. Unlike the library's producer
- * it never creates a topic: that takes the permission of a caller.
+ * Writes the records of all requests, idempotently and with acks=all. Unlike the client library's
+ * producer it never auto-creates a topic, which requires the caller's permission.
  */
 final class SharedProducer {
   private static final int DELIVERY_TIMEOUT_MS = 30_000;
 
-  /** A producer never forgets a topic, so after this many another takes over. */
+  /**
+   * A producer keeps state for every topic that it has used, so it is replaced after this many
+   * topics.
+   */
   private static final int MAX_TOPICS = 10_000;
 
   /** A large request is written in slices, so that it leaves room in the buffer for others. */
@@ -71,7 +74,8 @@ final class SharedProducer {
   }
 
   /**
-   * It has its own connections, because a write that waits for replicas holds up what follows it.
+   * Creates a producer with its own connections, because a write that waits for replicas blocks
+   * later requests on its connection.
    */
   private Generation newGeneration() {
     Shard shard = cluster.loop().shard();
@@ -110,7 +114,7 @@ final class SharedProducer {
     old.brokers().connections().close();
   }
 
-  /** Returns when it is known what became of each record. */
+  /** Blocks until every record has succeeded or failed. */
   ProduceResults write(
       TopicView topic, int count, IntFunction<ProducerRecord<byte[], byte[]>> records) {
     Generation generation = generationFor(topic);
@@ -139,7 +143,9 @@ final class SharedProducer {
     return results;
   }
 
-  /** The topic may have been created anew, or got more partitions, since the last write. */
+  /**
+   * Updates the producer's metadata if the topic is new, was recreated, or has gained partitions.
+   */
   private void learn(Topics topics, TopicView topic) {
     TopicView known = topics.known(topic.name());
     if (known == null) {
@@ -151,8 +157,8 @@ final class SharedProducer {
   }
 
   /**
-   * Requests share batches, so another caller's invalid record may fail these. They are then sent
-   * again, with no other request beside them.
+   * Requests share batches, so another caller's invalid record can fail this request's records.
+   * These are then resent under an exclusive lock, in batches of their own.
    */
   private static List<Sent> writeSlice(
       Generation generation,
@@ -196,7 +202,7 @@ final class SharedProducer {
     }
   }
 
-  /** Waits for the result. */
+  /** Blocks until the send has completed. */
   private static boolean isInvalid(Sent sent) {
     try {
       var _ = sent.await();
@@ -246,7 +252,10 @@ final class SharedProducer {
         : Partitioner.byKey().partition(record, record.key(), topic.partitions().size());
   }
 
-  /** One for a whole request, whose records the producer's own choice would tear apart. */
+  /**
+   * Picks one partition for all keyless records of a request. The producer's partitioner would
+   * split them up.
+   */
   private static int somePartition(TopicView topic) {
     List<PartitionView> led = topic.partitions().stream().filter(PartitionView::hasLeader).toList();
     List<PartitionView> choices = led.isEmpty() ? topic.partitions() : led;

@@ -6,10 +6,10 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Where a stream goes on, as an event's id: {@code TOPIC_ID/0:17,1:4}.
+ * The position at which a stream resumes. It is sent as the event id: {@code TOPIC_ID/0:17,1:4}.
  *
- * @param topicId tells a topic from an earlier one of the same name
- * @param offsets the next of each partition; the stream changes them
+ * @param topicId distinguishes the topic from an earlier one with the same name
+ * @param offsets each partition's next offset, which the stream updates in place
  */
 record StreamPosition(String topicId, SortedMap<Integer, Long> offsets) {
   static StreamPosition parse(String id) {

@@ -13,14 +13,17 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 
-/** Opens a stream of a topic's records, after checking all that can be told with a status. */
+/**
+ * Opens a stream of a topic's records. It validates the request first, while errors can still be
+ * sent as an HTTP status.
+ */
 record StreamRoute(
     ProxyTopics topics,
     PartitionLeaders leaders,
     PageReader pages,
     ProxySchemas schemas,
     ProxyQuotas quotas) {
-  /** Each event's id has an offset for each. */
+  /** Limited because every event id contains an offset for each partition. */
   private static final int MAX_PARTITIONS = 1000;
 
   Response open(Request request) {
@@ -61,7 +64,7 @@ record StreamRoute(
     return resumed;
   }
 
-  /** Those of the parameter, or all that the topic has now. */
+  /** The partitions in the {@code partitions} parameter, or by default all current partitions. */
   static List<Integer> partitions(Request request, TopicView topic) {
     List<Integer> partitions =
         request

@@ -22,7 +22,9 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A submission that has been parsed for a subject. It lives within one turn of the parser. */
+/**
+ * A submitted schema, parsed for a subject. Used only within one {@link ParsedSchemas#inTurn} call.
+ */
 final class Candidate {
   private static final int MAX_VIOLATIONS = 20;
 
@@ -36,10 +38,10 @@ final class Candidate {
   private final SchemaText sent;
   private final ParsedSchema parsed;
 
-  /** What a new id would stand for. */
+  /** The content to store if the schema gets a new id. */
   private final SchemaContent content;
 
-  /** The canonical or normalized text, which decides what is equal. */
+  /** The canonical or normalized text, which is used to compare schemas. */
   private final SchemaText comparable;
 
   private final int normalHash;
@@ -73,7 +75,7 @@ final class Candidate {
     this.parsed = parse(sent);
     this.comparable = withReferencesAsSent(spelling(parsed));
     this.normalHash = parsed.normalized().schema().hashCode();
-    // An import is to be the same as at its source.
+    // An imported schema inherits no metadata or rules, because it must equal the original.
     Optional<SchemaContent> base = latest.filter(_ -> submission.id() == 0);
     String metadata = orInherited(submission.metadata(), base, SchemaContent::metadata);
     this.content =
@@ -93,7 +95,10 @@ final class Candidate {
     return new SchemaText(text.type(), schema, text.references());
   }
 
-  /** The parser has qualified them, and may have sorted them. */
+  /**
+   * Restores the references' subject names as the client sent them. The parser has qualified the
+   * references, and may have sorted them.
+   */
   private SchemaText withReferencesAsSent(SchemaText text) {
     Map<SchemaReference, SchemaReference> asSent = new HashMap<>();
     sent.references().forEach(it -> asSent.putIfAbsent(QualifiedSubject.resolve(context, it), it));
@@ -120,7 +125,7 @@ final class Candidate {
     return RegistryError.INVALID_SCHEMA.because("Invalid schema: " + e.getMessage());
   }
 
-  /** Version -1 is the latest at this moment. */
+  /** Resolves a reference to version -1 to the current latest version. */
   private SchemaReference pin(SchemaReference reference) {
     String target = QualifiedSubject.resolve(context, reference.subject());
     Optional<StoredVersion> found =
@@ -131,7 +136,7 @@ final class Candidate {
     return new SchemaReference(reference.name(), reference.subject(), version);
   }
 
-  /** What is asked only of a new version. The text is checked as it will be stored. */
+  /** Runs the stricter checks that apply only to new versions, on the text as it will be stored. */
   private void requireValid() {
     SchemaText text = QualifiedSubject.resolve(context, content.text());
     try {
@@ -159,15 +164,22 @@ final class Candidate {
     return isNormalized ? schema.normalized() : schema.canonical();
   }
 
-  /** Whether the first release stored this text for files with other message indexes too. */
+  /**
+   * Whether the canonical text is ambiguous. Before 0.3.0, it was also stored for Protobuf files
+   * with different message indexes.
+   */
   private boolean isShifted() {
     return parsed instanceof ProtobufSchema proto && proto.file().isShifted();
   }
 
-  /** As a version with an id that is new. All spellings have one GUID, by which twins are found. */
+  /**
+   * Builds the version to store under a new id. Equivalent texts get the same GUID, which is how
+   * {@link #twin} finds them.
+   */
   StoredVersion stored(int version, int id) {
     boolean isImport = submission.id() != 0;
-    // Another registry has hashed its own print of a Protobuf file, which is what is imported.
+    // Hash an imported Protobuf text unchanged, because the source registry computed its GUID from
+    // exactly that text.
     boolean keepsGuid = isImport && sent.type() == SchemaType.PROTOBUF;
     UUID guid = guidOf(keepsGuid ? content.text() : identity());
     boolean isCanonical = !isImport && content.text().equals(comparable) && !isShifted();
@@ -175,7 +187,10 @@ final class Candidate {
     return new StoredVersion(subject, version, id, guid, content, false, isCanonical, others);
   }
 
-  /** What is hashed. It must not give the GUID of a text whose message indexes are in doubt. */
+  /**
+   * The text from which the GUID is computed. It must differ from any text whose message indexes
+   * are unknown.
+   */
   private SchemaText identity() {
     return isShifted()
         ? withSchema(comparable, ProtoFile.withKnownIndexes(comparable.schema()))
@@ -187,7 +202,8 @@ final class Candidate {
   }
 
   /**
-   * A version, of any subject of the context, whose id this is to share. The very text comes first.
+   * Finds an equal schema in any subject of the context, so that its id can be reused. An exact
+   * text match is preferred.
    */
   Optional<StoredVersion> twin() {
     List<StoredVersion> holders =
@@ -216,7 +232,10 @@ final class Candidate {
     return config;
   }
 
-  /** Finds a version by its very text, unparsed: its writer may have accepted more than we do. */
+  /**
+   * Finds a version by exact text, without parsing. The registry that stored it may have accepted a
+   * schema that we can't parse.
+   */
   static Optional<StoredVersion> registeredAsSent(
       RegistryState state, String subject, Submission submission, boolean withDeleted) {
     return isNormalized(submission, Settings.config(state, subject))
@@ -226,7 +245,7 @@ final class Candidate {
             .findFirst();
   }
 
-  /** The version of the subject that is most like this schema; of several, the newest. */
+  /** Finds the subject's version that matches this schema most closely; on a tie, the newest. */
   Optional<StoredVersion> registered(boolean withDeleted) {
     List<StoredVersion> possible = possible(state, subject, submission, withDeleted).toList();
     return Stream.<Predicate<StoredVersion>>of(
@@ -241,7 +260,7 @@ final class Candidate {
         .findFirst();
   }
 
-  /** The versions that have what was submitted beside the text, newest first. */
+  /** The versions that match the submission's id, version, metadata and rules, newest first. */
   private static Stream<StoredVersion> possible(
       RegistryState state, String subject, Submission submission, boolean withDeleted) {
     return state.versions(subject).reversed().stream()
@@ -251,7 +270,7 @@ final class Candidate {
         .filter(it -> Contracts.match(submission, it));
   }
 
-  /** Whether a stored version, of any subject, may have the same id as this. */
+  /** Whether this schema may share an id with a stored version of any subject. */
   boolean isSameAs(StoredVersion stored) {
     SchemaContent other = stored.content();
     return other.metadata().equals(content.metadata())
@@ -262,8 +281,9 @@ final class Candidate {
   }
 
   /**
-   * Another registry keeps spellings apart that are one here. Its print of a Protobuf file has the
-   * words that were sent, though it may move declarations.
+   * Whether the stored version is another registry's reformatting of the submitted Protobuf file:
+   * the same words, though declarations may have moved. Needed because other registries give
+   * separate versions to texts that we treat as equal.
    */
   private boolean isReprinted(StoredVersion stored, UnaryOperator<List<String>> order) {
     return sent.type() == SchemaType.PROTOBUF
@@ -295,7 +315,10 @@ final class Candidate {
         && matches(stored, parsed::mayBeStoredAs);
   }
 
-  /** Spares most versions the parser. In what we printed, another order keeps the length. */
+  /**
+   * A cheap filter that avoids parsing most versions. Canonical texts that differ only in order
+   * have the same length.
+   */
   private boolean mayHaveSameNormalForm(StoredVersion stored) {
     return stored.isCanonical()
         ? isNormalized || stored.content().text().schema().length() == comparable.schema().length()
@@ -311,7 +334,9 @@ final class Candidate {
     }
   }
 
-  /** Why the subject's level refuses this as the next version; throws if it is invalid. */
+  /**
+   * Why this schema violates the subject's compatibility level. Throws if the schema is invalid.
+   */
   List<String> violations() {
     String group = config.path("compatibilityGroup").asText("");
     return violations(
@@ -324,7 +349,9 @@ final class Candidate {
             .toList());
   }
 
-  /** One version at a time, so that a long history needs no more memory than a short one. */
+  /**
+   * Compares one version at a time, so that memory use does not grow with the subject's history.
+   */
   List<String> violations(List<StoredVersion> earlier) {
     requireValid();
     List<String> found = new ArrayList<>();

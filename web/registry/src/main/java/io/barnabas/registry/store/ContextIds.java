@@ -2,12 +2,15 @@ package io.barnabas.registry.store;
 
 import java.util.List;
 
-/** The ids of one context. It outlives the context, so that no id is given twice. */
+/**
+ * The schema ids of one context. Kept after the context is deleted, so that no id is assigned
+ * twice.
+ */
 final class ContextIds {
   private final VersionIndex<Integer> versions = new VersionIndex<>();
   private int highest;
 
-  /** The highest id as a record of its own has it. */
+  /** The id in the latest {@code HighestId} record. */
   private int marked;
 
   void add(StoredVersion version) {
@@ -36,7 +39,7 @@ final class ContextIds {
     return highest;
   }
 
-  /** Whether a node that loads the topic after its compaction learns the highest id. */
+  /** Whether the highest id can still be recovered from the topic after compaction. */
   boolean isHighestStored() {
     return highest <= marked || versions.contains(highest);
   }

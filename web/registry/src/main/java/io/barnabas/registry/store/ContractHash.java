@@ -7,9 +7,11 @@ import java.security.MessageDigest;
 import java.util.List;
 import java.util.Map;
 
-/** Hashes metadata and rules as Confluent's GUIDs do: their values, in a fixed order. */
+/**
+ * Hashes metadata and rules the way Confluent does for GUIDs: only the values, in a fixed order.
+ */
 record ContractHash(MessageDigest digest) {
-  /** Tells an empty object from none. */
+  /** Distinguishes an empty object from a missing one. */
   private static final byte PRESENT = 1;
 
   void addMetadata(JsonNode metadata) {
@@ -43,7 +45,7 @@ record ContractHash(MessageDigest digest) {
     }
   }
 
-  /** Its keys are sorted already. */
+  /** The map's keys must already be sorted. */
   private void addMap(JsonNode map) {
     for (Map.Entry<String, JsonNode> entry : map.properties()) {
       add(entry.getKey());
@@ -51,7 +53,7 @@ record ContractHash(MessageDigest digest) {
     }
   }
 
-  /** An array is a set. */
+  /** Arrays are hashed as sets: sorted, and without duplicates. */
   private void add(JsonNode value) {
     if (value.isArray()) {
       value.valueStream().map(JsonNode::asText).distinct().sorted().forEach(this::add);

@@ -8,8 +8,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Metadata and rule sets, as {@link SchemaContent} has them. Clients and registries spell them
- * differently.
+ * Compares and updates the metadata and rule sets of a {@link SchemaContent}. Clients and
+ * registries write equivalent ones in different ways.
  */
 final class Contracts {
   /** A property of the metadata that the registry keeps equal to the version. */
@@ -20,7 +20,9 @@ final class Contracts {
 
   private Contracts() {}
 
-  /** Whether a version has what was submitted; what is null is left open. */
+  /**
+   * Whether a version has the submitted metadata and rule set. A submitted null matches anything.
+   */
   static boolean match(Submission submission, StoredVersion stored) {
     return hasMetadata(submission.metadata(), stored)
         && isOpenOr(submission.ruleSet(), stored.content().ruleSet());
@@ -31,7 +33,7 @@ final class Contracts {
     if (submitted == null || isOpenOr(submitted, metadata)) {
       return true;
     }
-    // Either side may leave the version out.
+    // Either side may omit the version property.
     return submitted.contains(VERSION) != metadata.contains(VERSION)
         && isOpenOr(
             withVersion(submitted, stored.version(), false),
@@ -44,7 +46,7 @@ final class Contracts {
         || meaning(StoredJson.object(submitted)).equals(meaning(StoredJson.object(stored)));
   }
 
-  /** The metadata for a version: if it names a version, it is this one. */
+  /** Sets the metadata's version property to {@code version}, if the metadata has that property. */
   static String forVersion(String metadata, int version) {
     return metadata.contains(VERSION) && StoredJson.object(metadata).path("properties").has(VERSION)
         ? withVersion(metadata, version, true)
@@ -61,7 +63,9 @@ final class Contracts {
     return json.toString();
   }
 
-  /** Of metadata, a rule set or a rule: without what is empty or a default. */
+  /**
+   * Reduces metadata, a rule set or a rule to a comparable form, without empty or default fields.
+   */
   private static Map<String, Object> meaning(JsonNode object) {
     Map<String, Object> fields = new TreeMap<>();
     for (Map.Entry<String, JsonNode> field : object.properties()) {
@@ -79,7 +83,10 @@ final class Contracts {
     return fields;
   }
 
-  /** Every array but one of rules is a set, and every scalar a string. */
+  /**
+   * Converts arrays to sets, and scalars to strings. Lists of rules are ordered, so they do not
+   * pass through here.
+   */
   private static Object value(JsonNode value) {
     if (value.isObject()) {
       return value

@@ -13,7 +13,7 @@ record Deadline(long atNs) {
     return System.nanoTime() - atNs >= 0;
   }
 
-  /** False if the time ran out first. */
+  /** Returns false if the deadline passes before the lock is acquired. */
   boolean acquire(Lock lock) {
     try {
       return lock.tryLock(atNs - System.nanoTime(), TimeUnit.NANOSECONDS);

@@ -14,9 +14,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Deletes versions and subjects: softly first, and then perhaps permanently. */
+/** Deletes versions and subjects. A permanent deletion must follow a soft deletion. */
 public final class Deletions {
-  /** So many tombstones fit into a batch of 1 MB, whatever the subject is called. */
+  /** This many tombstones fit into a 1 MB batch, even with the longest subject name. */
   private static final int VERSIONS_PER_BATCH = 150;
 
   private final SchemaLog log;
@@ -29,7 +29,7 @@ public final class Deletions {
   }
 
   /**
-   * Gives the number of the deleted version.
+   * Deletes a version, and returns its number.
    *
    * @param version -1 for the latest
    */
@@ -59,7 +59,8 @@ public final class Deletions {
   }
 
   /**
-   * Takes a context without subjects off the list; false if it was not there. Its settings stay.
+   * Deletes a context that has no subjects, but keeps its settings. Returns false if the context
+   * did not exist.
    */
   @Internal
   public boolean deleteContext(String context) {
@@ -75,7 +76,7 @@ public final class Deletions {
         });
   }
 
-  /** Also removes the subject's config and mode. Gives the versions that were live. */
+  /** Also removes the subject's config and mode. Returns the versions that were live. */
   public List<Integer> softDeleteSubject(String subject) {
     return log.write(
         state -> {
@@ -93,7 +94,7 @@ public final class Deletions {
         });
   }
 
-  /** Many versions take several batches, the newest first; after a failure the rest is left. */
+  /** Deletes the versions in batches, newest first. If a batch fails, the older versions remain. */
   public List<Integer> hardDeleteSubject(String subject) {
     List<Integer> deleted = new ArrayList<>();
     Step step;
@@ -134,7 +135,10 @@ public final class Deletions {
     return all;
   }
 
-  /** The same batch records the highest id and version, which compaction would take with them. */
+  /**
+   * Also records the highest id and version in the same batch, because compaction would otherwise
+   * lose them.
+   */
   private static List<SchemaRecord> tombstones(RegistryState state, List<StoredVersion> versions) {
     String subject = versions.getFirst().subject();
     List<SchemaRecord> records = new ArrayList<>();
@@ -161,7 +165,9 @@ public final class Deletions {
     return records;
   }
 
-  /** The message names no referrer, since the user may not be allowed to see it. */
+  /**
+   * The error does not name the referencing schema, which the user may not be authorized to see.
+   */
   private static void requireUnreferenced(
       RegistryState state, List<StoredVersion> versions, Predicate<StoredVersion> counts) {
     for (StoredVersion version : versions) {

@@ -15,9 +15,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Finds where this registry treats a state otherwise than the registry that wrote it. */
+/** Finds where this registry would behave differently from the registry that wrote the state. */
 record Differences(RegistryState state, ParsedSchemas schemas) {
-  /** Adds the subjects, and the contexts with settings, that have any. */
+  /** Adds the differences of each subject, and of each context that has settings. */
   void addTo(Map<String, List<String>> all) {
     Stream.of(
             Stream.of(""),
@@ -72,7 +72,7 @@ record Differences(RegistryState state, ParsedSchemas schemas) {
               + config.path(Settings.LEVEL)
               + " is unknown: new versions are refused");
     }
-    // Confluent 8.2 takes the narrowest config whole.
+    // Confluent 8.2 uses only the most specific config, whereas we inherit field by field.
     ObjectNode whole = StoredJson.object().put(Settings.LEVEL, CompatibilityLevel.BACKWARD.name());
     Settings.scopes(scope).reversed().stream()
         .flatMap(it -> Settings.ownConfig(state, it).stream())
@@ -145,7 +145,9 @@ record Differences(RegistryState state, ParsedSchemas schemas) {
     }
   }
 
-  /** Replays how the subject has evolved, under the level that it has now. */
+  /**
+   * Rechecks each of the subject's past version changes against its current compatibility level.
+   */
   private void checkHistory(List<StoredVersion> versions, List<String> found) {
     Map<Integer, List<StoredVersion>> byNormalForm = new HashMap<>();
     Map<Optional<String>, StoredVersion> lastOfGroup = new HashMap<>();

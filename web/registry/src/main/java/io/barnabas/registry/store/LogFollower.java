@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Brings this node's state up to the end of the log. Callers that come together share the work. */
+/** Brings this node's state up to the end of the log. Concurrent callers share the work. */
 final class LogFollower {
   private static final Logger log = LoggerFactory.getLogger(LogFollower.class);
   private static final int RETRY_MS = 50;
@@ -36,7 +36,7 @@ final class LogFollower {
   /**
    * The outcome of catching up.
    *
-   * @param attempt counts those that began before it
+   * @param attempt the sequence number of the attempt, in order of starting
    */
   record View(Route route, LogReader reader, long attempt) {}
 
@@ -79,7 +79,7 @@ final class LogFollower {
             .formatted(TOPIC, Optional.ofNullable(trouble).orElse("it is loading or waiting")));
   }
 
-  /** The state as it is, without asking anybody; empty until it has been loaded. */
+  /** The current local state, without catching up; empty until it has been loaded. */
   Optional<RegistryState> known() {
     return Optional.ofNullable(reader).filter(LogReader::isLoaded).map(LogReader::state);
   }
@@ -112,7 +112,10 @@ final class LogFollower {
     return view;
   }
 
-  /** Under a new leader only a fetch shows whether the log still has what was read. */
+  /**
+   * After a leader change, a fetch is needed to detect truncation, even if the end offset is
+   * unchanged.
+   */
   private boolean hasSameLeader(Route route) {
     View before = last;
     return before != null
@@ -138,7 +141,10 @@ final class LogFollower {
     return current;
   }
 
-  /** The highest ids are carried over: records may use ids that the log has lost. */
+  /**
+   * Starts reading the log from the beginning. The highest ids are kept, because produced records
+   * may use ids that the log has lost.
+   */
   private LogReader startOver(Route route) {
     LogReader before = reader;
     List<HighestId> highestIds = before == null ? List.of() : before.state().highestIds();
@@ -156,7 +162,10 @@ final class LogFollower {
     return fresh;
   }
 
-  /** An empty topic in the place of a deleted one would deny every schema. */
+  /**
+   * Creates the topic, unless this node has read it before. Replacing a deleted topic with an empty
+   * one would report every schema as missing.
+   */
   private ClientException createTopic() {
     if (reader != null) {
       return SchemasPartition.retriable(

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * One pass over the topic from its start: the state so far, and where it ends. One thread reads at
- * a time; any may look.
+ * One pass over the topic from its start, with the state and offset reached so far. Only one thread
+ * may read records at a time, but any thread may query the state.
  */
 final class LogReader {
   private static final Logger log = LoggerFactory.getLogger(LogReader.class);
@@ -50,16 +50,17 @@ final class LogReader {
   private volatile Deadline rivalUntil = Deadline.inMs(0);
   private volatile boolean isLoaded;
 
-  /** Hears of each record whose key is JSON. */
+  /** Notified of each record whose key is JSON. */
   interface Observer {
     Observer NONE = (_, _, _) -> {};
 
-    /** The problem says why the record was skipped, if it was. */
+    /** {@code problem} is the reason why the record was skipped, or null. */
     void read(ObjectNode key, boolean isTombstone, @Nullable String problem);
   }
 
   /**
-   * @param onWriteId hears of each write of the registry, before {@link #nextSequence} passes it
+   * @param onWriteId called with the id of each registry write, before {@link #nextSequence}
+   *     advances past that write
    */
   LogReader(
       Uuid topicId,
@@ -96,22 +97,22 @@ final class LogReader {
     return lastEpoch;
   }
 
-  /** The state has every batch of the registry before this sequence number. */
+  /** The state includes every registry batch below this producer sequence number. */
   int nextSequence() {
     return nextSequence;
   }
 
-  /** Behind another registry's last record; 0 if there is none. */
+  /** The offset after the last record that another registry wrote; 0 if there is none. */
   long foreignEndOffset() {
     return foreignEndOffset;
   }
 
-  /** Whether it has lately seen another registry's record arrive. */
+  /** Whether another registry has recently written to the topic. */
   boolean hasRival() {
     return !rivalUntil.hasPassed();
   }
 
-  /** Whether it has been at the end of the log. */
+  /** Whether this reader has reached the end of the log at least once. */
   boolean isLoaded() {
     return isLoaded;
   }
@@ -133,7 +134,10 @@ final class LogReader {
     }
   }
 
-  /** Applies a fetch; false if compaction has overtaken this reader, perhaps with a tombstone. */
+  /**
+   * Applies fetched batches. Returns false if compaction has removed unread records, which may have
+   * included a tombstone.
+   */
   boolean read(PartitionData data) {
     var aborted =
         new AbortedTransactions(Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
@@ -225,7 +229,8 @@ final class LogReader {
       observer.read(key, record.value() == null, null);
       return decoded;
     } catch (IllegalArgumentException e) {
-      // Its id and version stay taken: messages may name the one, and its key the other.
+      // Keep the skipped record's id and version reserved: messages may use the id, and the
+      // record's key holds the version.
       String subject = key.path("subject").asText("");
       state.noteId(QualifiedSubject.contextOf(subject), RecordFormat.idIn(record.value()));
       observer.read(key, record.value() == null, e.getMessage());

@@ -16,10 +16,11 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What would change if this registry took over another's topic.
+ * Reports what would change if this registry took over another registry's topic.
  *
- * @param heapBytes the least heap with which a node can add to these schemas
- * @param differences by subject or context; the empty name stands for the default context
+ * @param heapBytes the minimum heap that a node needs to register further schemas
+ * @param differences the differences of each subject or context; the empty name is the default
+ *     context
  */
 @Internal
 public record MigrationCheck(
@@ -27,13 +28,13 @@ public record MigrationCheck(
   private static final List<String> KNOWN_KEYS =
       List.of("SCHEMA", "CONFIG", "MODE", "CONTEXT", "DELETE_SUBJECT", "CLEAR_SUBJECT", "NOOP");
 
-  /** The size of a schema is judged as by a node with this heap. */
+  /** Schema size limits are checked for a node with a 512 MB heap. */
   private static final StoreConfig NODE = new StoreConfig(false, 1, 512 << 20);
 
   /**
-   * Reads the topic as a node would, and neither creates nor changes it.
+   * Reads the topic as a node would, without creating or changing it.
    *
-   * @throws ClientException if it can't be read whole
+   * @throws ClientException if the topic can't be read completely
    */
   public static MigrationCheck of(Cluster cluster) {
     Map<ObjectNode, String> ignored = new LinkedHashMap<>();

@@ -1,11 +1,11 @@
 package io.barnabas.registry.store;
 
-/** What may be done with a subject, or with all. */
+/** Which changes a subject, a context or the whole registry allows. */
 public enum Mode {
   READWRITE,
   READONLY,
-  /** Set globally, it also holds for subjects that have a mode of their own. */
+  /** Read-only. When set globally, it overrides the subjects' own modes. */
   READONLY_OVERRIDE,
-  /** Schemas come with their ids, and are not compared. */
+  /** Clients supply the schema ids, and compatibility is not checked. */
   IMPORT
 }

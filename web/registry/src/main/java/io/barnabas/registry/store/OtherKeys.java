@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * Remembers keys that another registry spelt in its own way. To compaction they are different keys,
- * so each needs a tombstone, or what was deleted would come back. Any thread.
+ * Remembers record keys that another registry serialized differently. Compaction treats these as
+ * distinct keys, so each needs its own tombstone, or deleted entries would reappear. Thread-safe.
  */
 final class OtherKeys {
   private static final int ENTRY_BYTES = 400;

@@ -13,7 +13,7 @@ import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Parses schemas, a few at a time, and keeps the most recently used. Any thread. */
+/** Parses schemas with limited concurrency, and caches the most recently used. Thread-safe. */
 public final class ParsedSchemas {
   private static final int PATIENCE_SECONDS = 15;
   private static final int ENTRY_BYTES = 300;
@@ -21,7 +21,8 @@ public final class ParsedSchemas {
   /**
    * A parsed schema.
    *
-   * @param resolved what its references stood for; a deleted version may come back as another
+   * @param resolved the texts that its references resolved to; a deleted version may later be
+   *     registered with a different text
    */
   private record Entry(
       ParsedSchema parsed, Map<SchemaReference, SchemaText> resolved, long bytes) {}
@@ -38,7 +39,10 @@ public final class ParsedSchemas {
     this.turns = new Semaphore(config.concurrentParses(), true);
   }
 
-  /** A stored schema's text in a {@code format} of the API; as it is, if its type lacks that. */
+  /**
+   * A stored schema's text in the API's {@code format}; unchanged if the schema type has no such
+   * format.
+   */
   public String formatted(RegistryState state, StoredVersion stored, String format) {
     SchemaText text = stored.content().text();
     boolean isKnown =
@@ -50,7 +54,10 @@ public final class ParsedSchemas {
     return isKnown ? inTurn(() -> parse(state, stored).formatted(format)) : text.schema();
   }
 
-  /** Runs what parses or compares. It must not wait for anything, or call this again. */
+  /**
+   * Runs parsing or comparison work within the concurrency limit. The work must not block or call
+   * this method again.
+   */
   <R> R inTurn(Supplier<R> work) {
     try {
       if (!turns.tryAcquire(PATIENCE_SECONDS, TimeUnit.SECONDS)) {
@@ -66,7 +73,10 @@ public final class ParsedSchemas {
     }
   }
 
-  /** One that another registry accepted may be invalid here. */
+  /**
+   * Parsing a stored schema can fail, because another registry may have accepted a schema that is
+   * invalid here.
+   */
   ParsedSchema parse(RegistryState state, StoredVersion stored) {
     try {
       return parse(state, stored.parsable());
@@ -94,7 +104,10 @@ public final class ParsedSchemas {
     return parsed;
   }
 
-  /** The parser collects all references first, so withholding one stops it in time. */
+  /**
+   * Enforces the size limit by refusing to resolve a reference. The parser collects all references
+   * first, so it fails before it parses anything.
+   */
   private ParsedSchema parseWithinHeap(
       RegistryState state, SchemaText text, Map<SchemaReference, SchemaText> resolved)
       throws InvalidSchemaException {
@@ -127,7 +140,7 @@ public final class ParsedSchemas {
     }
   }
 
-  /** A new schema must not have the flaws that stored ones are forgiven. */
+  /** Parses strictly: a new schema must not have the flaws that are tolerated in stored schemas. */
   static void validate(RegistryState state, SchemaText text) throws InvalidSchemaException {
     SchemaParser.parse(text, reference -> resolve(state, reference));
   }

@@ -12,12 +12,15 @@ import java.util.List;
 import java.util.UUID;
 
 /**
- * Records that may be appended only at one point of the log.
+ * Records that may be appended only if no other write came first.
  *
- * @param sequence the reader's next sequence number from before its state was looked at
+ * @param sequence the reader's next sequence number, taken before its state was read
  */
 record Proposal(Route route, LogReader reader, int sequence, List<SchemaRecord> records) {
-  /** The header by which a node tells its own batch from another's with the same sequence. */
+  /**
+   * The header that lets a node distinguish its own batch from another node's batch with the same
+   * sequence number.
+   */
   static final String WRITE_ID = "barnabas.write.id";
 
   static ByteBuffer newWriteId() {
@@ -42,7 +45,7 @@ record Proposal(Route route, LogReader reader, int sequence, List<SchemaRecord> 
     return batch.build();
   }
 
-  /** Whether this node knows already that the log has gone on. */
+  /** Whether this node has already read a write that came first. */
   boolean isOutdated() {
     return reader.nextSequence() != sequence;
   }

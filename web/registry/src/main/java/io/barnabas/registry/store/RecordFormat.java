@@ -19,14 +19,14 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The keys and values of {@code _schemas}, as other registries have them. What only this one needs
- * has the key type NOOP, which those skip.
+ * Encodes the records of {@code _schemas} in the format of other registries. Barnabas-specific
+ * records use the key type NOOP, which other registries skip.
  */
 final class RecordFormat {
   private static final String HIGHEST_ID = "__barnabas.highest.id";
   private static final String HIGHEST_VERSION = "__barnabas.highest.version:";
 
-  /** Marks a text that Barnabas wrote but did not print. */
+  /** This field also marks a schema that Barnabas stored as sent, rather than in canonical form. */
   static final String NORMAL_HASH = "normalHash";
 
   private static final List<String> SCHEMA_FIELDS =
@@ -118,10 +118,10 @@ final class RecordFormat {
   }
 
   /**
-   * What a record means; an unknown key type means nothing.
+   * Decodes a record. An unknown key type decodes to a no-op.
    *
-   * @param isOurs whether Barnabas wrote it
-   * @throws IllegalArgumentException if it is malformed
+   * @param isOurs whether Barnabas wrote the record
+   * @throws IllegalArgumentException if the record is malformed
    */
   static SchemaRecord decode(ObjectNode key, @Nullable ByteBuffer bytes, boolean isOurs) {
     String type = StoredJson.text(key, "keytype");
@@ -185,12 +185,15 @@ final class RecordFormat {
       return Optional.ofNullable(value.path("md5").textValue())
           .map(md5 -> SchemaContent.uuid(Base64.getDecoder().decode(md5)));
     } catch (IllegalArgumentException _) {
-      // The schema is served all the same.
+      // A malformed hash does not keep the schema from being served.
       return Optional.empty();
     }
   }
 
-  /** The id in a record that could not be decoded, which is taken all the same; else 0. */
+  /**
+   * Extracts the id from a record that could not be decoded, so that the id stays reserved. Returns
+   * 0 if there is none.
+   */
   static int idIn(@Nullable ByteBuffer bytes) {
     try {
       return bytes == null ? 0 : value(bytes).path("id").asInt();

@@ -9,7 +9,7 @@ import java.util.function.Function;
 
 /** Registers schemas, looks them up, and tests whether they would be accepted. */
 public final class Registrations {
-  /** Fields of a config that change what is registered, in ways that this registry lacks. */
+  /** Config fields that affect registration but that this registry does not implement. */
   static final List<String> UNSUPPORTED_CONFIG =
       List.of(
           "defaultMetadata",
@@ -34,22 +34,25 @@ public final class Registrations {
     this.schemas = schemas;
   }
 
-  /** Whether a field of a config asks for anything. */
+  /** Whether a config field has a value other than null, empty or false. */
   public static boolean isSet(JsonNode field) {
     return field.isContainerNode()
         ? !field.isEmpty()
         : !field.asText("").isEmpty() && !field.asText().equals("false");
   }
 
-  /** A schema that the subject has is found in every mode, so that producers keep working. */
+  /**
+   * A schema that is already registered is returned even in read-only or import mode, so that
+   * producers keep working.
+   */
   public Registered register(String subject, Submission submission) {
     return register(state -> Settings.target(state, subject), submission);
   }
 
   /**
-   * Registers in the subject that a name stands for when the write is decided.
+   * Registers a schema, resolving the subject in the same state on which the write is based.
    *
-   * @param subject may refuse by throwing
+   * @param subject resolves the subject, and may throw to reject the write
    */
   @Internal
   public Registered register(Function<RegistryState, String> subject, Submission submission) {
@@ -98,7 +101,7 @@ public final class Registrations {
           return found.get();
         }
       } catch (RegistryException e) {
-        // Its references may exist in one context only.
+        // The schema may be valid in another context, where its references exist.
         if (e.error() != RegistryError.INVALID_SCHEMA) {
           throw e;
         }
@@ -123,7 +126,9 @@ public final class Registrations {
                         candidate -> candidate.registered(withDeleted)));
   }
 
-  /** Why the subject would refuse a schema; empty if it would take it, or has it. */
+  /**
+   * Why a schema is incompatible with the subject; empty if it is compatible or already registered.
+   */
   public List<String> violations(String subject, Submission submission) {
     RegistryState state = log.current();
     if (Candidate.registeredAsSent(state, subject, submission, false).isPresent()) {
@@ -137,9 +142,9 @@ public final class Registrations {
   }
 
   /**
-   * The same against one version.
+   * Why a schema is incompatible with one version of the subject.
    *
-   * @param version -1 for the latest, and then there need be none
+   * @param version -1 for the latest version, if there is one
    */
   public List<String> violations(String subject, int version, Submission submission) {
     RegistryState state = log.current();
@@ -204,7 +209,7 @@ public final class Registrations {
         submission.version() != 0
             ? submission.version()
             : after(state.highestVersion(subject), "versions");
-    // A soft-deleted version may come back as it was.
+    // A soft-deleted version may be imported again with the same id.
     if (state
         .version(subject, version)
         .filter(it -> it.isLive() || it.id() != submission.id())

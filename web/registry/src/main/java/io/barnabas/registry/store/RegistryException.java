@@ -1,6 +1,9 @@
 package io.barnabas.registry.store;
 
-/** The registry refuses a request, or can't answer it now. The message is for the client. */
+/**
+ * Thrown when the registry rejects a request or is temporarily unavailable. The message is for the
+ * client.
+ */
 public final class RegistryException extends RuntimeException {
   private final RegistryError error;
 

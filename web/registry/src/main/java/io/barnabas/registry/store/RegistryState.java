@@ -28,26 +28,33 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the records of the topic add up to. Any thread may ask; a call sees a batch whole or not at
- * all, and returns a copy. Soft-deleted versions are included unless a method says otherwise.
+ * The registry's in-memory state, built from the records of {@code _schemas}. Thread-safe: batches
+ * are applied atomically, and methods return copies. Soft-deleted versions are included unless a
+ * method says otherwise.
  */
 public final class RegistryState {
   private static final int ENTRY_BYTES = 200;
   private static final int CONTEXT_BYTES = 400;
   private static final int MARKS_PER_BATCH = 20;
 
-  /** More ids than a registry gives while its mirror or its backup is behind. */
+  /**
+   * How many ids to skip after a failover or restore. This is more than a registry assigns while
+   * its mirror or backup lags.
+   */
   private static final int FAILOVER_GAP = 100_000;
 
-  /** More ids than a topic has given before its deletion, with the gaps of a few restores. */
+  /**
+   * How many ids to skip for each deletion of the topic. This is more than the topic had used,
+   * including the gaps of a few restores.
+   */
   private static final long DELETION_GAP = 1_000_000;
 
-  /** Leaves half of all ids to a topic that was deleted more often. */
+  /** Caps the skipped range, so that half of all ids remain however often the topic was deleted. */
   private static final int MAX_DELETIONS = 1_000;
 
   private record SettingKey(Kind kind, @Nullable String subject) {}
 
-  /** A record as it was read; -1 if it has no timestamp. */
+  /** A record with its timestamp, which is -1 if it has none. */
   record Dated(SchemaRecord record, long timestampMs) {}
 
   private record VersionKey(String subject, int version) {}
@@ -66,14 +73,16 @@ public final class RegistryState {
   private volatile Object generation = new Object();
 
   /**
-   * By context, the ids that a failover's source may have given; and those of any other context.
+   * For each context, the highest id that a failover's source may have assigned. {@link
+   * #skippedElsewhere} applies to all other contexts.
    */
   private final Map<String, Long> skippedIds = new HashMap<>();
 
   private long skippedElsewhere;
 
   /**
-   * @param highestIds that this node has seen before, perhaps in records that are lost now
+   * @param highestIds the highest ids that this node has seen, possibly in records that are now
+   *     lost
    */
   RegistryState(List<HighestId> highestIds) {
     highestIds.forEach(it -> noteId(it.context(), it.id()));
@@ -105,15 +114,15 @@ public final class RegistryState {
   }
 
   /**
-   * Replaced by each change that may take an id away from a subject: a permanent deletion, or an
-   * alias.
+   * A token for cache invalidation. It is replaced by any change that may remove an id from a
+   * subject, such as a permanent deletion or an alias.
    */
   @Internal
   public Object generation() {
     return generation;
   }
 
-  /** Of a version's record; -1 if that has none, or is gone. */
+  /** The timestamp of a version's record; -1 if it has none or the version is gone. */
   @Internal
   public synchronized long timestampMs(StoredVersion of) {
     return timestampsMs.getOrDefault(new VersionKey(of.subject(), of.version()), -1L);
@@ -128,7 +137,7 @@ public final class RegistryState {
     return ids.computeIfAbsent(context, _ -> new ContextIds());
   }
 
-  /** What a context takes when it is first named. */
+  /** The additional heap that a context needs; 0 if it is already known. */
   private long contextBytes(String context) {
     return context.equals(DEFAULT_CONTEXT) || ids.containsKey(context)
         ? 0
@@ -213,7 +222,7 @@ public final class RegistryState {
     return subjects.getOrDefault(subject, Collections.emptyNavigableMap());
   }
 
-  /** The subjects that begin so, sorted. They are found one by one, so a listing copies nothing. */
+  /** The subjects with the given prefix, sorted. The stream is lazy, so listing copies nothing. */
   public Stream<String> subjects(String prefix) {
     return Stream.iterate(
         subjectFrom(prefix, true),
@@ -221,14 +230,14 @@ public final class RegistryState {
         subject -> subjectFrom(subject, false));
   }
 
-  /** The subjects of one context that begin so, sorted. */
+  /** The subjects of one context with the given prefix, sorted. */
   @Internal
   public Stream<String> subjects(String context, String prefix) {
     return subjects(new QualifiedSubject(context, prefix).toString())
         .filter(it -> QualifiedSubject.contextOf(it).equals(context));
   }
 
-  /** Sorted, which puts the default one first. */
+  /** The sorted context names. The default context sorts first. */
   @Internal
   public synchronized List<String> contexts() {
     return List.copyOf(contexts);
@@ -239,8 +248,8 @@ public final class RegistryState {
   }
 
   /**
-   * What a read by this name may find: the subject, and unless it is qualified, its namesakes in
-   * other contexts.
+   * The subjects that a read by this name searches. For an unqualified name, this includes subjects
+   * of the same name in other contexts.
    */
   @Internal
   public synchronized List<String> namesakes(String subject) {
@@ -260,7 +269,7 @@ public final class RegistryState {
     return latest(subject, false).isPresent();
   }
 
-  /** Ascending. */
+  /** The subject's versions in ascending order. */
   public synchronized List<StoredVersion> versions(String subject) {
     return List.copyOf(of(subject).values());
   }
@@ -276,10 +285,11 @@ public final class RegistryState {
   }
 
   /**
-   * A version as a request names it.
+   * Returns a version that must exist.
    *
    * @param version -1 for the latest
-   * @throws RegistryException that says whether the subject or the version is missing
+   * @throws RegistryException if the subject or the version is missing, with a different code for
+   *     each
    */
   public synchronized StoredVersion require(String subject, int version, boolean withDeleted) {
     StoredVersion latest = latest(subject, withDeleted).orElseThrow(() -> noSubject(subject));
@@ -296,7 +306,7 @@ public final class RegistryState {
     return RegistryError.SUBJECT_NOT_FOUND.because("Subject '" + subject + "' not found.");
   }
 
-  /** In the default context. */
+  /** The versions with this id in the default context. */
   public List<StoredVersion> withId(int id) {
     return withId(DEFAULT_CONTEXT, id);
   }
@@ -307,8 +317,8 @@ public final class RegistryState {
   }
 
   /**
-   * The versions with an id, in the first context where a namesake of the subject has it. If none
-   * has, in the subject's own context.
+   * The versions with this id, from the first context in which a subject of this name uses the id.
+   * Falls back to the subject's own context.
    */
   @Internal
   public synchronized List<StoredVersion> withIdUnder(String subject, int id) {
@@ -321,12 +331,15 @@ public final class RegistryState {
     return withId(QualifiedSubject.contextOf(subject), id);
   }
 
-  /** In all contexts. */
+  /** The versions with this GUID in all contexts. */
   public synchronized List<StoredVersion> withGuid(UUID guid) {
     return byGuid.get(guid);
   }
 
-  /** The versions with a GUID in the first context that has it. Their references mean the same. */
+  /**
+   * The versions with this GUID in the first context that has it. Within one context, their
+   * references resolve to the same schemas.
+   */
   @Internal
   public List<StoredVersion> firstWithGuid(UUID guid) {
     List<StoredVersion> all = withGuid(guid);
@@ -353,7 +366,7 @@ public final class RegistryState {
         .toList();
   }
 
-  /** The highest that was ever given in the default context. */
+  /** The highest id ever assigned in the default context. */
   public int highestId() {
     return highestId(DEFAULT_CONTEXT);
   }
@@ -364,18 +377,24 @@ public final class RegistryState {
     return known == null ? 0 : known.highest();
   }
 
-  /** A failover or a restore may have lost schemas, and records may use their ids. */
+  /**
+   * Skips a range of ids, because a failover or restore may have lost schemas whose ids are still
+   * used in records.
+   */
   synchronized void skipIds() {
     ids.keySet().forEach(it -> skippedIds.put(it, lastUnusableId(it) + (long) FAILOVER_GAP));
     skippedElsewhere += FAILOVER_GAP;
   }
 
-  /** Before the first record. Nothing is left to tell which ids the deleted topics had given. */
+  /**
+   * Skips a range of ids for each earlier deletion of the topic, whose assigned ids are unknown.
+   * Must be called before the first record is applied.
+   */
   synchronized void skipDeletedIds(int deletions) {
     skippedElsewhere = Math.min(deletions, MAX_DELETIONS) * DELETION_GAP;
   }
 
-  /** A new schema gets the next one. */
+  /** The highest assigned or skipped id. A new schema gets the id after it. */
   @Internal
   public synchronized int lastUnusableId(String context) {
     long skipped = skippedIds.getOrDefault(context, skippedElsewhere);
@@ -386,7 +405,9 @@ public final class RegistryState {
     return ids.keySet().stream().map(it -> new HighestId(it, highestId(it))).toList();
   }
 
-  /** Some of the highest ids that a node would not learn from the topic after its compaction. */
+  /**
+   * The contexts' highest ids that compaction would lose, up to {@link #MARKS_PER_BATCH} of them.
+   */
   synchronized List<HighestId> unstoredIds() {
     return ids.entrySet().stream()
         .filter(it -> !it.getValue().isHighestStored())
@@ -395,14 +416,16 @@ public final class RegistryState {
         .toList();
   }
 
-  /** The highest that was given since the subject last had none. */
+  /** The highest version assigned since the subject was last empty. */
   synchronized int highestVersion(String subject) {
     return Math.max(
         highestVersions.getOrDefault(subject, 0),
         of(subject).isEmpty() ? 0 : of(subject).lastKey());
   }
 
-  /** An upper estimate. It does not depend on the order of the records, or on compaction. */
+  /**
+   * An upper estimate of the state's heap use. It does not depend on record order or compaction.
+   */
   synchronized long heapBytes() {
     return heapBytes;
   }

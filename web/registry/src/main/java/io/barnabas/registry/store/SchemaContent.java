@@ -12,15 +12,16 @@ import java.util.Optional;
 import java.util.UUID;
 
 /**
- * What an id stands for. Equal contents share an id.
+ * The content that a schema id identifies. Equal contents share an id.
  *
  * @param metadata a JSON object with sorted keys; empty for none
- * @param ruleSet likewise; the registry keeps rules, and clients run them
+ * @param ruleSet in the same form as {@code metadata}; the registry only stores rules, and clients
+ *     run them
  */
 public record SchemaContent(SchemaText text, String metadata, String ruleSet) {
   private static final int REFERENCE_BYTES = 320;
 
-  /** The MD5 hash of all parts. It finds contents; equality is never concluded from it. */
+  /** The MD5 hash of all parts. It is used for lookups only, never as proof of equality. */
   UUID guid() {
     MessageDigest digest = digestOfText();
     digest.update(metadata.getBytes(UTF_8));
@@ -28,12 +29,18 @@ public record SchemaContent(SchemaText text, String metadata, String ruleSet) {
     return uuid(digest.digest());
   }
 
-  /** The GUID that Confluent gives it. It is {@link #guid} unless there is a contract. */
+  /**
+   * The GUID that Confluent computes. It equals {@link #guid} unless there is metadata or a rule
+   * set.
+   */
   UUID foreignGuid() {
     return foreignGuid(false, false);
   }
 
-  /** The same for a record that may have an empty object where this has none. */
+  /**
+   * Confluent's GUID for a record whose metadata or rule set may be present but empty, which
+   * changes the hash.
+   */
   UUID foreignGuid(boolean hasMetadata, boolean hasRuleSet) {
     ContractHash hash = new ContractHash(digestOfText());
     if (hasMetadata || !metadata.isEmpty()) {

@@ -23,16 +23,16 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and changes the registry's state on any node. A change is appended with the sequence number
- * that follows the state it was decided on, so the partition's leader refuses it if another came
- * first (decision 42). Any thread but a shard's; calls block.
+ * Reads and changes the registry's state on any node. Each change is appended with the next
+ * producer sequence number of the state that it is based on, so the leader rejects it if another
+ * write came first (decision 42). Thread-safe, but calls block and must not run on a shard.
  */
 public final class SchemaLog {
   private static final int READ_MS = 5_000;
   private static final int WRITE_MS = 15_000;
   private static final int RETRY_MS = 50;
 
-  /** After so many writes in a row, other nodes get a turn. */
+  /** After this many consecutive writes, this node pauses to let other nodes write. */
   private static final int STREAK = 8;
 
   private final StoreConfig config;
@@ -58,9 +58,9 @@ public final class SchemaLog {
   }
 
   /**
-   * A log that is not read yet.
+   * Creates the log without reading it yet.
    *
-   * @param memory counts the stored schemas; above its limit, none is added
+   * @param memory accounts for the stored schemas; new schemas are rejected above its limit
    * @param mirroredEnds see {@code ListenerAccess.mirroredEndOffset}
    * @param deletions see {@code ListenerAccess.schemaDeletions}
    */
@@ -85,14 +85,14 @@ public final class SchemaLog {
             id -> awaited.updateAndGet(own -> id.equals(own) ? null : own));
   }
 
-  /** The state with every write that was acknowledged before this call, on whichever node. */
+  /** Returns a state that includes every write that any node acknowledged before this call. */
   public RegistryState current() {
     return follower.catchUp(Deadline.inMs(READ_MS)).reader().state();
   }
 
   /**
-   * Finds versions by something that never changes its meaning, such as an id. While the log is out
-   * of reach, those that are known are given; only "none" needs the log.
+   * Finds versions by an immutable key, such as an id. While the log is unavailable, matches from
+   * the local state are still returned; only an empty result must be confirmed against the log.
    */
   public List<StoredVersion> findEvenIfCutOff(Function<RegistryState, List<StoredVersion>> find) {
     List<StoredVersion> known = follower.known().map(find).orElse(List.of());
@@ -124,7 +124,10 @@ public final class SchemaLog {
     return !mayWrite(follower.catchUp(Deadline.inMs(READ_MS)).reader());
   }
 
-  /** The registry whose records were mirrored does not write to this cluster. */
+  /**
+   * Mirrored records of another registry do not block writes, because that registry does not write
+   * to this cluster.
+   */
   private boolean mayWrite(LogReader reader) {
     return !isMirror()
         && (config.writesExisting()
@@ -135,7 +138,10 @@ public final class SchemaLog {
     return mirroredEnds.applyAsLong(TOPIC) == Long.MAX_VALUE;
   }
 
-  /** Decides, again as often as another write comes first, and returns when it is committed. */
+  /**
+   * Computes a change from the current state and blocks until it is committed. Recomputes the
+   * change whenever another write comes first.
+   */
   <R> R write(Function<RegistryState, Change<R>> decision) {
     Deadline deadline = Deadline.inMs(WRITE_MS);
     boolean hasTurn = false;
@@ -214,7 +220,10 @@ public final class SchemaLog {
     }
   }
 
-  /** Says what went wrong where another attempt may help. */
+  /**
+   * Sends the batch, and throws on a non-retriable error. Returns the reason to report if the batch
+   * does not appear in the log.
+   */
   private String send(Route route, ByteBuffer batch, int attempt) {
     try {
       partition.append(route, batch);
@@ -229,9 +238,9 @@ public final class SchemaLog {
   }
 
   /**
-   * A Kafka broker may have expired the producer and compacted its last batch away, while another
-   * replica remembers it, and refuses each write or takes it for a duplicate. A record without
-   * effect puts the sequence number back into the log.
+   * Appends a no-op with the sequence number that the leader expects, so that readers learn it. A
+   * Kafka broker may have expired the producer and compacted its last batch away. A replica that
+   * still remembers the producer then rejects every write, or drops it as a duplicate.
    */
   private void revealSequence(Route route, LogReader reader) {
     try {
@@ -244,7 +253,7 @@ public final class SchemaLog {
                 partition.append(route, noop.batch(Proposal.newWriteId()));
               });
     } catch (ClientException _) {
-      // The write goes on with its attempts, and reports their failure.
+      // The write keeps retrying, and reports its own failure.
     }
   }
 
@@ -256,7 +265,10 @@ public final class SchemaLog {
     }
   }
 
-  /** The leader's own node has the shortest way, and would win every race while it has work. */
+  /**
+   * Pauses now and then, because the node that leads the partition has the lowest latency and would
+   * win every race.
+   */
   private void letOthersWrite(long writeNs) {
     if (writing.hasQueuedThreads() && ++wins % STREAK == 0) {
       Deadline.pauseMs(Math.clamp(writeNs / 1_000_000, 1, RETRY_MS));
@@ -276,14 +288,17 @@ public final class SchemaLog {
         "The write was not confirmed, and may or may not take effect: " + reason);
   }
 
-  /** Catches up and looks after the topic; one thread calls it every few seconds. */
+  /**
+   * Catches up, and maintains the topic's configs and replicas. One thread calls this every few
+   * seconds.
+   */
   public void maintain() {
     View view = follower.catchUp(Deadline.inMs(READ_MS));
     memory.set(view.reader().heapBytes());
     boolean mayWrite = mayWrite(view.reader());
     topic.review(view.route(), mayWrite);
     if (mayWrite && !view.reader().state().unstoredIds().isEmpty()) {
-      // Any batch takes the highest id along.
+      // A no-op is enough, because every batch also carries the unstored highest ids.
       write(
           state ->
               new Change<>(state.unstoredIds().isEmpty() ? List.of() : List.of(new Noop()), true));

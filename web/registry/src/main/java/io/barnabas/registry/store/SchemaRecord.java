@@ -2,7 +2,7 @@ package io.barnabas.registry.store;
 
 import org.jspecify.annotations.Nullable;
 
-/** A record of the topic. A null subject stands for the whole registry. */
+/** A record of {@code _schemas}. A null subject stands for the whole registry. */
 sealed interface SchemaRecord
     permits StoredVersion,
         SchemaRecord.VersionTombstone,
@@ -17,7 +17,7 @@ sealed interface SchemaRecord
   record VersionTombstone(String subject, int version) implements SchemaRecord {}
 
   /**
-   * Soft-deletes the versions that there are at this point of the log, up to one.
+   * Soft-deletes the subject's existing versions, up to and including {@code version}.
    *
    * @param version 0 for the tombstone
    */
@@ -38,22 +38,22 @@ sealed interface SchemaRecord
       implements SchemaRecord {}
 
   /**
-   * Lists a context other than the default.
+   * Declares a context other than the default.
    *
    * @param exists false for the tombstone
    */
   record Context(String name, boolean exists) implements SchemaRecord {}
 
-  /** Remembers an id whose records compaction may remove. */
+  /** Preserves a context's highest id, whose schema records compaction may remove. */
   record HighestId(String context, int id) implements SchemaRecord {}
 
   /**
-   * Likewise for the versions of a subject, as long as it has any.
+   * Preserves a subject's highest version across compaction, for as long as the subject has
+   * versions.
    *
    * @param version 0 for the tombstone
    */
   record HighestVersion(String subject, int version) implements SchemaRecord {}
 
-  /** Changes nothing. */
   record Noop() implements SchemaRecord {}
 }

@@ -42,14 +42,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The requests about the topic's one partition. Each is sent once, and fails with a {@code
- * ClientException}; the caller knows whether to repeat it.
+ * Sends requests for the single partition of {@code _schemas}. A failed request throws {@code
+ * ClientException}, and the caller decides whether to retry.
  */
 final class SchemasPartition {
   static final String TOPIC = "_schemas";
   static final TopicPartition PARTITION = new TopicPartition(TOPIC, 0);
 
-  /** Short, so that a leader that hangs is given up when the controller has replaced it. */
+  /** Kept short, so that a hung leader is abandoned by the time the controller has replaced it. */
   private static final int TIMEOUT_MS = 3_000;
 
   private static final int FETCH_BYTES = 1 << 20;
@@ -57,10 +57,13 @@ final class SchemasPartition {
   private final Cluster cluster;
   private final Connections reads;
 
-  /** Responses come in order, so a write that waits for replicas would hold reads up. */
+  /**
+   * Writes use separate connections. Responses arrive in order, so a write that waits for replicas
+   * would block reads.
+   */
   private final Connections writes;
 
-  /** Where the partition was at one moment. */
+  /** A snapshot of the partition's metadata. */
   record Route(ClusterView view, TopicView topic) {
     PartitionView partition() {
       return topic.partition(0);
@@ -81,7 +84,7 @@ final class SchemasPartition {
     this.writes = reads.fresh();
   }
 
-  /** As this node's metadata have it; empty if they have no such topic. */
+  /** Looks the partition up in this node's metadata; empty if the topic does not exist there. */
   Optional<Route> locate() {
     BrokerAddress own = cluster.config().bootstrapServers().getFirst();
     return cluster.loop().call(() -> locateAt(own));
@@ -99,8 +102,8 @@ final class SchemasPartition {
   }
 
   /**
-   * Fails if the first follower to respond knows of a later leader. A leader that was paused takes
-   * itself for the leader still, and would deny what its successor has acknowledged.
+   * Fails if the first follower to respond knows a newer leader epoch. A paused leader may not know
+   * that it was replaced, and would miss writes that its successor has acknowledged.
    */
   void confirmLeader(Route route) {
     PartitionView partition = route.partition();
@@ -136,7 +139,10 @@ final class SchemasPartition {
     return first;
   }
 
-  /** The end of what is committed. Unlike a fetch, this fails while a new leader can't tell. */
+  /**
+   * The end of the committed records. Unlike a fetch, ListOffsets fails while a new leader's high
+   * watermark may be stale.
+   */
   long end(Route route) {
     var question = OffsetLookup.question(Map.of(PARTITION, OffsetSpec.LATEST), true, TIMEOUT_MS);
     Message request = question.request().apply(Map.of(TOPIC, List.of(PARTITION)));
@@ -154,9 +160,10 @@ final class SchemasPartition {
   }
 
   /**
-   * The committed batches from an offset on; empty if the log no longer has what was read before.
+   * Fetches the committed batches from an offset on; empty if the offset is out of range or the log
+   * has diverged.
    *
-   * @param lastEpoch the leader epoch of the batch before, -1 for none
+   * @param lastEpoch the leader epoch of the previous batch, -1 for none
    */
   Optional<PartitionData> fetch(Route route, long offset, int lastEpoch) {
     FetchPartition wanted = Fetches.at(0, offset, FETCH_BYTES).lastFetchedEpoch(lastEpoch);
@@ -174,7 +181,10 @@ final class SchemasPartition {
     return data.divergingEpoch().endOffset() >= 0 ? Optional.empty() : Optional.of(data);
   }
 
-  /** Success may also mean that another batch with the same sequence numbers is committed. */
+  /**
+   * Success does not prove that this batch was written: the leader may have dropped it as a
+   * duplicate of another batch with the same sequence numbers.
+   */
   void append(Route route, ByteBuffer batch) {
     PartitionProduceData data =
         new PartitionProduceData().index(0).records(Outbound.of(batch.duplicate()));

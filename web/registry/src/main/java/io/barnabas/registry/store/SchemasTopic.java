@@ -27,23 +27,26 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Creates the topic, and keeps its settings and replicas such that it loses no schema. */
+/** Creates {@code _schemas}, and maintains its configs and replicas so that no schema is lost. */
 final class SchemasTopic {
   private static final Logger log = LoggerFactory.getLogger(SchemasTopic.class);
 
-  /** Without these, retention or an election would take ids back. */
+  /** Without these configs, retention or an unclean election could lose assigned ids. */
   private static final Map<String, String> REQUIRED =
       Map.of("cleanup.policy", "compact", "unclean.leader.election.enable", "false");
 
   private static final String MIN_ISR = "min.insync.replicas";
 
-  /** A schema of the largest size grows when it is escaped in JSON. */
+  /** Leaves room for the largest schema after JSON escaping. */
   private static final int MAX_BATCH_BYTES = 3 << 20;
 
   private final Cluster cluster;
   private final int wantedReplicas;
 
-  /** The brokers that were there when the topic was reassigned to fewer replicas. */
+  /**
+   * Brokers that must not get a replica, because they were present when an operator reduced the
+   * topic's replicas.
+   */
   private final Set<Integer> declined = new HashSet<>();
 
   private int seenReplicas;
@@ -55,7 +58,10 @@ final class SchemasTopic {
     this.wantedReplicas = wantedReplicas;
   }
 
-  /** With the brokers there are; {@link #grow} adds those that start later. */
+  /**
+   * Creates the topic on the brokers that are up. {@link #grow} adds replicas on brokers that start
+   * later.
+   */
   void create() {
     cluster.refresh();
     int replicas = Math.clamp(cluster.view().nodes().size(), 1, wantedReplicas);
@@ -84,7 +90,7 @@ final class SchemasTopic {
     }
   }
 
-  /** Looks at the replicas, and once a minute at the settings. One thread. */
+  /** Checks the replicas on every call, and the configs once a minute. Not thread-safe. */
   void review(Route route, boolean mayChange) {
     if (nextReview.hasPassed() || !route.topic().id().equals(reviewed)) {
       if (mayChange) {
@@ -100,7 +106,10 @@ final class SchemasTopic {
     }
   }
 
-  /** Corrects what would lose records. A minimum ISR that was set on the topic is left alone. */
+  /**
+   * Corrects configs that could lose records. A {@code min.insync.replicas} set on the topic itself
+   * is left alone.
+   */
   private void repairConfigs() {
     ConfigAdmin admin = new ConfigAdmin(cluster);
     List<ConfigChange> changes = new ArrayList<>();
@@ -123,7 +132,7 @@ final class SchemasTopic {
         && entry.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG;
   }
 
-  /** For a topic that the registry only reads. */
+  /** Used instead of {@link #repairConfigs} when the registry is read-only. */
   private void warnOfRetention() {
     new ConfigAdmin(cluster)
         .describe(ConfigResource.topic(TOPIC)).stream()
@@ -150,7 +159,7 @@ final class SchemasTopic {
     }
   }
 
-  /** The replicas that the topic is to have. An operator's reassignment to fewer is not undone. */
+  /** The topic's target replicas. Does not undo an operator's reassignment to fewer replicas. */
   List<Integer> grown(List<Integer> replicas, Set<Integer> brokers) {
     if (replicas.size() < Math.min(seenReplicas, wantedReplicas)) {
       declined.addAll(brokers);

@@ -14,8 +14,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Configs and modes. In the place of a subject, {@code :.name:} stands for a context and null for
- * the default one. A subject falls back on its context, and that on {@code :.__GLOBAL:}.
+ * Reads and changes configs and modes. As a subject argument, {@code :.name:} means a context and
+ * null means the default context. A subject inherits from its context, which inherits from {@code
+ * :.__GLOBAL:}.
  */
 public final class Settings {
   public static final String LEVEL = "compatibilityLevel";
@@ -33,7 +34,10 @@ public final class Settings {
         .map(json -> StoredJson.object(json).removeNulls().<ObjectNode>without("subject"));
   }
 
-  /** Field by field, from the narrowest scope that has it. An alias is not inherited. */
+  /**
+   * The effective config. Each field comes from the most specific scope that sets it, but an alias
+   * is not inherited.
+   */
   public static ObjectNode config(RegistryState state, @Nullable String subject) {
     ObjectNode config = StoredJson.object().put(LEVEL, CompatibilityLevel.BACKWARD.name());
     for (String scope : scopes(subject)) {
@@ -43,7 +47,7 @@ public final class Settings {
     return config;
   }
 
-  /** Those whose settings apply, the widest first. */
+  /** The scopes whose settings apply to a subject, most general first. */
   static List<@Nullable String> scopes(@Nullable String subject) {
     String context =
         subject == null ? "" : QualifiedSubject.resolve(QualifiedSubject.contextOf(subject), "");
@@ -51,7 +55,8 @@ public final class Settings {
   }
 
   /**
-   * The subject that a name is an alias of, or else the name. An alias of an alias is not followed.
+   * Returns an alias's target, or the name itself if it is not an alias. Only one level of aliases
+   * is followed.
    */
   @Internal
   public static String target(RegistryState state, String subject) {
@@ -64,14 +69,14 @@ public final class Settings {
         .orElse(subject);
   }
 
-  /** The names that stand for another subject, sorted. */
+  /** The names of all aliases, sorted. */
   @Internal
   public static Stream<String> aliases(RegistryState state) {
     return state.scopesWith(Kind.CONFIG).stream().filter(it -> !target(state, it).equals(it));
   }
 
   public static Optional<Mode> ownMode(RegistryState state, @Nullable String subject) {
-    // A mode that only another registry knows permits no write here.
+    // Treat an unknown mode, written by another registry, as read-only.
     return state
         .setting(Kind.MODE, subject)
         .map(json -> StoredJson.object(json).path("mode").asText())
@@ -103,7 +108,7 @@ public final class Settings {
         : (SubjectNames.isContext(subject) ? "Context '" : "Subject '") + subject + "'";
   }
 
-  /** Sets some fields, and leaves the others. False if they had these values. */
+  /** Sets the given config fields and keeps the others. Returns false if nothing changed. */
   public boolean updateConfig(@Nullable String subject, ObjectNode fields) {
     return log.write(
         state -> {
@@ -113,7 +118,7 @@ public final class Settings {
         });
   }
 
-  /** Gives the config that was in effect. */
+  /** Returns the config that was in effect before the deletion. */
   public ObjectNode deleteConfig(@Nullable String subject) {
     return log.write(
         state -> {
@@ -123,9 +128,9 @@ public final class Settings {
   }
 
   /**
-   * Sets a mode; false if it was set so.
+   * Sets a mode. Returns false if nothing changed.
    *
-   * @param isForced whether IMPORT may begin where there are schemas
+   * @param isForced whether to allow IMPORT even though schemas exist
    */
   public boolean setMode(@Nullable String subject, Mode mode, boolean isForced) {
     return log.write(
@@ -154,13 +159,13 @@ public final class Settings {
         : state.subjects(QualifiedSubject.contextOf(scope == null ? "" : scope), "");
   }
 
-  /** Gives the mode that was set. */
+  /** Returns the deleted mode. */
   public Mode deleteMode(@Nullable String subject) {
     return log.write(
         state -> delete(state, Kind.MODE, subject, ownMode(state, subject).orElse(Mode.READWRITE)));
   }
 
-  /** Deletes the mode of a context and those of its subjects. Gives the context's. */
+  /** Deletes the modes of a context and of its subjects. Returns the context's previous mode. */
   @Internal
   public Mode deleteModesIn(@Nullable String context) {
     String name = QualifiedSubject.contextOf(context == null ? "" : context);

@@ -4,27 +4,32 @@ import io.barnabas.environment.Internal;
 import io.barnabas.environment.StateMemory;
 
 /**
- * What the registry needs to know of its node.
+ * The node settings that the registry uses.
  *
- * @param writesExisting whether a topic that holds another registry's records may be written
- * @param replicationFactor what the topic grows to as brokers join
- * @param heapBytes the heap of the process, of which {@code BrokerBudget} leaves these parts free
+ * @param writesExisting whether the registry may write to a topic that holds another registry's
+ *     records
+ * @param replicationFactor the replication factor that the topic grows to as brokers join
+ * @param heapBytes the heap of the process; {@code BrokerBudget} leaves room for the limits derived
+ *     here
  */
 public record StoreConfig(boolean writesExisting, int replicationFactor, long heapBytes) {
   private static final int WRITE_SHARE = 10;
 
-  /** For a registry outside a broker: its schemas have a tenth of the heap to themselves. */
+  /** The memory account of a registry outside a broker: a fixed tenth of the heap. */
   @Internal
   public StateMemory.Account ownMemory() {
     return StateMemory.fixed(heapBytes / WRITE_SHARE);
   }
 
-  /** The heap of which a state of this size takes the schemas' own share. */
+  /** The heap size at which a state of this size fills the share reserved for schemas. */
   static long heapToWrite(long stateBytes) {
     return stateBytes * WRITE_SHARE;
   }
 
-  /** More than is written, so that a node loads what one with a larger heap has accepted. */
+  /**
+   * Higher than the write limit, so that a node can load the schemas that a node with a larger heap
+   * has accepted.
+   */
   long loadLimitBytes() {
     return heapBytes / 4;
   }
@@ -33,7 +38,10 @@ public record StoreConfig(boolean writesExisting, int replicationFactor, long he
     return heapBytes / 50;
   }
 
-  /** Of a schema with its references: at 40 bytes each, all parses take 8% of the heap. */
+  /**
+   * The character limit for a schema and its references. At 40 bytes per character, all concurrent
+   * parses take 8% of the heap.
+   */
   long parsedCharacters() {
     long heapOfOneParse = Math.max(Math.min(heapBytes, 512 << 20), heapBytes / 4);
     return Math.max(1 << 16, heapOfOneParse / 512);

@@ -17,8 +17,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The JSON that the topic and the API have in common. A field of the wrong kind is an {@link
- * IllegalArgumentException} that names it.
+ * Reads and writes the JSON that {@code _schemas} and the API have in common. A field of the wrong
+ * type causes an {@link IllegalArgumentException} that names the field.
  */
 public final class StoredJson {
   private static final JsonMapper MAPPER =
@@ -30,7 +30,7 @@ public final class StoredJson {
     return MAPPER.createObjectNode();
   }
 
-  /** Parses what this class has written. */
+  /** Parses JSON that this class has written. */
   public static ObjectNode object(String json) {
     try {
       return json.isEmpty() ? object() : (ObjectNode) MAPPER.readTree(json);
@@ -60,7 +60,10 @@ public final class StoredJson {
     }
   }
 
-  /** An object with sorted keys and without nulls; empty if nothing is left of it. */
+  /**
+   * Serializes an object field with sorted keys and without nulls. Returns an empty string for a
+   * missing or empty object.
+   */
   public static String sorted(JsonNode parent, String field) {
     if (!parent.hasNonNull(field)) {
       return "";
@@ -90,7 +93,7 @@ public final class StoredJson {
 
   public static int number(JsonNode parent, String field) {
     try {
-      // Confluent takes 1, "1" and 1.0 alike.
+      // Accept 1, "1" and 1.0, as Confluent does.
       JsonNode value = parent.path(field);
       return value.isInt()
           ? value.intValue()
@@ -131,7 +134,7 @@ public final class StoredJson {
     return references;
   }
 
-  /** Adds the fields of a content, leaving out those that have their default. */
+  /** Adds the content's fields to {@code json}, omitting default values. */
   public static ObjectNode put(ObjectNode json, SchemaContent content) {
     SchemaText text = content.text();
     if (text.type() != SchemaType.AVRO) {

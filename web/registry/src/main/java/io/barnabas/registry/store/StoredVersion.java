@@ -13,9 +13,11 @@ import java.util.stream.Stream;
 /**
  * A version of a subject.
  *
- * @param isDeleted soft-deleted: its id is still served
- * @param isCanonical whether the text is as Barnabas prints it, which all of the first release are
- * @param otherFields of its record, as a JSON object, to be written again with it; empty for none
+ * @param isDeleted whether the version is soft-deleted; its id is still served
+ * @param isCanonical whether the text is in Barnabas's canonical form, like every text that
+ *     Barnabas stored before 0.3.0
+ * @param otherFields the record's other fields as a JSON object, preserved when the record is
+ *     rewritten; empty for none
  */
 public record StoredVersion(
     String subject,
@@ -27,31 +29,34 @@ public record StoredVersion(
     boolean isCanonical,
     String otherFields)
     implements SchemaRecord {
-  /** Its objects, its entries in all indexes, and a subject of its own. */
+  /** The heap overhead of a version: its objects, its index entries, and one subject entry. */
   private static final int FIXED_BYTES = 700;
 
   private static final int OTHER_GUIDS_BYTES = 250;
 
-  /** All that records may name it by. */
+  /** Every GUID by which a record may refer to this version. */
   List<UUID> guids() {
     return content.hasContract()
         ? Stream.of(guid, content.guid(), content.foreignGuid()).distinct().toList()
         : List.of(guid);
   }
 
-  /** The one to which its id belongs. */
+  /** The context to which this version's id belongs. */
   @Internal
   public String context() {
     return QualifiedSubject.contextOf(subject);
   }
 
-  /** With qualified references. */
+  /** The schema text, with its references qualified by this version's context. */
   @Internal
   public SchemaText qualifiedText() {
     return QualifiedSubject.resolve(context(), content.text());
   }
 
-  /** The text for a parser. Only the first release left message indexes in doubt. */
+  /**
+   * The text to pass to a parser. A non-canonical Protobuf text is marked as having known message
+   * indexes, because only canonical texts from before 0.3.0 are ambiguous.
+   */
   @Internal
   public SchemaText parsable() {
     SchemaText text = qualifiedText();
@@ -60,7 +65,7 @@ public record StoredVersion(
         : text;
   }
 
-  /** Another version with this id, which keeps its text and GUID. */
+  /** Creates another version with the same id, text and GUID. */
   StoredVersion sharedWith(String otherSubject, int otherVersion) {
     return new StoredVersion(
         otherSubject, otherVersion, id, guid, content, false, isCanonical, fieldsOf(normalHash()));
@@ -70,21 +75,21 @@ public record StoredVersion(
     return new StoredVersion(subject, version, id, guid, content, true, isCanonical, otherFields);
   }
 
-  /** Of the normalized text, so that a look-up need not parse it; 0 if unknown. */
+  /** The hash of the normalized text, which lets lookups skip parsing; 0 if unknown. */
   int normalHash() {
     return otherFields.contains(RecordFormat.NORMAL_HASH)
         ? StoredJson.object(otherFields).path(RecordFormat.NORMAL_HASH).asInt()
         : 0;
   }
 
-  /** The other fields of a version that has only this one. */
+  /** Builds an {@code otherFields} value that contains only the hash. */
   static String fieldsOf(int normalHash) {
     return normalHash == 0
         ? ""
         : StoredJson.object().put(RecordFormat.NORMAL_HASH, normalHash).toString();
   }
 
-  /** Whether another registry may have spelt it. */
+  /** Whether the text may have been formatted by another registry. */
   boolean isForeign() {
     return !isCanonical && normalHash() == 0;
   }

@@ -4,19 +4,19 @@ import io.barnabas.environment.Internal;
 import io.barnabas.schema.QualifiedSubject;
 import org.jspecify.annotations.Nullable;
 
-/** What a subject may be called. A name like {@code :.context:subject} has a context in front. */
+/** Validates subject names. A name may start with a context, as in {@code :.context:subject}. */
 public final class SubjectNames {
   private static final int MAX_CHARS = 1_000;
 
-  /** Its config and mode are those that every context falls back on. */
+  /** The global scope, whose config and mode every context inherits. */
   public static final String ALL_CONTEXTS = ":.__GLOBAL:";
 
   private SubjectNames() {}
 
   /**
-   * The name as it is stored.
+   * Returns a subject name in its stored form.
    *
-   * @throws RegistryException if no subject can have it
+   * @throws RegistryException if the name is invalid
    */
   public static String checked(String name) {
     QualifiedSubject parts = QualifiedSubject.of(name);
@@ -36,7 +36,7 @@ public final class SubjectNames {
   /**
    * The name under which a config or mode is stored; null for the default context.
    *
-   * @throws RegistryException if no subject or context can have it
+   * @throws RegistryException if the name is not a valid subject or context
    */
   @Internal
   public static @Nullable String checkedScope(String name) {
@@ -47,7 +47,7 @@ public final class SubjectNames {
     return isContext(name) && !isMalformed(stored) ? stored : checked(name);
   }
 
-  /** Whether a config or mode of this name is for a whole context. */
+  /** Whether the scope names a whole context rather than a subject. */
   @Internal
   public static boolean isContext(@Nullable String scope) {
     return scope == null || QualifiedSubject.of(scope).subject().isEmpty();
@@ -57,7 +57,10 @@ public final class SubjectNames {
     return name.length() > MAX_CHARS || name.chars().anyMatch(Character::isISOControl);
   }
 
-  /** A filter as names are stored. It may be empty, and loses a {@code :*:} for all contexts. */
+  /**
+   * Converts a possibly empty subject prefix to its stored form, dropping the all-contexts wildcard
+   * {@code :*:}.
+   */
   public static String prefix(String prefix) {
     return QualifiedSubject.of(prefix.startsWith(":*:") ? prefix.substring(3) : prefix).toString();
   }

@@ -4,12 +4,12 @@ import io.barnabas.schema.SchemaText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A schema as a client sends it, to be registered, looked up or tested. What is null is taken from
- * the subject's latest version.
+ * A schema as a client sends it for registration, lookup or a compatibility check. Null fields are
+ * inherited from the subject's latest version.
  *
  * @param metadata as in {@link SchemaContent}
- * @param id 0 to leave it to the registry
- * @param version likewise
+ * @param id 0 to let the registry assign the id
+ * @param version 0 to let the registry assign the version
  */
 public record Submission(
     @Nullable SchemaText text,
@@ -23,7 +23,7 @@ public record Submission(
     return new Submission(text, null, null, 0, 0, false);
   }
 
-  /** For look-ups and tests, which are about the content alone. */
+  /** Drops the id and version, which lookups and compatibility checks ignore. */
   public Submission withoutNumbers() {
     return new Submission(text, metadata, ruleSet, 0, 0, normalize);
   }

@@ -5,7 +5,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Finds the versions that have something in common, in the order of their records. */
+/** Indexes versions by a key. Each key's versions are in log order. */
 final class VersionIndex<K> {
   private final Map<K, List<StoredVersion>> lists = new HashMap<>();
 
@@ -23,7 +23,6 @@ final class VersionIndex<K> {
         });
   }
 
-  /** A copy. */
   List<StoredVersion> get(K key) {
     return List.copyOf(lists.getOrDefault(key, List.of()));
   }

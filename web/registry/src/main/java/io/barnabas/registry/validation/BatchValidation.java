@@ -19,7 +19,10 @@ import java.util.Objects;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
-/** Checks the schema ids of one batch. As at Confluent, the data behind an id is not read. */
+/**
+ * Checks the schema ids of one batch. As in Confluent's broker, the payload after the id is not
+ * validated.
+ */
 final class BatchValidation implements BatchRule {
   private static final byte[][] HEADERS = {
     Framed.KEY_HEADER.getBytes(UTF_8), Framed.VALUE_HEADER.getBytes(UTF_8)
@@ -28,7 +31,9 @@ final class BatchValidation implements BatchRule {
   private static final int PREFIX_BYTES = 32;
   private static final int MAX_ERRORS = 1_000;
 
-  /** A batch with more unknown ids takes several look-ups. */
+  /**
+   * The maximum number of ids in one lookup. A batch with more unknown ids needs several lookups.
+   */
   private static final int MAX_UNKNOWN = 100;
 
   private final String topic;
@@ -39,7 +44,7 @@ final class BatchValidation implements BatchRule {
   private final @Nullable Part values;
   private final List<InvalidBatchException.RecordError> errors = new ArrayList<>();
 
-  /** How many records wait for each verdict. */
+  /** The ids that still need a lookup, each with the number of records that use it. */
   private final Map<SchemaUse, Integer> unknown = new HashMap<>();
 
   /** The verdicts that were looked up for this batch. Written only while the batch waits. */
@@ -50,7 +55,8 @@ final class BatchValidation implements BatchRule {
   private String firstFault = "";
 
   /**
-   * @param report takes a fault and a number of invalid records, on any thread
+   * @param report receives an error message and the number of invalid records; may be called from
+   *     any thread
    */
   BatchValidation(
       String topic,
@@ -113,7 +119,7 @@ final class BatchValidation implements BatchRule {
     if (!onlyReports) {
       throw new Undecided(verdicts.thenAccept(lookedUp::putAll));
     }
-    // Without this entry, a report during an outage would look clean.
+    // Record a failed lookup, or the report would look clean during a registry outage.
     Stages.onFailure(
         verdicts,
         _ ->
@@ -142,7 +148,10 @@ final class BatchValidation implements BatchRule {
     return verdict;
   }
 
-  /** The keys or the values. Nearly every record names the same schema as the one before it. */
+  /**
+   * Validates either the keys or the values. It remembers the last valid id, which the next record
+   * nearly always uses too.
+   */
   private final class Part {
     private final boolean isKey;
     private final Strategy strategy;
@@ -155,7 +164,9 @@ final class BatchValidation implements BatchRule {
       this.strategy = strategy;
     }
 
-    /** Null also while the verdict is unknown. */
+    /**
+     * Returns the validation error, or null if the record is valid or its id still needs a lookup.
+     */
     @Nullable String faultOf(RecordScanner record, int sizeBytes) {
       if (sizeBytes < 0) {
         return null;

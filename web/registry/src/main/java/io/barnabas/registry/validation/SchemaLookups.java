@@ -18,7 +18,10 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Asks the registry off the shards, and remembers its verdicts. Any thread. */
+/**
+ * Looks up schema ids in the registry without blocking a shard, and caches the verdicts.
+ * Thread-safe.
+ */
 final class SchemaLookups {
   private static final int MAX_ACCEPTED = 100_000;
   private static final int MAX_REFUSED = 2_000;
@@ -32,7 +35,10 @@ final class SchemaLookups {
   private final Supplier<SchemaLog> opener;
   private final Map<SchemaUse, Remembered> accepted = new ConcurrentHashMap<>();
 
-  /** Apart, so that binary data that looks like ids can't evict valid ids. */
+  /**
+   * Rejections are cached separately, so that binary data that looks like ids can't evict valid
+   * ids.
+   */
   private final Map<SchemaUse, Remembered> refused = new ConcurrentHashMap<>();
 
   private final Semaphore waiting = new Semaphore(MAX_WAITING);
@@ -47,10 +53,10 @@ final class SchemaLookups {
   }
 
   /**
-   * Never blocks; null if the registry has to be asked.
+   * Returns the cached verdict without blocking, or null if a lookup is needed.
    *
-   * @param mayRefuse whether a refusal of the last second will do, although another node may have
-   *     registered the schema since
+   * @param mayRefuse whether to return a rejection from the last second, although another node may
+   *     have registered the schema since
    */
   SchemaUse.@Nullable Verdict remembered(SchemaUse use, boolean mayRefuse) {
     Remembered found = accepted.get(use);
@@ -66,7 +72,7 @@ final class SchemaLookups {
         : null;
   }
 
-  /** A refusal takes into account every schema that was registered before this call. */
+  /** Rejects an id only after reading every schema that was registered before this call. */
   CompletionStage<Map<SchemaUse, SchemaUse.Verdict>> lookUp(Set<SchemaUse> uses) {
     if (!waiting.tryAcquire(uses.size())) {
       return CompletableFuture.failedStage(unavailable("too many look-ups are waiting"));
@@ -92,7 +98,10 @@ final class SchemaLookups {
         Thread.ofVirtual().name("schema-validation")::start);
   }
 
-  /** Schemas that this node knows already pass even while {@code _schemas} has no leader. */
+  /**
+   * Schemas that are already in this node's state are accepted even while {@code _schemas} has no
+   * leader.
+   */
   private Map<SchemaUse, SchemaUse.Verdict> verdicts(Set<SchemaUse> uses) {
     SchemaLog open = opener.get();
     log = open;
@@ -102,7 +111,10 @@ final class SchemaLookups {
         .orElseGet(() -> verdictsIn(currentOf(open), uses, true));
   }
 
-  /** In a known outage, waiting would only hold up the connection's requests for other topics. */
+  /**
+   * Fails fast during a known outage, because waiting would block the connection's requests for
+   * other topics.
+   */
   private static RegistryState currentOf(SchemaLog open) {
     if (open.isCutOff()) {
       throw new ClientException("the topic _schemas is unavailable");
@@ -131,7 +143,9 @@ final class SchemaLookups {
     return verdicts;
   }
 
-  /** Every client retries this error, and knows that nothing was stored. */
+  /**
+   * Uses NOT_ENOUGH_REPLICAS, which every client retries and takes to mean that nothing was stored.
+   */
   private static RefusedException unavailable(@Nullable String why) {
     return new RefusedException(
         ErrorCode.NOT_ENOUGH_REPLICAS, "Schema validation can't read the schema registry: " + why);

@@ -13,9 +13,9 @@ import io.barnabas.schema.decode.SchemaId;
 import java.util.List;
 
 /**
- * A schema id as the keys or the values of one topic use it.
+ * The use of a schema id in the keys or values of one topic.
  *
- * @param indexes Protobuf's message indexes; empty until they turn out to matter
+ * @param indexes Protobuf's message indexes; empty unless the verdict is known to depend on them
  */
 record SchemaUse(
     String topic, boolean isKey, Strategy strategy, SchemaId id, List<Integer> indexes) {

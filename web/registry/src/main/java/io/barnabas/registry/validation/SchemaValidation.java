@@ -21,7 +21,9 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
 
-/** A broker's schema validation, and the failures that it has seen since it started. Any thread. */
+/**
+ * A broker's schema validation, and the failures that it has seen since it started. Thread-safe.
+ */
 @Internal
 public final class SchemaValidation implements MetricSource {
   private static final MetricType TYPE = new MetricType("barnabas", "SchemaValidation");
@@ -39,7 +41,7 @@ public final class SchemaValidation implements MetricSource {
   private final SequencedMap<Key, FailingClient> clients = new LinkedHashMap<>(16, 0.75f, true);
 
   /**
-   * @param registry may block; empty while the cluster has none
+   * @param registry supplies the registry, or empty while the cluster has none; may block
    */
   public SchemaValidation(Supplier<Optional<Registry>> registry) {
     lookups =
@@ -77,8 +79,8 @@ public final class SchemaValidation implements MetricSource {
   }
 
   /**
-   * Starts the topic's counts, again if its settings have changed, and loads the registry before an
-   * outage can prevent that.
+   * Starts tracking a topic, and resets its failing clients if its settings have changed. Also
+   * loads the registry early, before an outage can prevent that.
    */
   public synchronized void add(String topic, ValidationSettings current) {
     invalidRecords.putIfAbsent(topic, 0L);

@@ -1,4 +1,4 @@
-/** Checks that produced records name a schema of their subject. */
+/** Checks that the schema id in each produced record is registered under the expected subject. */
 @NullMarked
 package io.barnabas.registry.validation;
 

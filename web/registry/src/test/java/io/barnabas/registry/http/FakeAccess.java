@@ -15,7 +15,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** A broker at which any name has one password, and whose tokens are their expiry time. */
+/** A fake broker on which all users share one password, and a token's text is its expiry time. */
 final class FakeAccess implements ListenerAccess {
   final AtomicInteger hashes = new AtomicInteger();
   volatile String password = "secret";

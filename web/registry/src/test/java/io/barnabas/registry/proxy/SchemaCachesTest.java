@@ -22,7 +22,10 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** After a restart all devices name the same schema at once, and each parse takes its heap. */
+/**
+ * Tests that concurrent requests for a schema parse it only once. After a restart all clients send
+ * the same schema at once, and each parse uses heap.
+ */
 @Timeout(120)
 class SchemaCachesTest {
   private static final SchemaText TEXT = new SchemaText(SchemaType.AVRO, "\"int\"", List.of());

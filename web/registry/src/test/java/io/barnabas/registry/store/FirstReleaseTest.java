@@ -19,19 +19,22 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A topic that release 0b32389a wrote keeps its ids, texts and GUIDs. */
+/** Tests that a topic written before 0.3.0 keeps its ids, texts and GUIDs. */
 class FirstReleaseTest {
   private static RegistryNode node;
   private static RegistryCalls api;
   private static List<Row> rows;
 
-  /** A record of that release, the request that caused it, and what the release then served. */
+  /**
+   * A record that the old release wrote, the request that caused it, and the response that the old
+   * release served.
+   */
   private record Row(String key, String value, String request, String served) {
     String subject() {
       return StoredJson.object(key).get("subject").asText();
     }
 
-    /** With the fields that later releases have added. */
+    /** The old response, plus the fields that later releases added. */
     JsonNode servedNow() {
       ObjectNode json = StoredJson.object(served).put("ts", 1).put("deleted", false);
       return json.put("schemaType", json.path("schemaType").asText("AVRO"));

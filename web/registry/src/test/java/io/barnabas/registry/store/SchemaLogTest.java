@@ -45,7 +45,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Several writers on one broker, with pauses and losses at the worst moments. */
+/** Tests several writers on one broker, with pauses and lost messages at the worst moments. */
 class SchemaLogTest {
   private static RegistryNode node;
 
@@ -84,7 +84,7 @@ class SchemaLogTest {
     return patiently(() -> log.write(state -> nextId(state, subject)));
   }
 
-  /** A machine that stalls makes the registry unavailable for a moment. */
+  /** Retries on UNAVAILABLE, which a stalled test machine can briefly cause. */
   private static <R> R patiently(Supplier<R> call) {
     AtomicReference<R> result = new AtomicReference<>();
     RegistryNode.await(
@@ -100,7 +100,7 @@ class SchemaLogTest {
     return result.get();
   }
 
-  /** All that any reader of the topic would see. */
+  /** The topic's raw batches, as any consumer would see them. */
   private static List<RecordBatch> batches() {
     SchemasPartition partition = new SchemasPartition(node.cluster());
     List<RecordBatch> batches = new ArrayList<>();
@@ -109,7 +109,10 @@ class SchemaLogTest {
     return batches;
   }
 
-  /** The leader takes it for a duplicate of one of the last five batches, else for out of order. */
+  /**
+   * The leader treats the stale write as a duplicate if its sequence is among the last five
+   * batches, and as out of order otherwise.
+   */
   @ParameterizedTest
   @ValueSource(ints = {1, 7})
   void aWriterThatPausesAfterDecidingDecidesAgain(int writesMeanwhile) {
@@ -188,7 +191,7 @@ class SchemaLogTest {
     assertThat(add(behind, "next")).isEqualTo(2);
   }
 
-  /** Ends the connection in the place of a Produce request, or of its response. */
+  /** Closes the connection instead of delivering a Produce request or its response. */
   private record LossyTransport(Transport inner, boolean isRequestLost, AtomicInteger losses)
       implements Transport {
     @Override
