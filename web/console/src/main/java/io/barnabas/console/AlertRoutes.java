@@ -16,7 +16,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 
-/** The routes of the page Alerts. */
+/** The routes of the Alerts page. */
 record AlertRoutes(Watch watch) {
   void addTo(Routes routes, AuditedRoutes changes) {
     routes.get("/api/alerts", this::alerts);

@@ -24,11 +24,14 @@ import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells which groups read a topic, and which of them have passed one message. */
+/** Reports which groups read a topic, and which of them have consumed a given message. */
 final class ConsumerRoutes {
   private static final int KEPT_MS = 2_000;
 
-  /** A share group takes requests of its own, which cost about as much as so many partitions. */
+  /**
+   * Each share group needs its own requests, which cost about as much as reading this many
+   * partitions.
+   */
   private static final int PARTITIONS_PER_GROUP = 100;
 
   private final Clients clients;
@@ -87,13 +90,13 @@ final class ConsumerRoutes {
             .map(it -> it.inTopics(topic::equals))
             .filter(it -> !it.partitions().isEmpty())
             .toList();
-    // A group's trend may be due to another topic.
+    // Show no trend, because the group's trend may be caused by another topic.
     Stream<GroupRow> rows =
         Sight.of(request).groups(reading).stream().map(it -> GroupRow.of(it, LagTrend.STEADY));
     return Answer.json(new Page(GroupRow.page(new Paging(request), rows).map(shown), problem));
   }
 
-  /** Asks anew, since the list of groups may be some seconds old. */
+  /** Fetches the current position, because the cached group list may be several seconds old. */
   private Position position(GroupRow group, Request request) {
     TopicPartition partition =
         new TopicPartition(

@@ -22,8 +22,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Tells the menu what a cluster has. What could not be found out is not named: its pages stay in
- * the menu, as an outage is when they are needed.
+ * Reports the cluster's features, for the menu. A feature that could not be checked is omitted from
+ * the response, so its pages stay in the menu during an outage, when they are needed.
  */
 final class FeaturesRoute implements Routes.Handler {
   private static final int KEPT_MS = 10_000;
@@ -31,7 +31,10 @@ final class FeaturesRoute implements Routes.Handler {
   private final Map<String, Boolean> configured;
   private final Recent<Map<String, Boolean>> served;
 
-  /** Kafka logs an error for each request about links, so it is asked only once. */
+  /**
+   * False once the cluster has rejected a request for mirror links. Apache Kafka logs an error for
+   * each such request, so it is not repeated.
+   */
   private volatile boolean mayMirror = true;
 
   FeaturesRoute(
@@ -81,7 +84,7 @@ final class FeaturesRoute implements Routes.Handler {
     }
   }
 
-  /** The filter is narrow: only the error code matters. */
+  /** Sends DescribeAcls with a narrow filter, because only the error code matters. */
   private static boolean hasAuthorizer(Cluster client) {
     byte any = 1;
     try {

@@ -35,7 +35,10 @@ import org.jspecify.annotations.Nullable;
 final class GroupRoutes {
   private static final int KEPT_MS = 2_000;
 
-  /** Consumers of a transactional topic wait for a moment all the time. */
+  /**
+   * Shorter waits for a transaction are not shown, because they are normal on a transactional
+   * topic.
+   */
   private static final int NOTABLE_WAIT_MS = 3_000;
 
   private static final int MAX_TRANSACTIONS = 10;
@@ -54,7 +57,7 @@ final class GroupRoutes {
   record Partition(@JsonUnwrapped PartitionLag position, String consumer) {}
 
   /**
-   * @param transactionalId null if the visitor may not describe it
+   * @param transactionalId null if the user is not authorized to describe it
    */
   record OpenTransaction(
       @Nullable String transactionalId, String producerId, String topic, int partition) {}
@@ -76,7 +79,9 @@ final class GroupRoutes {
     return watch.tracker().keptSince(changedNs).orElseGet(current::get);
   }
 
-  /** Makes the next list show a change that the console has made. */
+  /**
+   * Invalidates the cached groups, so that the next list shows a change made through the console.
+   */
   void forget() {
     changedNs = System.nanoTime();
     current.forget();

@@ -24,11 +24,14 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Answers the first page in time, also in an outage, and says what it could not read. */
+/**
+ * Serves the overview page within a timeout, even during an outage, and reports what could not be
+ * read.
+ */
 final class OverviewRoute implements Routes.Handler {
   private static final long TIMEOUT_MS = 3_000;
 
-  /** The first read loads its classes, and has nothing older to show. */
+  /** The first read gets more time, because it loads classes and has no earlier result to show. */
   private static final long FIRST_TIMEOUT_MS = 10_000;
 
   private static final ClusterState NOTHING =
@@ -40,11 +43,11 @@ final class OverviewRoute implements Routes.Handler {
   private final Watch watch;
   private final TrafficHistory traffic;
 
-  /** Partitions that lie in too few racks, and the topic of one. */
+  /** The number of partitions that span too few racks, and the topic of one of them. */
   record Misplaced(int count, String about) {}
 
   /**
-   * @param inTooFewRacks null where brokers have racks, and the goal could not be read
+   * @param inTooFewRacks null if brokers have racks but the rack goal could not be read
    */
   record Page(
       @JsonUnwrapped Overview overview,

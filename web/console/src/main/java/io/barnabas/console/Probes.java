@@ -21,7 +21,8 @@ import java.util.function.Supplier;
 /**
  * A node's {@code /health}, {@code /ready} and {@code /metrics}.
  *
- * @param whyServicesNotReady the same as the broker tells of itself, for what runs beside it
+ * @param whyServicesNotReady why the services that run beside the broker are not ready; empty if
+ *     they are ready
  * @param hasOwnPort whether {@code metrics.port} is set
  */
 @Internal
@@ -31,7 +32,10 @@ public record Probes(
     this(broker, whyServicesNotReady, false);
   }
 
-  /** A node that waits for its quorum or recovers its logs gains nothing by a restart. */
+  /**
+   * The routes during startup. {@code /health} passes, because a restart would not help a node that
+   * is waiting for its quorum or recovering its logs.
+   */
   public static Routes whileStarting() {
     Routes.Handler starting = _ -> probe(Optional.of("the node is starting"));
     return new Routes()
@@ -41,7 +45,10 @@ public record Probes(
         .get("/metrics", starting);
   }
 
-  /** Consumer lag is missing then, since it is the console that measures it. */
+  /**
+   * The routes of a node without a console. The metrics lack consumer lag, which the console
+   * measures.
+   */
   public Routes withoutConsole(Path logDir) {
     Administrator administrator = new Administrator(logDir.resolve(Administrator.FILE));
     return routes(
@@ -62,8 +69,9 @@ public record Probes(
   }
 
   /**
-   * Once a latched probe has passed, only this node's own faults fail it. A lost controller would
-   * fail it on all nodes at once, and an orchestrator may then restart them together.
+   * Once a latched probe has passed, only this node's own faults fail it. Otherwise losing the
+   * controller would fail the probe on all nodes, and an orchestrator might restart them all at
+   * once.
    */
   private Optional<String> whyNotInSync(boolean isLatched, AtomicBoolean wasInSync) {
     if (isLatched && wasInSync.get()) {

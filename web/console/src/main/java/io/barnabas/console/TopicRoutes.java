@@ -32,7 +32,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The routes of topics, without their messages. */
+/** The routes of topics, except those that read or write messages. */
 final class TopicRoutes {
   private static final Map<String, Comparator<Partition>> COLUMNS =
       Map.of(
@@ -126,7 +126,7 @@ final class TopicRoutes {
         request -> change(client -> TopicChanges.empty(client, request.name("topic"))));
   }
 
-  /** New values of settings; null is for the default. */
+  /** New config values. A null value resets the config to its default. */
   record Settings(Map<String, @Nullable String> values) {}
 
   private Answer topic(Request request) {
@@ -176,7 +176,10 @@ final class TopicRoutes {
         .orElse("");
   }
 
-  /** They are the same for all topics, and do not change. */
+  /**
+   * The documentation of each topic config. It is cached, because it is the same for all topics and
+   * never changes.
+   */
   private Map<String, String> meanings(String topic) {
     Map<String, String> known = meanings;
     if (known == null) {

@@ -10,7 +10,10 @@ import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.overview.TrafficHistory;
 import io.barnabas.console.remote.RemoteCluster;
 
-/** Samples a cluster's traffic. A broker's own counters do only while it is the only broker. */
+/**
+ * Samples a cluster's traffic. It uses the broker's own counters in a single-broker cluster, and
+ * the growth of end offsets otherwise.
+ */
 final class TrafficSampler {
   private final ObservedCluster observed;
   private final Clients clients;
@@ -39,7 +42,7 @@ final class TrafficSampler {
       try {
         growth.sample(clients);
       } catch (ClientException _) {
-        // The sample says that it is unknown.
+        // growth.last() now reports the traffic as unknown.
       }
     }
     BrokerTraffic own = observed.traffic();

@@ -15,7 +15,7 @@ import java.util.Map;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.Test;
 
-/** A body that lacks a field is the visitor's mistake, and must not count as a defect. */
+/** A request body that lacks a field is the user's mistake, and must not count as a defect. */
 class MissingFieldsTest {
   @Test
   void eachIsRefusedByName() {

@@ -18,7 +18,10 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class OverviewRouteTest {
-  /** None of the brokers is in service. */
+  /**
+   * Counts misplaced partitions while all brokers are missing from the cluster state, as if they
+   * were down.
+   */
   private static OverviewRoute.Misplaced misplaced(
       List<List<Integer>> replicas, Integer... draining) {
     List<Place> brokers =

@@ -16,8 +16,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps what alerts need across restarts. It is a local file and not the history's database, which
- * may be part of the outage. Any thread.
+ * Persists the alerting state across restarts. It uses a local file, because an outage may affect
+ * the history database too. Thread-safe.
  */
 final class AlertFile {
   private static final Logger log = LoggerFactory.getLogger(AlertFile.class);
@@ -54,7 +54,7 @@ final class AlertFile {
         written = Objects.requireNonNull(Json.read(Files.readAllBytes(file), Content.class));
       }
     } catch (IOException | BadRequestException | NullPointerException _) {
-      // The reason may quote a password.
+      // The exception is not logged, because its message may quote a password.
       Path aside = Path.of(file + ".corrupt");
       log.warn(
           "{} is corrupt or unreadable, and is moved to {}. Set silences and lag thresholds again",
@@ -65,7 +65,7 @@ final class AlertFile {
     return written;
   }
 
-  /** Returns at once: a disk that hangs must not stop the alert about it. */
+  /** Writes in the background, so that a hung disk can't block the alert about that disk. */
   void writeSoon(Supplier<Content> content) {
     if (!isDue.getAndSet(true)) {
       Thread.ofVirtual().name("alert-file").start(() -> writeOrWarn(content));
@@ -85,7 +85,10 @@ final class AlertFile {
     }
   }
 
-  /** It has the addresses of channels. A temporary file is readable for its owner only. */
+  /**
+   * The content includes channel URLs, so it is written through a temporary file, which only its
+   * owner can read.
+   */
   synchronized void write(Supplier<Content> content) throws IOException {
     Content now = content.get();
     if (isClosed || now.equals(written)) {

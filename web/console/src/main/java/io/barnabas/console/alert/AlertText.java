@@ -4,7 +4,10 @@ import io.barnabas.console.group.LagTrend;
 import java.util.List;
 import java.util.Locale;
 
-/** The English sentences of alerts. Arguments: about, count, duration, detail, transaction. */
+/**
+ * The English texts of alerts. The format arguments are the finding's {@code about}, count,
+ * duration, detail and transaction, in that order.
+ */
 final class AlertText {
   private static final List<String> UNITS = List.of("d", "h", "min", "s");
   private static final List<Integer> UNIT_SECONDS = List.of(86_400, 3_600, 60, 1);
@@ -15,7 +18,7 @@ final class AlertText {
     return fill(isResolved ? resolved(finding) : firing(finding), finding, UNITS);
   }
 
-  /** Clients choose the names of groups, and must not forge lines with them. */
+  /** Replaces control characters, so that a client can't forge lines through a group id. */
   static String fill(String pattern, Finding it, List<String> units) {
     return String.format(
             Locale.ROOT,

@@ -10,7 +10,7 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Turns findings into alerts, and logs, posts and keeps them. Any thread. */
+/** Turns findings into alerts, and logs, posts and persists the alerts. Thread-safe. */
 final class Alerting implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Watch.class);
 
@@ -22,9 +22,9 @@ final class Alerting implements AutoCloseable {
   private final String label;
 
   /**
-   * Goes on from what the file has.
+   * Resumes from the state saved in the file.
    *
-   * @param label goes before each message
+   * @param label the prefix of each message
    */
   Alerting(Path file, String label) {
     this.file = new AlertFile(file);
@@ -58,7 +58,10 @@ final class Alerting implements AutoCloseable {
     }
   }
 
-  /** An alert and its notice are saved together, or a crash would lose the notice. */
+  /**
+   * Takes one snapshot of the alerts and their pending notices. If they were saved separately, a
+   * crash could lose a notice.
+   */
   private synchronized AlertFile.Content content() {
     return new AlertFile.Content(
         alerts.firing(), alerts.silences(), groupCheck.thresholds(), outbox.saved());

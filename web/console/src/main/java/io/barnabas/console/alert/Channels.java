@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Tells the outbox which channels there are: those of the settings, and those of the database.
- * While the database is away, the ones it had last stay. Any thread.
+ * Supplies the outbox with the alert channels from the config and from the database. While the
+ * database is unavailable, its last known channels stay in use. Thread-safe.
  */
 final class Channels {
   private static final int MAX_CHANNELS = 20;
@@ -31,7 +31,7 @@ final class Channels {
     outbox.setChannels(Stream.concat(configured.stream(), stored.stream()).toList());
   }
 
-  /** Another node may share the database, and have changed them. */
+  /** Rereads the channels, which another node that shares the database may have changed. */
   synchronized void reload() throws IOException {
     publish(history.exists() ? history.ask(History::channels) : List.of());
   }

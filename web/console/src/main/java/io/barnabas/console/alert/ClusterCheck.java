@@ -22,7 +22,7 @@ record ClusterCheck(ObservedCluster cluster, Clients clients) {
   private static final int TIMEOUT_MS = 3_000;
 
   /**
-   * @throws ClientException if it is another cluster, and none of its brokers responds
+   * @throws ClientException if the cluster is remote and none of its brokers responds
    */
   ClusterHealth read() {
     return cluster instanceof ObservedNode node ? ofOwn(node) : clients.ask(ClusterCheck::ofOther);
@@ -44,7 +44,10 @@ record ClusterCheck(ObservedCluster cluster, Clients clients) {
         it.partitions());
   }
 
-  /** The node's own knowledge decides. Asking others only adds what its metadata can't have. */
+  /**
+   * Relies on this node's own metadata. Other nodes are probed only for what the metadata can't
+   * show.
+   */
   private ClusterHealth ofOwn(ObservedNode node) {
     ClusterHealth known = node.health(Set.of());
     try {
@@ -52,7 +55,8 @@ record ClusterCheck(ObservedCluster cluster, Clients clients) {
         return known;
       }
       if (known.quorum() == Quorum.LOST) {
-        // Without a controller nobody is fenced, and the metadata shows dead brokers as leaders.
+        // Without a controller no broker is fenced, so the metadata still shows dead brokers as
+        // leaders.
         return node.health(clients.ask(client -> probe(client).unreachable()));
       }
       return known.usesZooKeeper() || node.controllers() < 2
@@ -85,14 +89,20 @@ record ClusterCheck(ObservedCluster cluster, Clients clients) {
     return found;
   }
 
-  /** Without the names: not everybody who sees alerts may see every topic. */
+  /**
+   * Omits the partition names, because a user who sees alerts may not be authorized for every
+   * topic.
+   */
   private static void add(List<Finding> found, Kind kind, PartitionFaults.Affected partitions) {
     if (partitions.count() > 0) {
       found.add(Finding.of(kind, "", partitions.count()));
     }
   }
 
-  /** Whether a finding that this sample lacks is over. Without a quorum the metadata is frozen. */
+  /**
+   * Whether a finding counts as resolved when this sample lacks it. Without a quorum the metadata
+   * is stale, so broker and partition findings stay open.
+   */
   static boolean checks(ClusterHealth health, Finding finding) {
     return switch (finding.kind()) {
       case CLUSTER_UNREACHABLE -> true;

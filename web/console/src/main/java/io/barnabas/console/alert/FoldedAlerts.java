@@ -8,13 +8,13 @@ import java.util.List;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Alerts as a page shows them: many of one kind take one line. */
+/** Alerts grouped for display: many alerts of the same kind collapse into one line. */
 @Internal
 public record FoldedAlerts(List<Alert> single, List<Fold> folded) {
   private static final int MAX_SINGLE = 2;
   private static final int EXAMPLES = 3;
 
-  /** The alerts of one kind. The kind of a lag alert ends in its group's trend. */
+  /** The alerts of one kind. For lag alerts, {@code kind} has the group's trend as a suffix. */
   public record Fold(String kind, int count, List<Alert> examples) {}
 
   public static FoldedAlerts of(List<Alert> alerts, Function<String, LagTrend> trends) {

@@ -16,11 +16,14 @@ import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads the lag of all groups, reports on it, and writes it into the history. */
+/** Reads the lag of all groups, raises lag alerts, and records the lag in the history. */
 final class LagSampler {
   private static final Logger log = LoggerFactory.getLogger(LagSampler.class);
 
-  /** Every start loads all classes that the rehearsal used, and none waits for the database's. */
+  /**
+   * True in the training run for the JVM's AOT cache. That run skips the database, whose classes
+   * would otherwise be cached and loaded at every start.
+   */
   private static final boolean IS_REHEARSAL = Boolean.getBoolean("barnabas.rehearsal");
 
   private final Supplier<List<GroupLag>> source;
@@ -45,7 +48,10 @@ final class LagSampler {
     this.channels = channels;
   }
 
-  /** Of the last sample; none if that failed, rather than figures that look current. */
+  /**
+   * The groups of the last sample. Empty if that sample failed, so that stale lag does not look
+   * current.
+   */
   List<GroupLag> groups() {
     return groups;
   }
@@ -54,7 +60,8 @@ final class LagSampler {
    * @param areCoordinatorsUp whether a group that is not listed is really gone
    */
   synchronized void sample(boolean areCoordinatorsUp) {
-    // First, so that a lag check that hangs keeps no channel from its alerts.
+    // Reload the channels first, so that a hung lag check can't keep alerts from reaching a
+    // channel.
     String failure = tryHistory(channels::reload);
     check(areCoordinatorsUp);
     if (failure.isEmpty() && !groups.isEmpty() && !IS_REHEARSAL) {
@@ -93,7 +100,7 @@ final class LagSampler {
                 : finding.kind() == Kind.LAG_UNKNOWN || finding.kind() == Kind.MORE_GROUPS_BEHIND);
   }
 
-  /** A lag that is not known would be drawn as none. */
+  /** Skips groups whose lag is unknown, which the chart would show as zero. */
   private void record() throws IOException {
     List<GroupLag> known = new ArrayList<>(groups);
     known.removeIf(group -> !GroupCheck.isKnown(group));

@@ -9,9 +9,9 @@ import java.util.concurrent.TimeUnit;
 /**
  * How far a group may lag.
  *
- * @param group its id; a {@code *} at its end stands for any rest
- * @param maxLag messages in all its partitions, 0 for no limit
- * @param maxLagSeconds age of the oldest unread message, 0 for no limit
+ * @param group the group id; a trailing {@code *} matches any suffix
+ * @param maxLag the total lag in messages, 0 for no limit
+ * @param maxLagSeconds the age of the oldest unread message, 0 for no limit
  */
 public record LagThreshold(String group, long maxLag, long maxLagSeconds) {
   public LagThreshold {
@@ -24,7 +24,10 @@ public record LagThreshold(String group, long maxLag, long maxLagSeconds) {
     }
   }
 
-  /** Higher for a closer match, negative for none. */
+  /**
+   * Scores how specifically this threshold matches a group id. Higher is more specific; negative
+   * means no match.
+   */
   int match(String id) {
     if (group.equals(id)) {
       return Integer.MAX_VALUE;
@@ -34,7 +37,7 @@ public record LagThreshold(String group, long maxLag, long maxLagSeconds) {
         : -1;
   }
 
-  /** The limit that a group is over, as an alert tells it. */
+  /** The limit that the group exceeds, formatted for an alert. */
   Optional<String> exceededBy(GroupLag lag) {
     if (maxLag > 0 && lag.lag() > maxLag) {
       return Optional.of(String.format(Locale.ROOT, "%,d", maxLag));

@@ -13,7 +13,7 @@ final class LossCheck {
     return finding.kind() == Kind.UNCLEAN_ELECTION || finding.kind() == Kind.LOG_LINES_DROPPED;
   }
 
-  /** Takes a sample of the counts since the start. */
+  /** Records a sample. Both arguments are totals since startup. */
   List<Finding> add(long uncleanElections, long droppedLines) {
     return Stream.of(
             Finding.of(Kind.UNCLEAN_ELECTION, "", elections.add(uncleanElections)),

@@ -6,7 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Finds the links whose copy on this broker has stopped, or is stale. */
+/** Finds the mirror links that have failed or are lagging on this broker. */
 final class MirrorCheck {
   static final long MAX_LAG_MS = 300_000;
 

@@ -8,12 +8,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** Finds the share groups that write dead letters on this broker, or can't. */
+/**
+ * Finds the share groups that are writing dead letters on this broker, or are unable to write them.
+ */
 final class QueueCheck {
-  /** At a sample every ten seconds, five quiet minutes end the alert. */
+  /**
+   * The alert resolves after five minutes without dead letters, at one sample every ten seconds.
+   */
   static final int QUIET_SAMPLES = 30;
 
-  /** For a minute after its start, the broker may still be looking for held dead letters. */
+  /**
+   * Alerts about blocked dead letters do not resolve in the first minute after startup, when the
+   * broker may still be looking for them.
+   */
   static final int START_SAMPLES = 6;
 
   private record Key(String group, String topic, int partition) {}
@@ -29,7 +36,7 @@ final class QueueCheck {
         || (finding.kind() == Kind.DEAD_LETTERS_BLOCKED && samples >= START_SAMPLES);
   }
 
-  /** Takes a sample. */
+  /** Records a sample and returns the current findings. */
   List<Finding> add(List<SharePartitionFigures> partitions) {
     samples++;
     Map<Key, Long> before = written;
@@ -42,7 +49,7 @@ final class QueueCheck {
       long now = it.activity().deadLetters();
       long known = before.getOrDefault(key, 0L);
       written.put(key, now);
-      // A share partition that was loaded anew counts from zero.
+      // The counter restarts at zero when a share partition is reloaded.
       note(group, now < known ? now : now - known);
       if (it.isBlocked()) {
         held.merge(group, it.archiving(), Long::sum);

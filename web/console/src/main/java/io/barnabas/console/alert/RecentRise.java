@@ -1,17 +1,21 @@
 package io.barnabas.console.alert;
 
 /**
- * Watches a counter of events, which may be over between two samples and still deserve an alert.
+ * Tracks the recent increase of an event counter, so that a brief event between two samples still
+ * raises an alert.
  */
 final class RecentRise {
-  /** At a sample every ten seconds, five quiet minutes end the alert. */
+  /** The alert resolves after five minutes without events, at one sample every ten seconds. */
   static final int QUIET_SAMPLES = 30;
 
   private long last;
   private long beforeRise;
   private int quietSamples;
 
-  /** Takes a sample. Returns the rise since the counter last stood still for five minutes. */
+  /**
+   * Records a sample. Returns how much the counter has grown since its last five-minute quiet
+   * period.
+   */
   long add(long total) {
     quietSamples = total > last ? 0 : Math.min(quietSamples + 1, QUIET_SAMPLES);
     last = total;

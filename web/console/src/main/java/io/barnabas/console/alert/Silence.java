@@ -5,8 +5,8 @@ import io.barnabas.console.web.BadRequestException;
 /**
  * Keeps alerts from being posted for a while.
  *
- * @param about the name of an alert; a {@code *} at its end stands for any rest
- * @param untilMs a time that has passed ends the silence
+ * @param about the name of an alert; a trailing {@code *} matches any suffix
+ * @param untilMs when the silence ends; a time in the past ends it now
  */
 public record Silence(String about, long untilMs) {
   private static final int MAX_CHARS = 5_000;

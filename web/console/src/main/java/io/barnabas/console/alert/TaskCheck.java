@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Finds this node's recent defects, and its tasks that keep failing or have stopped. It leaves out
- * their errors: not everybody who sees alerts may see every topic.
+ * Finds this node's recent defects, and its tasks that keep failing or have stopped. Error messages
+ * are omitted, because they may name topics that a user is not authorized to see.
  */
 final class TaskCheck {
   private TaskCheck() {}

@@ -18,8 +18,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds address and rack of each broker. Metadata leaves out dead ones. DescribeCluster lists them
- * from Kafka 4.0 on (KIP-1073); elsewhere only what was seen before is known. Any thread.
+ * Finds the address and rack of each broker, including dead brokers, which Metadata omits.
+ * DescribeCluster lists those since Kafka 4.0 (KIP-1073); for older clusters the last seen values
+ * are used. Thread-safe.
  */
 @Internal
 public final class BrokerAddresses {
@@ -27,10 +28,10 @@ public final class BrokerAddresses {
 
   private final Recent<List<Node>> registered;
 
-  /** Only of the brokers of the latest page. */
+  /** The last seen address and rack, kept only for the brokers on the latest page. */
   private final Map<Integer, Node> seen = new ConcurrentHashMap<>();
 
-  /** A {@link BrokerPage} whose rows say where each broker is. */
+  /** A {@link BrokerPage} whose rows include each broker's address and rack. */
   public record Page(
       List<Row> brokers,
       int self,
@@ -38,9 +39,9 @@ public final class BrokerAddresses {
       List<BrokerPage.Api> requests) {}
 
   /**
-   * A broker, and where it is.
+   * A broker with its address and rack.
    *
-   * @param lastAddress also of a broker that is gone; empty if it is not known
+   * @param lastAddress the last known address, even if the broker is down; empty if unknown
    */
   public record Row(
       @JsonUnwrapped BrokerPage.Row broker, String lastAddress, @Nullable String rack) {
@@ -55,7 +56,7 @@ public final class BrokerAddresses {
     this.registered = new Recent<>(KEPT_MS, () -> registered(clients));
   }
 
-  /** The page with what is known of each of its brokers. */
+  /** Adds the known addresses and racks to the page. */
   public Page complete(BrokerPage page, Collection<Node> inMetadata) {
     List<Integer> ids = page.brokers().stream().map(BrokerPage.Row::id).toList();
     List<Node> others = ids.size() > inMetadata.size() ? registered.get() : List.of();

@@ -19,12 +19,18 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Finds which brokers respond. All are asked at once, so dead ones cost one timeout in all. */
+/**
+ * Finds which brokers respond. They are probed in parallel, so any number of dead brokers costs
+ * only one timeout.
+ */
 public final class BrokerProbe {
-  /** One of them may be cut off from the controllers, or fail just now. */
+  /**
+   * How many brokers {@link #askSome} queries. A single broker may be cut off from the controllers,
+   * or fail during the request.
+   */
   private static final int WITNESSES = 3;
 
-  /** The version of DescribeCluster that lists them (KIP-1073). */
+  /** The first version of DescribeCluster that lists fenced brokers (KIP-1073). */
   private static final int WITH_FENCED_BROKERS = 2;
 
   private final Cluster cluster;
@@ -68,7 +74,10 @@ public final class BrokerProbe {
         .anyMatch(served -> served.apiKey() == api.id() && served.maxVersion() >= version);
   }
 
-  /** The responses that a few brokers give in time, the metadata's controller among them. */
+  /**
+   * Sends the request to a few brokers, including the one that Metadata names as controller.
+   * Returns the responses that arrive in time.
+   */
   <R extends Message> List<R> askSome(Message request, Class<R> type) {
     List<Integer> asked =
         Stream.concat(Stream.of(view.controllerId()), responding.keySet().stream())

@@ -25,17 +25,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * A cluster's faults as any client can find them.
+ * A cluster's health, as seen through ordinary client requests.
  *
- * @param unreachable brokers that the metadata lists and that do not respond
- * @param knowsMinIsr false where {@code min.insync.replicas} of a topic could not be read
+ * @param unreachable brokers that the metadata lists but that do not respond
+ * @param knowsMinIsr false if some topic's {@code min.insync.replicas} could not be read
  */
 public record HealthReading(ClusterHealth health, Set<Integer> unreachable, boolean knowsMinIsr) {
   /**
-   * Reads them.
+   * Reads the cluster's health.
    *
-   * @param timeoutMs after which a broker or the quorum counts as not responding
-   * @throws ClientException if no broker gives its metadata
+   * @param timeoutMs how long to wait for a broker or the quorum to respond
+   * @throws ClientException if no broker returns metadata
    */
   public static HealthReading of(Cluster cluster, int timeoutMs) {
     ClusterView view = cluster.describeAllTopics();
@@ -43,7 +43,7 @@ public record HealthReading(ClusterHealth health, Set<Integer> unreachable, bool
     QuorumProbe quorum = QuorumProbe.of(probe);
     SortedSet<Integer> down = fenced(view, probe);
     if (quorum.state() == Quorum.LOST) {
-      // No controller is there to fence them.
+      // Without a controller, unreachable brokers are never fenced.
       down.addAll(probe.unreachable());
     }
     Map<String, Integer> minIsr = minIsr(cluster, view, down);
@@ -71,7 +71,10 @@ public record HealthReading(ClusterHealth health, Set<Integer> unreachable, bool
     return new HealthReading(health, probe.unreachable(), !minIsr.containsValue(0));
   }
 
-  /** Brokers before Kafka 4.0 list no fenced ones; those show as replicas on no known broker. */
+  /**
+   * Kafka before 4.0 does not list fenced brokers, so they are also inferred from replicas on
+   * brokers that the metadata omits.
+   */
   private static SortedSet<Integer> fenced(ClusterView view, BrokerProbe probe) {
     SortedSet<Integer> fenced = new TreeSet<>();
     view.allTopics().stream()
@@ -88,7 +91,10 @@ public record HealthReading(ClusterHealth health, Set<Integer> unreachable, bool
     return fenced;
   }
 
-  /** Of the topics that lack replicas; 0 for one whose configs can't be read. */
+  /**
+   * The {@code min.insync.replicas} of each under-replicated topic; 0 if the topic's configs can't
+   * be read.
+   */
   private static Map<String, Integer> minIsr(Cluster cluster, ClusterView view, Set<Integer> down) {
     List<String> topics =
         view.allTopics().stream()

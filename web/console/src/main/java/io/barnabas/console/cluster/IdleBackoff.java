@@ -6,8 +6,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 
 /**
- * Spaces out a poll of many partitions while it finds nothing new; brokers announce no changes. A
- * small cluster is polled at the caller's own pace. Any thread.
+ * Slows the polling of many partitions while nothing changes; brokers do not push changes. The
+ * pause grows with the partition count, so a small cluster is not slowed. Thread-safe.
  */
 @Internal
 public final class IdleBackoff {
@@ -22,7 +22,7 @@ public final class IdleBackoff {
     this.clock = clock;
   }
 
-  /** A clock that was set back makes it due too. */
+  /** Whether the pause has elapsed, or the clock was set back. */
   public synchronized boolean isDue() {
     long sinceMs = Duration.between(polled, clock.instant()).toMillis();
     return sinceMs < 0 || sinceMs >= pauseMs;

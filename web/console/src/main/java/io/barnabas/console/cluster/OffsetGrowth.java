@@ -20,8 +20,8 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /**
- * Counts the messages of a whole cluster by how its end offsets grow. Transaction markers count
- * too; bytes are not known. One thread at a time.
+ * Counts the messages of a whole cluster from the growth of its end offsets. Transaction markers
+ * count too, and byte counts are not available. Not thread-safe.
  */
 public final class OffsetGrowth {
   private static final long UNKNOWN = -1;
@@ -32,10 +32,10 @@ public final class OffsetGrowth {
   private Sample last = Sample.unknown(new BrokerTraffic(Map.of(), Traffic.NONE));
 
   /**
-   * What was counted so far.
+   * The message counts so far.
    *
-   * @param isKnown whether a topic's count has all that came since the sample before
-   * @param isComplete whether that holds for the total
+   * @param isKnown whether a topic's count includes every message since the previous sample
+   * @param isComplete whether the cluster's total includes every such message
    */
   public record Sample(BrokerTraffic traffic, Predicate<String> isKnown, boolean isComplete) {
     static Sample unknown(BrokerTraffic traffic) {
@@ -43,19 +43,22 @@ public final class OffsetGrowth {
     }
   }
 
-  /** The latest sample; after a failed one, nothing is known. */
+  /** The latest sample. If sampling failed, all its counts are marked unknown. */
   public Sample last() {
     return last;
   }
 
-  /** Whether the next sample can wait while nobody looks: one of many partitions is costly. */
+  /**
+   * Whether the next sample may be skipped if no user is watching. Sampling many partitions is
+   * expensive.
+   */
   @Internal
   public boolean isIdle() {
     return !backoff.isDue();
   }
 
   /**
-   * Takes a sample, and gives the metadata that it is of.
+   * Takes a sample, and returns the metadata that it was based on.
    *
    * @throws ClientException if no broker responds
    */
@@ -76,7 +79,10 @@ public final class OffsetGrowth {
     return view;
   }
 
-  /** What came while a partition was out of sight is left out: it would look like one burst. */
+  /**
+   * Messages written while a partition's end offset was unknown are not counted, because they would
+   * look like a burst.
+   */
   void add(ClusterView view, Map<TopicPartition, Outcome<ListedOffset>> offsets) {
     Map<TopicPartition, Long> now = new HashMap<>();
     Map<String, Traffic> topics = new HashMap<>();
@@ -106,7 +112,8 @@ public final class OffsetGrowth {
           last.traffic().topics().getOrDefault(topic.name(), Traffic.NONE).plus(growth));
       all = topic.internal() ? all : all.plus(growth);
     }
-    // One busy partition must not have every broker ask for all of them at each step.
+    // Always back off, or one busy partition would make every broker poll all partitions at every
+    // sample.
     backoff.onPolled(now.size(), false);
     ends = now;
     knowsEnds = true;

@@ -20,7 +20,10 @@ import java.util.List;
  * @param leaderId -1 with ZooKeeper, where brokers may name any of themselves as the controller
  */
 public record QuorumProbe(Quorum state, int leaderId, List<Integer> votersDown) {
-  /** Voters fetch twice a second. */
+  /**
+   * A voter that has not fetched for this long is considered down. Voters normally fetch twice a
+   * second.
+   */
   private static final long MAX_FETCH_GAP_MS = 10_000;
 
   public static QuorumProbe of(BrokerProbe brokers) {
@@ -36,7 +39,7 @@ public record QuorumProbe(Quorum state, int leaderId, List<Integer> votersDown) 
     return new QuorumProbe(state, NO_CONTROLLER, List.of());
   }
 
-  /** Asks for the state of the metadata log. */
+  /** Builds the DescribeQuorum request for the metadata log. */
   @Internal
   public static DescribeQuorumRequest request() {
     DescribeQuorumRequest.TopicData log =
@@ -59,7 +62,10 @@ public record QuorumProbe(Quorum state, int leaderId, List<Integer> votersDown) 
             () -> failed(responses.stream().map(DescribeQuorumResponse::errorCode).toList()));
   }
 
-  /** Times are the leader's, whose own last fetch is now. Version 0 has none: all are -1. */
+  /**
+   * Timestamps use the leader's clock, and the leader reports the current time as its own last
+   * fetch. In version 0 of the response, all timestamps are -1.
+   */
   private static List<Integer> votersDown(PartitionData quorum) {
     long nowMs =
         quorum.currentVoters().stream().mapToLong(ReplicaState::lastFetchTimestamp).max().orElse(0);

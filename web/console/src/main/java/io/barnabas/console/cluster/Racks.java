@@ -21,13 +21,13 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads what the rack goal depends on. */
+/** Reads the inputs of the {@link RackGoal}: the brokers' racks, and which brokers are draining. */
 @Internal
 public record Racks(Cluster cluster) {
   private static final ConfigResource ALL_BROKERS =
       new ConfigResource(ConfigResource.Type.BROKER, "");
 
-  /** With those that are down, which brokers before Kafka 4.0 do not list. */
+  /** Lists the brokers and their racks. Fenced brokers are included, except on Kafka before 4.0. */
   public List<Place> brokers() {
     if (!cluster.anyConnection().serves(ApiKey.DESCRIBE_CLUSTER)) {
       return inService();
@@ -73,7 +73,7 @@ public record Racks(Cluster cluster) {
     return ofAll.applies() ? new RackGoal(brokers, draining()) : ofAll;
   }
 
-  /** The partitions that lie in fewer racks than they could; null where racks are not used. */
+  /** The partitions that span fewer racks than they could; null if racks are not used. */
   public @Nullable List<TopicPartition> misplaced() {
     RackGoal goal = goal();
     if (!goal.applies()) {

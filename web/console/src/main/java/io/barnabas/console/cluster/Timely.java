@@ -9,8 +9,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads something without keeping a visitor waiting for a broker that hangs. One read runs at a
- * time, and all who ask meanwhile share it. Any thread.
+ * Reads a value with a timeout, so that a hung broker does not keep the user waiting. Concurrent
+ * callers share one read. Thread-safe.
  */
 public final class Timely<T> {
   private final Supplier<T> source;
@@ -20,7 +20,9 @@ public final class Timely<T> {
     this.source = source;
   }
 
-  /** Begins a read; completes empty if that fails, or takes longer. */
+  /**
+   * Starts a read, or joins the running one. The result is empty if the read fails or times out.
+   */
   public synchronized CompletableFuture<Optional<T>> within(long timeoutMs) {
     CompletableFuture<T> read = running;
     if (read == null || read.isDone()) {
@@ -32,7 +34,7 @@ public final class Timely<T> {
         .completeOnTimeout(Optional.empty(), timeoutMs, TimeUnit.MILLISECONDS);
   }
 
-  /** Whether nobody has asked yet. */
+  /** Whether no read has been started yet. */
   public synchronized boolean isUnread() {
     return running == null;
   }

@@ -9,17 +9,18 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Where the operator says that a Connect cluster's REST API is.
+ * The configured address of a Connect cluster's REST API.
  *
- * @param url without credentials or a slash at its end; those of several workers have commas
- * @param authorization the header for each one's credentials, empty for none; with commas too
+ * @param url the workers' comma-separated URLs, without credentials or a trailing slash
+ * @param authorization the workers' comma-separated Authorization headers; empty for a worker
+ *     without credentials
  */
 public record ConnectAddress(String url, String authorization) {
   /**
-   * Reads {@code http(s)://[user:password@]host[:port][/path][#certificate=...]}, or several with
-   * commas between them.
+   * Parses a comma-separated list of {@code
+   * http(s)://[user:password@]host[:port][/path][#certificate=...]}.
    *
-   * @throws IllegalArgumentException if it is something else; the message does not repeat it
+   * @throws IllegalArgumentException if the text is malformed; the message does not quote the text
    */
   public static ConnectAddress parse(String text) {
     List<Url> servers = Url.parseServers(text);
@@ -28,7 +29,7 @@ public record ConnectAddress(String url, String authorization) {
         servers.stream().map(Url::authorization).collect(joining(",")));
   }
 
-  /** Each worker, with its credentials. */
+  /** The URL of each worker, with its credentials. */
   @Internal
   public List<Url> servers() {
     List<Url> servers = new ArrayList<>(Url.parseServers(url));

@@ -23,7 +23,10 @@ record ConnectClient(ConnectAddress address) {
   private static final int INVALID = 400;
   private static final int FAILED = 500;
 
-  /** Their states, and their configs, which must not reach a visitor. */
+  /**
+   * The status and config of every connector. The configs contain secrets and must not be sent to
+   * the browser.
+   */
   JsonNode connectors() {
     JsonNode all = Json.boundedDocument(call("GET", "/connectors?expand=status&expand=info"));
     if (all == null || !all.isObject()) {
@@ -40,7 +43,7 @@ record ConnectClient(ConnectAddress address) {
     return ConnectorConfig.of(config);
   }
 
-  /** Connect before 3.8 takes only a whole config, so the present one is read first. */
+  /** Connect before 3.8 accepts only a complete config, so the current config is read first. */
   void reconfigure(String connector, ConnectorConfig.Changes changes) {
     ConnectorConfig config = config(connector).with(changes);
     byte[] _ = sendConfig("PUT", pathOf(connector) + "/config", config.values(), config);
@@ -98,7 +101,8 @@ record ConnectClient(ConnectAddress address) {
   private byte[] sendConfig(String method, String path, Object body, ConnectorConfig config) {
     HttpResponse<byte[]> response =
         send(request(method, BodyPublishers.ofByteArray(Json.bytes(body))), path);
-    // Workers report an unknown class, and older ones a sink without topics, as their own failure.
+    // Workers respond with 500 to an unknown class, and older workers also to a sink without
+    // topics.
     boolean isExplained =
         response.statusCode() == INVALID
             || (response.statusCode() == FAILED && path.endsWith("/validate"));
@@ -122,7 +126,7 @@ record ConnectClient(ConnectAddress address) {
     return "/connectors/" + segment(connector);
   }
 
-  /** The name stays one segment of the path. */
+  /** Encodes the name as a single path segment. */
   private static String segment(String connector) {
     if (connector.matches("\\.{0,2}")) {
       throw new BadRequestException("'" + connector + "' is no name of a connector");
@@ -145,7 +149,7 @@ record ConnectClient(ConnectAddress address) {
 
   private byte[] bodyOf(HttpResponse<byte[]> response) {
     if (response.statusCode() / 100 != 2) {
-      // Its body could quote a config.
+      // The response body is omitted, because it could quote a config.
       throw new ClientException(
           "Kafka Connect at %s responds with HTTP %d%s"
               .formatted(address, response.statusCode(), hintFor(response.statusCode())));

@@ -23,7 +23,7 @@ public final class ConnectRoutes {
 
   private final Optional<ConnectAddress> address;
 
-  /** One response is in memory at a time, however many visitors look. */
+  /** Shared by all users, so that only one Connect response is in memory at a time. */
   private final Recent<Page> page = new Recent<>(KEPT_MS, this::read);
 
   /**
@@ -34,8 +34,8 @@ public final class ConnectRoutes {
   }
 
   /**
-   * @param url empty if none is configured
-   * @param problem why the connectors are not known, or empty
+   * @param url empty if no Connect cluster is configured
+   * @param problem why the connectors could not be listed, or empty
    */
   record Page(String url, String problem, List<Connector> connectors) {}
 

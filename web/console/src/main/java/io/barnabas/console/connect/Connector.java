@@ -8,7 +8,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A connector as pages show it. Of its config only the class is here.
+ * A connector as the console shows it. The class name is the only part of its config that is
+ * included.
  *
  * @param type source or sink
  */
@@ -16,9 +17,9 @@ record Connector(String name, String type, String className, Status status, List
   private static final int MAX_TRACE_CHARS = 20_000;
 
   /**
-   * Of a connector or a task.
+   * The status of a connector or task.
    *
-   * @param trace why it failed, without the secrets of its config; or empty
+   * @param trace the failure's stack trace with the config's secrets redacted, or empty
    */
   record Status(String state, String worker, String trace) {}
 

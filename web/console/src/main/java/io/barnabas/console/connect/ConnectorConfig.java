@@ -9,12 +9,12 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** A connector's config, with its secrets. Only {@link #shown} may reach a visitor. */
+/** A connector's config, including its secrets. Only {@link #shown} may be sent to the browser. */
 record ConnectorConfig(SortedMap<String, @Nullable String> values) {
   private static final String HIDDEN = "[hidden]";
 
   /**
-   * @param values null removes a setting; one that is not named keeps its value
+   * @param values the new values; null removes a setting, and unlisted settings are unchanged
    */
   record Changes(Map<String, @Nullable String> values) {
     Changes {
@@ -26,7 +26,7 @@ record ConnectorConfig(SortedMap<String, @Nullable String> values) {
 
   static ConnectorConfig of(JsonNode config) {
     SortedMap<String, @Nullable String> values = new TreeMap<>();
-    // Connect tells a null from a missing setting, which has its default.
+    // Keep nulls: Connect applies the default to a missing setting, but not to a null one.
     config.forEachEntry((name, value) -> values.put(name, value.isNull() ? null : value.asText()));
     return new ConnectorConfig(values);
   }
@@ -41,7 +41,10 @@ record ConnectorConfig(SortedMap<String, @Nullable String> values) {
     return texts;
   }
 
-  /** A value with a secret in it is hidden whole, so that no edit can keep a part of it. */
+  /**
+   * A value that contains a secret is hidden entirely, so that an edit must replace the whole
+   * value.
+   */
   Map<String, String> shown() {
     Map<String, String> shown = texts();
     shown.replaceAll(

@@ -20,9 +20,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The members and committed offsets of a cluster's groups. Every commit and every completed
- * rebalance is a record in the offsets topic, so a broker whose partitions of that topic have not
- * grown is only asked for its list.
+ * The members and committed offsets of a cluster's groups. Every commit and completed rebalance
+ * appends to {@code __consumer_offsets}. If a broker's partitions of that topic have not grown, its
+ * groups are only listed, not read again.
  */
 record CommittedGroups(Map<Integer, CommittedGroups.OfBroker> brokers) {
   static final CommittedGroups NONE = new CommittedGroups(Map.of());
@@ -30,7 +30,7 @@ record CommittedGroups(Map<Integer, CommittedGroups.OfBroker> brokers) {
   private static final String OFFSETS_TOPIC = "__consumer_offsets";
   private static final String EMPTY = "Empty";
 
-  /** In other states, members come and go without a record. */
+  /** In other group states, members join and leave without a write to the offsets topic. */
   private static final Set<String> AT_REST = Set.of(EMPTY, "Stable");
 
   record Group(
@@ -41,10 +41,10 @@ record CommittedGroups(Map<Integer, CommittedGroups.OfBroker> brokers) {
       Map<TopicPartition, Long> offsets) {}
 
   /**
-   * @param logEnds of the broker's partitions of the offsets topic, before the groups were read;
-   *     empty if one is not known
-   * @param isSettled whether the reading before had the same ends. A coordinator learns of its high
-   *     watermark a moment after clients can, so the first reading may lack a commit.
+   * @param logEnds the end offsets of the broker's partitions of the offsets topic, taken before
+   *     the groups were read; empty if any is unknown
+   * @param isSettled whether the previous read saw the same end offsets. Clients see a new high
+   *     watermark slightly before the coordinator does, so the first read may miss a commit.
    */
   record OfBroker(
       Map<TopicPartition, Long> logEnds,
@@ -52,7 +52,7 @@ record CommittedGroups(Map<Integer, CommittedGroups.OfBroker> brokers) {
       boolean isSettled,
       List<Group> groups) {}
 
-  /** By id. */
+  /** All groups, sorted by id. */
   List<Group> groups() {
     Map<String, Group> all = new TreeMap<>();
     brokers.values().forEach(broker -> broker.groups().forEach(it -> all.put(it.id(), it)));
@@ -96,7 +96,7 @@ record CommittedGroups(Map<Integer, CommittedGroups.OfBroker> brokers) {
             .toList();
     Map<TopicPartition, Long> ends =
         new OffsetLookup(source.cluster()).findAvailable(view, led, OffsetSpec.LATEST);
-    // Some services show that topic, and keep their offsets elsewhere.
+    // Some services list the offsets topic but store their offsets elsewhere.
     boolean isInUse = ends.values().stream().anyMatch(end -> end > 0);
     return isInUse && ends.size() == led.size() ? ends : Map.of();
   }

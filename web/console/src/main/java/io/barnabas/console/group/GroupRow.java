@@ -39,7 +39,7 @@ public record GroupRow(
       lagMs = Math.max(lagMs, it.lagMs());
       isComplete &= it.end() >= 0;
     }
-    // The trend is a few seconds older than the lag.
+    // The trend is a few seconds older than the lag, so ignore it once the lag is gone.
     return new GroupRow(
         group.id(),
         group.state(),

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The lag of groups as a file, a row for each partition. What is not known is an empty cell. */
+/** Exports group lag as CSV, with one row per partition. Unknown values are empty cells. */
 public final class LagCsv {
   private LagCsv() {}
 

@@ -20,8 +20,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows the lag of a cluster's groups, and reads again only what may have changed. Any thread:
- * each reading builds on a finished one, and none waits for another.
+ * Tracks the lag of a cluster's groups, and rereads only what may have changed. Thread-safe: each
+ * read starts from the last completed result, and never waits for another read.
  */
 @Internal
 public final class LagTracker {
@@ -41,23 +41,26 @@ public final class LagTracker {
   }
 
   /**
-   * All groups of consumers as they are now; one that goes away meanwhile is left out.
+   * Returns the current lag of all consumer groups. A group deleted during the read is omitted.
    *
-   * @throws ClientException if one can't be read: a shorter list would pass for all
+   * @throws ClientException if any group can't be read, because a partial list would look complete
    */
   public List<GroupLag> read(Cluster cluster) {
     return read(cluster, true);
   }
 
   /**
-   * As {@link #read}, but an idle cluster's end offsets may be as old as {@link IdleBackoff} lets
-   * them.
+   * Like {@link #read}, but reuses an idle cluster's end offsets for as long as {@link IdleBackoff}
+   * allows.
    */
   public List<GroupLag> sample(Cluster cluster) {
     return read(cluster, backoff.isDue());
   }
 
-  /** One group as it is now, without a request about any other; empty if it does not exist. */
+  /**
+   * Returns the current lag of one group, without querying the others; empty if the group does not
+   * exist.
+   */
   public Optional<GroupLag> read(Cluster cluster, String id) {
     return new GroupDescriber(cluster)
         .describeWithType(id)
@@ -78,7 +81,10 @@ public final class LagTracker {
             });
   }
 
-  /** The latest result, if its reading began after a time and is too large to be repeated yet. */
+  /**
+   * Returns the cached result if its read started after {@code sinceNs} and it has not expired.
+   * Larger results are cached for longer.
+   */
   public Optional<List<GroupLag>> keptSince(long sinceNs) {
     return Optional.ofNullable(kept)
         .filter(it -> it.startNs() - sinceNs > 0 && System.nanoTime() - it.startNs() < it.keptNs())

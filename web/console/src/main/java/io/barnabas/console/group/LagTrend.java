@@ -2,7 +2,7 @@ package io.barnabas.console.group;
 
 import io.barnabas.environment.Internal;
 
-/** What a group's lag has done lately, from harmless to urgent. */
+/** The recent trend of a group's lag, ordered from harmless to urgent. */
 @Internal
 public enum LagTrend {
   /** There is no lag, or the group keeps up with it. */

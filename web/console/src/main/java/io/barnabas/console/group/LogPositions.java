@@ -27,10 +27,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What lag is measured against: the ends of the partitions that groups read, and the timestamp of
- * each group's oldest unread record. A timestamp is fetched once, and kept while a group is there.
+ * The inputs for computing lag: the end offsets of the consumed partitions, and the timestamp of
+ * each group's oldest unread record. A timestamp is cached for as long as a group stays at that
+ * offset.
  *
- * @param starts of the partitions in which a group lags
+ * @param starts the log start offsets of the partitions in which a group lags
  */
 record LogPositions(
     Map<TopicPartition, Long> starts,
@@ -40,12 +41,15 @@ record LogPositions(
   static final LogPositions NONE = new LogPositions(Map.of(), Map.of(), Map.of(), Map.of());
   static final long UNKNOWN = -1;
 
-  /** An offset names the same record only while the topic and its leader stay the same. */
+  /**
+   * Identifies a log. An offset refers to the same record only while the topic id and leader epoch
+   * are unchanged.
+   */
   record Log(Uuid topicId, int leaderEpoch) {}
 
   record Place(TopicPartition partition, long offset) {}
 
-  /** Reads them anew, but for the timestamps that these have. */
+  /** Reads the current positions, reusing the timestamps that this instance has cached. */
   LogPositions update(Cluster cluster, Collection<Group> groups) {
     Set<TopicPartition> partitions = new HashSet<>();
     for (Group group : groups) {
@@ -86,7 +90,7 @@ record LogPositions(
     return now;
   }
 
-  /** Of the partitions that have a leader; the others are not waited for. */
+  /** Skips partitions without a leader, so that the read does not wait for them. */
   private static Map<TopicPartition, Log> logsOf(ClusterView view) {
     Map<TopicPartition, Log> logs = new HashMap<>();
     for (TopicView topic : view.allTopics()) {
@@ -124,7 +128,10 @@ record LogPositions(
         && (timestampMs == RecordBatch.NO_TIMESTAMP ? growth == 0 : growth >= 0);
   }
 
-  /** A partition whose record can't be had just now is unknown: an age of 0 would end an alert. */
+  /**
+   * If the record is temporarily unavailable, marks the partition's lag as unknown. An age of 0
+   * would wrongly resolve an alert.
+   */
   private void add(Range range, Outcome<Long> outcome) {
     if (outcome instanceof Outcome.Failed<Long>(ClientException failure)
         && (failure.isRetriable()
@@ -139,7 +146,7 @@ record LogPositions(
     return ends.getOrDefault(partition, UNKNOWN);
   }
 
-  /** Of the oldest record at or after an offset; 0 if there is none. */
+  /** The age of the first record at or after the committed offset; 0 if there is none. */
   long ageMs(TopicPartition partition, long committed, long nowMs) {
     Place oldest = new Place(partition, Math.max(committed, starts.getOrDefault(partition, 0L)));
     long timestampMs = timestamps.getOrDefault(oldest, RecordBatch.NO_TIMESTAMP);

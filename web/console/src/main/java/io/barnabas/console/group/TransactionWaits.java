@@ -20,8 +20,8 @@ import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Finds the lag that a {@code read_committed} consumer can do nothing about, because it consists of
- * an open transaction or of aborted ones. Any thread.
+ * Finds lag that a {@code read_committed} consumer can't reduce, because it consists of open or
+ * aborted transactions. Thread-safe.
  */
 @Internal
 public final class TransactionWaits {
@@ -36,7 +36,7 @@ public final class TransactionWaits {
   /**
    * Why a consumer gets nothing from a partition.
    *
-   * @param producerId of the open transaction; -1 if all unread messages were aborted
+   * @param producerId the producer of the open transaction; -1 if all unread messages were aborted
    * @param transactionalId empty if no coordinator knows the transaction
    */
   public record Wait(long producerId, String transactionalId) {
@@ -46,7 +46,8 @@ public final class TransactionWaits {
   }
 
   /**
-   * Leaves out the partitions that have a committed message to read, or whose leader can't tell.
+   * Returns the partitions that transactions block. Omits a partition that has a committed message
+   * to read, or whose leader does not describe its producers.
    */
   public Map<PartitionLag, Wait> of(Cluster cluster, List<PartitionLag> lagging) {
     if (hasCommitted.size() > MAX_REMEMBERED) {

@@ -21,19 +21,22 @@ import java.util.concurrent.ConcurrentHashMap;
 /** Finds JDBC drivers in a folder of jars. */
 final class Drivers {
   /**
-   * A driver registers itself with the JVM for good. A loader for each connection would leak its
-   * classes at every retry.
+   * Class loaders are reused, because a driver stays registered with the JVM forever. A loader per
+   * connection would leak classes on every retry.
    */
   private static final Map<List<URI>, ClassLoader> LOADERS = new ConcurrentHashMap<>();
 
   private Drivers() {}
 
   /**
-   * @param url as this driver wants it
+   * @param url the JDBC URL, with the scheme that this driver accepts
    */
   record Match(Driver driver, String url) {}
 
-  /** MySQL's driver and MariaDB's stand in for each other, though each takes only its scheme. */
+  /**
+   * The MySQL and MariaDB drivers can replace each other, but each accepts only its own URL scheme,
+   * so both schemes are tried.
+   */
   static Optional<Match> find(Path folder, String url) throws SQLException {
     String sibling =
         url.startsWith("jdbc:mysql:")

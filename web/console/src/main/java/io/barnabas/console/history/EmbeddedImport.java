@@ -10,8 +10,8 @@ import java.sql.SQLException;
 import java.sql.Statement;
 
 /**
- * Copies a cluster's embedded history into a database server, once. A console without a broker may
- * have kept it in a file while its settings named a server that it did not use.
+ * Copies a cluster's history from the embedded database to a database server, once. A standalone
+ * console may have written to the embedded database even though a server was configured.
  */
 final class EmbeddedImport {
   private static final int BATCH_ROWS = 1_000;
@@ -42,7 +42,10 @@ final class EmbeddedImport {
     }
   }
 
-  /** A table that has rows was filled by an import whose mark was not written. */
+  /**
+   * Skips a table that already has rows: an earlier import filled it but did not write the marker
+   * file.
+   */
   private static void copy(Connection file, String from, Connection server, String to)
       throws SQLException {
     try (Statement check = server.createStatement();

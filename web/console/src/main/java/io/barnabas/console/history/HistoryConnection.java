@@ -6,7 +6,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Opens the history when it is first needed, and again after its server was away. Any thread. */
+/** Connects to the history database on first use, and reconnects after an outage. Thread-safe. */
 public final class HistoryConnection implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(HistoryConnection.class);
 
@@ -18,20 +18,20 @@ public final class HistoryConnection implements AutoCloseable {
     this.address = address;
   }
 
-  /** What is done with the history. */
+  /** An operation on the history database. */
   public interface Work<R> {
     R with(History history) throws SQLException;
   }
 
-  /** Whether there may be something to read. */
+  /** Whether the database may exist, and so may have data to read. */
   public boolean exists() {
     return address.exists();
   }
 
   /**
-   * Does some work with it.
+   * Runs an operation on the database.
    *
-   * @throws IOException with the database and the reason, if it can't be used
+   * @throws IOException if the database can't be used; the message names the database and the cause
    */
   public <R> R ask(Work<R> work) throws IOException {
     try {

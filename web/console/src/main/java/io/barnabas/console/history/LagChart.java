@@ -10,9 +10,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** Makes the series of one group from its rows, which are not evenly spaced. */
+/** Builds a group's lag series from its history rows, which are not evenly spaced in time. */
 final class LagChart {
-  /** A chart has no use for more. Each slice keeps its first and its last point. */
+  /**
+   * A long series is reduced to this many time slices, which is enough for a chart. Each slice
+   * keeps its first and last point.
+   */
   private static final int SLICES = 300;
 
   private record Lag(long messages, long ms) {}
@@ -54,7 +57,10 @@ final class LagChart {
     return series;
   }
 
-  /** A plateau that began earlier is shown from this time on. */
+  /**
+   * Drops the points before {@code sinceMs}. If the lag was constant across that time, adds a point
+   * there.
+   */
   private void cutAt(long sinceMs) {
     Map.Entry<Long, Map<String, Lag>> before = points.lowerEntry(sinceMs);
     Map.Entry<Long, Map<String, Lag>> after = points.ceilingEntry(sinceMs);

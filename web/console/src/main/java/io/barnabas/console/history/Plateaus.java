@@ -10,11 +10,11 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Picks the samples that are worth a row. While a group's lag stays the same, only the first and
- * the last sample are: a line between them shows all the others.
+ * Chooses which lag samples to store. For a plateau, a period of constant lag, only the first and
+ * last samples are stored, because the rest lie on the line between them.
  */
 record Plateaus(Map<String, Plateau> byGroup, List<Sample> due) {
-  /** A long plateau gets a row now and then, since old rows are deleted. */
+  /** A long plateau gets a row at least this often, because old rows are deleted. */
   static final long MAX_GAP_MS = TimeUnit.HOURS.toMillis(6);
 
   static final Plateaus NONE = new Plateaus(Map.of(), List.of());
@@ -27,7 +27,10 @@ record Plateaus(Map<String, Plateau> byGroup, List<Sample> due) {
     }
   }
 
-  /** The state after a sample of all groups, once its {@link #due} are written. */
+  /**
+   * Returns the state after a sample of all groups. The caller must write that state's {@link #due}
+   * samples.
+   */
   Plateaus after(long atMs, List<GroupLag> groups) {
     Map<String, Plateau> ended = new HashMap<>(byGroup);
     Plateaus next = new Plateaus(new HashMap<>(), new ArrayList<>());
@@ -48,14 +51,17 @@ record Plateaus(Map<String, Plateau> byGroup, List<Sample> due) {
     return next;
   }
 
-  /** The end of a group's plateau, which has no row yet. */
+  /** The latest sample of a group's plateau, if it has not been stored yet. */
   Optional<Sample> unwritten(String group) {
     return Optional.ofNullable(byGroup.get(group))
         .filter(it -> !it.isWritten())
         .map(Plateau::latest);
   }
 
-  /** The age of the same unread record grows with the clock, and so on a straight line. */
+  /**
+   * Whether the lag is unchanged. The age of the oldest unread record is ignored, because it grows
+   * linearly while that record stays the same.
+   */
   private static boolean isLevel(GroupLag before, GroupLag now) {
     if (before.partitions().size() != now.partitions().size()) {
       return false;

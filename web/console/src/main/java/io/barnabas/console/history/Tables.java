@@ -11,7 +11,7 @@ import java.util.UUID;
 /**
  * The tables of one cluster's history.
  *
- * @param prefix keeps the clusters of one database apart
+ * @param prefix the table name prefix, which separates clusters that share a database
  */
 record Tables(String prefix, boolean isMySql) {
   private static final int NAME_CHARS = 20;
@@ -22,7 +22,7 @@ record Tables(String prefix, boolean isMySql) {
   private static final String CHANNEL_COLUMNS =
       "id bigint primary key, kind varchar(20) not null, url varchar(2000) not null";
 
-  /** A server's default may be latin1, which refuses Chinese names. */
+  /** The server's default character set may be latin1, which can't store Chinese names. */
   private static final String MYSQL_TEXT = " default character set utf8mb4 collate utf8mb4_bin";
 
   static Tables of(HistoryAddress address) {
@@ -34,7 +34,7 @@ record Tables(String prefix, boolean isMySql) {
     return url.startsWith("jdbc:mysql:") || url.startsWith("jdbc:mariadb:");
   }
 
-  /** The hash tells apart what the short, plain part does not. */
+  /** The hash distinguishes cluster names that are equal after sanitizing and truncation. */
   private static String prefix(String cluster) {
     String plain = cluster.toLowerCase(Locale.ROOT).replaceAll("[^a-z0-9]", "_");
     String hash = UUID.nameUUIDFromBytes(cluster.getBytes(StandardCharsets.UTF_8)).toString();
@@ -44,7 +44,10 @@ record Tables(String prefix, boolean isMySql) {
             hash.substring(0, HASH_CHARS));
   }
 
-  /** MySQL reserves the word. Elsewhere quotes would change the case of existing tables' names. */
+  /**
+   * Quoted only for MySQL, where {@code lag} is reserved. In other databases, quoting would change
+   * the case of the existing table's name.
+   */
   String lag() {
     return isMySql ? "`" + prefix + "lag`" : prefix + "lag";
   }
@@ -53,7 +56,7 @@ record Tables(String prefix, boolean isMySql) {
     return prefix + "channel";
   }
 
-  /** Creates those that are missing. Several brokers may do so at once. */
+  /** Creates the missing tables. Several brokers may do so concurrently. */
   void create(Connection database) throws SQLException {
     try (Statement statement = database.createStatement()) {
       if (!has(database, lag())) {
@@ -70,7 +73,7 @@ record Tables(String prefix, boolean isMySql) {
   private void createLag(Statement statement) throws SQLException {
     String create = "create table if not exists " + lag() + " (" + LAG_COLUMNS;
     if (isMySql) {
-      // Older row formats index 767 bytes of a column.
+      // MySQL's older row formats can index only 767 bytes of a column.
       statement.execute(create + ", index (consumer(190), at), index (at))" + MYSQL_TEXT);
     } else {
       statement.execute(create + ")");
@@ -80,7 +83,10 @@ record Tables(String prefix, boolean isMySql) {
     }
   }
 
-  /** Asked first, for a user that may write to the tables and not create any. */
+  /**
+   * Checked before creating a table, because the database user may be allowed to write to tables
+   * but not to create them.
+   */
   private static boolean has(Connection database, String table) {
     try (Statement statement = database.createStatement();
         ResultSet _ = statement.executeQuery("select 1 from " + table + " where 1 = 0")) {

@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * How visitors log in, and for how long.
+ * How users log in, and how long their sessions last.
  *
  * @param publicUrl empty if it is not set
  */

@@ -28,7 +28,10 @@ final class SignOn {
   private static final String RETURN_PATH = "/sso/callback";
   private static final int MAX_SHOWN_GROUPS = 20;
 
-  /** Anybody may start a login, and a provider that hangs must not take all connections. */
+  /**
+   * Limits concurrent logins. Anybody can start one, so a hung provider could otherwise tie up all
+   * connections.
+   */
   private final Semaphore turns = new Semaphore(16);
 
   private final OidcSettings settings;
@@ -50,7 +53,10 @@ final class SignOn {
     Answer answer(CodeFlow flow, Step step) throws LoginRefusedException;
   }
 
-  /** The account of one session. A local user who is created with its name ends the session. */
+  /**
+   * The account of a single sign-on session. The session ends if a local user with the same name is
+   * created.
+   */
   private record ProviderAccount(Accounts local, CodeFlow.Identity identity) implements Accounts {
     @Override
     public boolean isEmpty() {
@@ -121,7 +127,10 @@ final class SignOn {
     }
   }
 
-  /** The browser's word is enough, since the provider accepts only registered addresses. */
+  /**
+   * The URL that the browser reports can be trusted, because the provider accepts only registered
+   * redirect URIs.
+   */
   private URI returnAddress(String root) throws LoginRefusedException {
     String seen = root.replaceFirst("/$", "");
     if (!publicUrl.isEmpty() && !publicUrl.equals(seen)) {

@@ -14,9 +14,10 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A share group's dead letter (KIP-1191). Whoever may write to its topic can forge one.
+ * A share group's dead letter (KIP-1191). Anyone who may write to the dead-letter topic can forge
+ * one.
  *
- * @param source where the record was given up
+ * @param source the partition of the original record
  */
 record DeadLetter(
     ConsumerRecord<ByteBuffer, ByteBuffer> letter, TopicPartition source, long sourceOffset) {
@@ -26,7 +27,7 @@ record DeadLetter(
   /** By how much a producer's clock may be ahead of the broker's. */
   private static final long MAX_SKEW_MS = 60_000;
 
-  /** Empty if the headers do not say where it is from. */
+  /** Returns empty if the headers do not identify the original record. */
   static Optional<DeadLetter> of(ConsumerRecord<ByteBuffer, ByteBuffer> letter) {
     try {
       int partition = Integer.parseInt(header(letter, "partition"));
@@ -41,7 +42,10 @@ record DeadLetter(
     }
   }
 
-  /** The broker's headers follow the record's own, which may have the same names. */
+  /**
+   * Searches from the end: the broker's headers follow the original headers, which may have the
+   * same names.
+   */
   static String header(ConsumerRecord<ByteBuffer, ByteBuffer> letter, String name) {
     for (RecordHeader header : letter.headers().reversed()) {
       ByteBuffer value = header.value();
@@ -53,8 +57,9 @@ record DeadLetter(
   }
 
   /**
-   * A record that was a dead letter itself keeps the headers that it had as such. The broker adds
-   * no topic id to a copy.
+   * The original record's headers. Only the last dead-letter header of each name is dropped,
+   * because the original may have been a dead letter too. A topic id is kept, since the broker adds
+   * none to a copy.
    */
   List<RecordHeader> ownHeaders() {
     Set<String> dropped = new HashSet<>();
@@ -67,7 +72,10 @@ record DeadLetter(
     return own.reversed();
   }
 
-  /** Without {@code errors.deadletterqueue.copy.record.enable} it only points to the record. */
+  /**
+   * Whether the dead letter contains the original record. Without {@code
+   * errors.deadletterqueue.copy.record.enable}, it only points to the record.
+   */
   boolean hasCopy() {
     return letter.key() != null
         || letter.value() != null
@@ -78,13 +86,19 @@ record DeadLetter(
     return header.key().equals(PREFIX + TOPIC_ID);
   }
 
-  /** Whether it points into another topic of the same name. Kafka's letters do not tell. */
+  /**
+   * Whether the dead letter points to a different topic with the same name. Always false for Apache
+   * Kafka's dead letters, which have no topic id.
+   */
   boolean pointsElsewhereThan(Uuid topicId) {
     String named = header(letter, TOPIC_ID);
     return !hasCopy() && !named.isEmpty() && !named.equals(topicId.toString());
   }
 
-  /** For Kafka's letters: the record that was given up is older than its letter. */
+  /**
+   * Whether {@code found} is too new to be the original record. Applies to Apache Kafka's dead
+   * letters, which have no topic id to compare.
+   */
   boolean predates(ConsumerRecord<ByteBuffer, ByteBuffer> found) {
     return header(letter, TOPIC_ID).isEmpty()
         && found.timestampMs() > letter.timestampMs() + MAX_SKEW_MS;

@@ -30,8 +30,9 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends a share group's dead letters back to their partitions, at least once. They stay in their
- * topic; the offsets of a consumer group say how far they were sent. Use it once.
+ * Resends a share group's dead letters to their original partitions, at least once. They stay in
+ * the dead-letter topic, and a consumer group's offsets record the progress. Each instance is
+ * single-use.
  */
 public final class DeadLetterResend {
   private static final int MAX_OFFSETS = 10_000;
@@ -50,16 +51,17 @@ public final class DeadLetterResend {
   private long skipped;
 
   /**
-   * What came of it.
+   * The outcome of a resend.
    *
-   * @param skipped the group's letters whose record is gone, too large, invalid for its topic, or
-   *     of none of the group's topics
-   * @param remaining offsets that were not reached
-   * @param failure why it stopped early, and which topics were recreated; empty if nothing failed
+   * @param skipped the number of dead letters whose record is gone, too large, invalid for its
+   *     topic, or not from one of the group's topics
+   * @param remaining the number of offsets not yet processed
+   * @param failure why the resend stopped early, and which topics were recreated; empty if nothing
+   *     failed
    */
   public record Result(long sent, long skipped, long remaining, String failure) {}
 
-  /** What is left of one partition. */
+  /** The unprocessed offset range of one partition. */
   private static final class Rest {
     final TopicPartition partition;
     final long end;
@@ -82,7 +84,10 @@ public final class DeadLetterResend {
     return group + ".dead-letters-resent";
   }
 
-  /** The offsets that are left, also those of other groups that share the topic. */
+  /**
+   * The number of unprocessed offsets, including the dead letters of other groups that share the
+   * topic.
+   */
   public long unsent() {
     return sizeOf(rests());
   }
@@ -114,7 +119,7 @@ public final class DeadLetterResend {
     return new OffsetLookup(cluster).findAll(all, spec);
   }
 
-  /** Sends nothing to a topic that is not named, whatever a letter says. */
+  /** Resends only to the given topics, whatever topic a dead letter names. */
   public Result sendTo(Set<String> topics) {
     List<Rest> rests = rests();
     Map<String, TopicView> targets = new HashMap<>();
@@ -127,7 +132,8 @@ public final class DeadLetterResend {
         }
       }
     } catch (ClientException | BadRequestException e) {
-      // A result, so that what was sent is told and audited.
+      // Return the failure in the result, so that the records already sent are reported and
+      // audited.
       failure = String.valueOf(e.getMessage());
     }
     return new Result(sent, skipped, sizeOf(rests), (refusal() + failure).strip());
@@ -149,7 +155,9 @@ public final class DeadLetterResend {
     return System.nanoTime() - startNs < MAX_NS;
   }
 
-  /** Reading is over before sending begins, for all pages share a few leases to read. */
+  /**
+   * Finishes reading a piece before sending it, because all console pages share a few read leases.
+   */
   private void sendPiece(
       Rest rest, Map<String, TopicView> targets, Producer<ByteBuffer, ByteBuffer> producer) {
     Piece piece = read(rest.partition, rest.from, Math.min(rest.end, rest.from + PIECE_OFFSETS));
@@ -190,7 +198,10 @@ public final class DeadLetterResend {
     }
   }
 
-  /** False for a record that would be refused every time, and so hold up all behind it. */
+  /**
+   * Returns false for a record that would always be rejected, so that it does not block later
+   * records.
+   */
   private static boolean trySend(
       ProducerRecord<ByteBuffer, ByteBuffer> record, Producer<ByteBuffer, ByteBuffer> producer) {
     try {
@@ -257,7 +268,10 @@ public final class DeadLetterResend {
       return bytes < PIECE_BYTES;
     }
 
-    /** It is a piece of its own, so that no progress passes it uncounted. */
+    /**
+     * An oversized message gets its own piece, so that it is counted as skipped before the offset
+     * moves past it.
+     */
     boolean endAt(OversizedMessage message) {
       oversized = records.isEmpty() ? 1 : 0;
       end = message.offset() + oversized;

@@ -16,16 +16,17 @@ interface ImportTimes {
   ImportTimes NOW = (_, nowMs) -> nowMs;
 
   /**
-   * The timestamp to send for one in the file.
+   * Maps a timestamp from the file to the timestamp to send.
    *
-   * @throws BadRequestException if the message would be lost with it
+   * @throws BadRequestException if the topic would delete or reject a message with that timestamp
    */
   long of(long timeMs, long nowMs);
 
   /**
-   * What the visitor has chosen.
+   * Returns the policy that the user chose.
    *
-   * @param choice {@code now}, {@code keep}, or empty to keep only times that the topic keeps
+   * @param choice {@code now}, {@code keep}, or empty to keep the timestamps but fail on any that
+   *     the topic would delete or reject
    */
   static ImportTimes chosen(String choice, Cluster cluster, String topic) {
     return switch (choice) {
@@ -43,7 +44,7 @@ interface ImportTimes {
     };
   }
 
-  /** Refuses the times that a topic with these settings would delete at once, or reject. */
+  /** Fails on timestamps that a topic with these configs would reject or immediately delete. */
   static ImportTimes checked(Map<String, String> topic) {
     if ("LogAppendTime".equals(topic.get("message.timestamp.type"))) {
       return KEEP;

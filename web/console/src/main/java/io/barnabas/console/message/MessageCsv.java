@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** Writes messages to be read in a spreadsheet: decoded, and binary as hexadecimal digits. */
+/**
+ * Writes messages as CSV for spreadsheets. Payloads are decoded, and binary data is written in
+ * hexadecimal.
+ */
 record MessageCsv(Csv csv, Decoding decoding) implements Transfer.Sink {
   static MessageCsv begin(OutputStream out, Decoding decoding) throws IOException {
     return new MessageCsv(
@@ -42,7 +45,7 @@ record MessageCsv(Csv csv, Decoding decoding) implements Transfer.Sink {
     if (text == null) {
       return text(payload);
     }
-    // As a text, a negative number would get an apostrophe.
+    // Pass a negative number as a number: Csv would escape it with an apostrophe if it were text.
     boolean isNumber =
         format == PayloadFormat.INTEGER
             || format == PayloadFormat.LONG

@@ -18,15 +18,15 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads a line of an import. Beside the export's form it takes what people write: a key or value as
- * plain text or JSON, headers as an object, and a time in ISO 8601.
+ * Parses a line of an import. Besides the export format, it accepts hand-written forms: a key or
+ * value as plain text or JSON, headers as an object, and a time in ISO 8601.
  */
 record MessageLineParser(String line, JsonParser parser) {
   private static final ObjectMapper MAPPER =
       new ObjectMapper(Json.boundedFactory()).enable(JsonParser.Feature.STRICT_DUPLICATE_DETECTION);
 
   /**
-   * @throws BadRequestException if the line has another form
+   * @throws BadRequestException if the line is malformed
    */
   static MessageLine parse(String line) throws IOException {
     try (JsonParser parser = MAPPER.createParser(line.toCharArray())) {
@@ -64,7 +64,10 @@ record MessageLineParser(String line, JsonParser parser) {
     return new MessageLine(partition, null, time, key, value, headers);
   }
 
-  /** Moves to the value of the object's next field; null at its end. */
+  /**
+   * Advances to the next field's value and returns the field's name, or null at the end of the
+   * object.
+   */
   private @Nullable String nextField() throws IOException {
     String name = parser.nextFieldName();
     if (name != null) {

@@ -4,9 +4,10 @@ import io.barnabas.console.figures.ConsoleMemory;
 import java.util.List;
 
 /**
- * A message that the console has no memory to decode.
+ * A message that is too large for the console to decode.
  *
- * @param keyBytes -1 for a null key; likewise the value
+ * @param keyBytes -1 for a null key
+ * @param valueBytes -1 for a null value
  */
 record OversizedMessage(
     int partition,
@@ -20,7 +21,7 @@ record OversizedMessage(
         .formatted(offset, partition, ConsoleMemory.READ_BYTES, PartitionReader.MAX_HEADERS);
   }
 
-  /** Its row in a list of messages. */
+  /** The row that represents this message in a list. */
   Message placeholder() {
     return new Message(
         partition,

@@ -19,7 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/** Fetches one piece of a partition when asked. Unlike a consumer it reads nothing ahead. */
+/** Fetches from a partition on demand. Unlike a consumer, it does not prefetch. */
 final class PartitionFetcher {
   private static final int PIECE_BYTES = 1 << 20;
   private static final int PENDING_WAIT_MS = 500;
@@ -33,8 +33,8 @@ final class PartitionFetcher {
   }
 
   /**
-   * The batches from an offset on. An offset outside of the log is answered with
-   * OFFSET_OUT_OF_RANGE, and the log's start.
+   * Fetches the batches from an offset on. For an offset outside the log, returns
+   * OFFSET_OUT_OF_RANGE with the log start offset.
    */
   PartitionData fetch(TopicPartition partition, long offset, Isolation isolation) {
     PartitionData first = ask(partition, offset, isolation, 0);

@@ -8,11 +8,15 @@ import java.util.List;
 
 /** Decides whether copied and imported messages keep their partitions. */
 enum Partitioning {
-  /** They do, or nothing is sent. */
+  /**
+   * Messages keep their partitions. If the topic lacks one of these partitions, nothing is sent.
+   */
   KEEP,
-  /** Their keys decide, as for new messages. */
+  /** Messages are partitioned by key, like new messages. */
   BY_KEY,
-  /** They do, unless the topic lacks one of them; then the keys decide for all. */
+  /**
+   * Messages keep their partitions if the topic has them all. Otherwise all are partitioned by key.
+   */
   KEEP_IF_POSSIBLE;
 
   static Partitioning of(Request request) {
@@ -24,12 +28,13 @@ enum Partitioning {
     };
   }
 
-  /** Whether they are kept, where the highest of them is that one. */
+  /** Whether messages keep their partitions, given the highest partition number among them. */
   boolean keeps(Cluster cluster, String topic, int highest) {
     if (this == BY_KEY || highest <= 0) {
       return this != BY_KEY;
     }
-    ClusterView _ = cluster.describeTopics(List.of(topic), true); // creates it as a producer would
+    // Auto-creates the topic, as a producer would.
+    ClusterView _ = cluster.describeTopics(List.of(topic), true);
     int count = cluster.topic(topic).partitions().size();
     if (highest >= count && this == KEEP) {
       throw new BadRequestException(

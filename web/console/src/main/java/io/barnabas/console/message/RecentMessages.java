@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 
-/** Samples what a topic holds. */
+/** Samples a topic's messages. */
 @Internal
 public record RecentMessages(Cluster cluster, String topic) {
   private static final int OFFSETS = 10;

@@ -10,8 +10,8 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a text in bytes as a person reads them: in either case, with accents composed or not,
- * through JSON's escapes and a terminal's colour codes.
+ * Searches bytes for a text, ignoring case, Unicode composition, JSON escapes and terminal colour
+ * codes.
  */
 final class TextMatcher {
   private static final int ESCAPE = 0x1b;
@@ -19,7 +19,7 @@ final class TextMatcher {
   /** A large record is decoded in pieces that overlap. */
   private static final int WINDOW_BYTES = 64 << 10;
 
-  /** An escaped character between two colour codes. */
+  /** Enough for an escaped character between two colour codes. */
   private static final int MAX_BYTES_PER_CHAR = 48;
 
   private static final Pattern COLOUR = Pattern.compile("\\e\\[[0-9;:?]{0,64}[A-Za-z]");
@@ -77,7 +77,7 @@ final class TextMatcher {
       byte[] window = new byte[Math.min(WINDOW_BYTES + overlap, payload.limit() - at)];
       payload.get(at, window);
       String text = new String(window, UTF_8);
-      // Twice for JSON that is a string in other JSON, as log shippers write it.
+      // Unescape up to twice, because log shippers embed JSON as a string in other JSON.
       String once = unescaped(text);
       if (isInText(text) || (!once.equals(text) && (isInText(once) || isInText(unescaped(once))))) {
         return true;

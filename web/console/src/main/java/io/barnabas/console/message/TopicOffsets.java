@@ -18,7 +18,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
 
-/** The offsets that can be read in each partition of a topic, and the partitions that can't. */
+/**
+ * The readable offset range of each partition of a topic, and the partitions that are unavailable.
+ */
 final class TopicOffsets {
   private final OffsetLookup lookup;
   private final SortedSet<TopicPartition> available = new TreeSet<>();
@@ -37,13 +39,14 @@ final class TopicOffsets {
       }
     }
     starts = find(OffsetSpec.EARLIEST, false);
-    // In this order, so that only an open transaction puts an end below the high watermark.
+    // Read the high watermarks first, so that an end offset is lower only if a transaction is open.
     highWatermarks = find(OffsetSpec.LATEST, false);
     ends = isolation == Isolation.READ_COMMITTED ? find(OffsetSpec.LATEST, true) : highWatermarks;
   }
 
   /**
-   * The request's {@code partition}, or all.
+   * Selects the partition in the request's {@code partition} parameter, or all partitions if it is
+   * absent.
    *
    * @throws ClientException if the topic has no such partition
    */
@@ -74,7 +77,7 @@ final class TopicOffsets {
     return found;
   }
 
-  /** Moves each start to the first record of that time or later. */
+  /** Advances each start offset to the first record at or after the timestamp. */
   void skipTo(long timeMs) {
     find(OffsetSpec.ofTime(timeMs), false)
         .forEach(
@@ -90,7 +93,7 @@ final class TopicOffsets {
     return List.copyOf(available);
   }
 
-  /** The reasons, by partition. */
+  /** Why each unavailable partition can't be read. */
   SortedMap<Integer, String> unavailable() {
     return unavailable;
   }
@@ -116,7 +119,7 @@ final class TopicOffsets {
     return ends.getOrDefault(partition, 0L);
   }
 
-  /** How many offsets open transactions hold back. */
+  /** The total number of offsets between the last stable offsets and the high watermarks. */
   long unstable() {
     return available.stream()
         .mapToLong(it -> Math.max(0, highWatermarks.getOrDefault(it, 0L) - end(it)))

@@ -1,10 +1,10 @@
 package io.barnabas.console.message;
 
-/** What a {@code read_committed} consumer makes of a record. */
+/** How a {@code read_committed} consumer treats a record. */
 public enum TransactionStatus {
-  /** Also a record that is of no transaction. */
+  /** Includes non-transactional records. */
   COMMITTED,
   ABORTED,
-  /** At or after the last stable offset: an open transaction holds it back. */
+  /** The record is at or after the last stable offset, so an open transaction holds it back. */
   UNSTABLE
 }

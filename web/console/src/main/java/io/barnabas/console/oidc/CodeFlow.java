@@ -58,9 +58,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One login by OpenID Connect's authorization code flow. The browser keeps the PKCE verifier
- * between the two steps, and state and nonce derive from it, so unfinished logins take no memory
- * here.
+ * One login by OpenID Connect's authorization code flow. Unfinished logins use no server memory:
+ * the browser keeps the PKCE verifier between the two steps, and the state and nonce are derived
+ * from it.
  */
 @Internal
 public final class CodeFlow {
@@ -81,7 +81,7 @@ public final class CodeFlow {
   /**
    * The user whom the provider has authenticated.
    *
-   * @param person a name that colleagues recognize, where the user's name is an id
+   * @param person a human-readable name, since {@code user} may be an opaque id
    */
   public record Identity(String user, String person, UserGroups groups, Set<String> claimNames) {}
 
@@ -135,8 +135,8 @@ public final class CodeFlow {
   }
 
   /**
-   * A provider never sends a browser back to an address that it rejects, so the console tries the
-   * URL first.
+   * Tries the login URL in advance. If the provider rejects the redirect URI, the browser never
+   * returns to the console, which could then not explain the error.
    */
   private String warningAbout(URI url) {
     try {
@@ -145,7 +145,7 @@ public final class CodeFlow {
               .formatted(client, returnAddress)
           : "";
     } catch (IOException _) {
-      return ""; // Perhaps only browsers reach this endpoint.
+      return ""; // The endpoint may be reachable only from browsers.
     }
   }
 
@@ -158,7 +158,7 @@ public final class CodeFlow {
   /**
    * Redeems the authorization code, and verifies the ID token.
    *
-   * @param query with which the provider has sent the browser back
+   * @param query the query string of the provider's redirect back to the console
    */
   public Identity finish(String query, String secret) throws LoginRefusedException {
     try {
@@ -250,7 +250,10 @@ public final class CodeFlow {
     }
   }
 
-  /** A failure refuses the login, because the user may be in a group that has denials. */
+  /**
+   * If the userinfo request fails, the login fails too, because the user may be in a group with
+   * DENY ACLs.
+   */
   private Map<String, Object> userInfo(OIDCTokens tokens, @Nullable Object subject)
       throws IOException, ParseException, LoginRefusedException {
     if (provider.getUserInfoEndpointURI() == null) {

@@ -15,8 +15,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sends the library's requests with the console's HTTP client, which knows proxies and pinned
- * certificates.
+ * Sends the OIDC library's requests through the console's HTTP client, which supports proxies and
+ * pinned certificates.
  */
 record ProviderCalls(Url issuer) {
   private static final Duration TIMEOUT = Duration.ofSeconds(10);
@@ -66,8 +66,8 @@ record ProviderCalls(Url issuer) {
   }
 
   /**
-   * An endpoint from the provider's metadata, with the issuer's pinned certificate if it has the
-   * same host.
+   * Validates an endpoint from the provider's metadata. An endpoint on the issuer's host inherits
+   * the issuer's pinned certificate.
    */
   Url checked(@Nullable URI endpoint) throws IOException {
     if (endpoint == null

@@ -1,4 +1,4 @@
-/** Logs users in at an OpenID Connect provider. */
+/** Authenticates users with an OpenID Connect provider. */
 @NullMarked
 package io.barnabas.console.oidc;
 

@@ -11,8 +11,8 @@ import java.util.Objects;
 import java.util.stream.Stream;
 
 /**
- * ACLs to create or to delete, one for each operation. No part may be missing: a broker would take
- * it for "any" in a deletion.
+ * ACLs to create or delete, one per operation. Every field is required, because a broker treats a
+ * missing field in a deletion as "any".
  */
 record AclChange(
     String principal,
@@ -59,7 +59,7 @@ record AclChange(
         .map(it -> new Rule(it, resourceType, resourceName, prefixed, denies));
   }
 
-  /** For the audit log. */
+  /** Describes the change for the audit log. */
   String inWords() {
     return "%s %s %s on %s %s %s from %s"
         .formatted(

@@ -22,9 +22,9 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The ACLs that were searched for.
+ * The ACLs that match a search.
  *
- * @param total how many there are; a page has at most {@link #MAX_ROWS}
+ * @param total the number of matches; a page has at most {@link #MAX_ROWS}
  */
 record AclList(boolean hasAuthorizer, int total, List<Entry> rows) {
   private static final int MAX_ROWS = 1_000;
@@ -37,7 +37,7 @@ record AclList(boolean hasAuthorizer, int total, List<Entry> rows) {
           "resourceName",
           Comparator.comparing(Entry::resourceName));
 
-  /** Those that a new ACL can have, beside ALL. */
+  /** The operations that a new ACL can have for each resource type, besides ALL. */
   @JsonProperty
   Map<ResourceType, List<Operation>> operations() {
     Map<ResourceType, List<Operation>> all = new EnumMap<>(ResourceType.class);

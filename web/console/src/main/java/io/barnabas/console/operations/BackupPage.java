@@ -18,7 +18,7 @@ record BackupPage(
 
   static BackupPage of(Optional<BackupStatus> told, boolean isForAdministrator) {
     BackupStatus status = told.orElse(NO_BUCKET);
-    // These lines may name any topic.
+    // Only administrators see these lines, which may name any topic.
     int lines = isForAdministrator ? MAX_LINES : 0;
     return new BackupPage(
         status.summary(),

@@ -14,18 +14,18 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Reads and changes the settings of a broker. No secret leaves it. */
+/** Reads and changes a broker's configs. Secret values are never returned. */
 final class BrokerSettings {
-  /** For brokers that do not mark all their secrets as sensitive. */
+  /** Recognizes secrets by name, because some brokers do not mark all of them as sensitive. */
   private static final Pattern SECRET =
       Pattern.compile("(?i).*(password|secret|jaas\\.config|\\.key|credentials?)");
 
   private BrokerSettings() {}
 
   /**
-   * One setting.
+   * One broker config.
    *
-   * @param value null if there is none, or it is secret
+   * @param value null if the config is unset or secret
    */
   record Setting(
       String name,
@@ -36,10 +36,10 @@ final class BrokerSettings {
       String meaning) {}
 
   /**
-   * New values.
+   * A change of broker configs.
    *
-   * @param values null removes a dynamic setting
-   * @param isClusterWide whether they are the default of all brokers
+   * @param values the new values; null removes a dynamic config
+   * @param isClusterWide whether to set the default for all brokers
    */
   record Changes(Map<String, @Nullable String> values, boolean isClusterWide) {
     Changes {

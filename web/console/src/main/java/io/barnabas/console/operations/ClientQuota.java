@@ -19,10 +19,11 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The quotas of one entity, or a change of them.
+ * The quotas of one entity, or a change to them.
  *
- * @param entity names by {@code user}, {@code client-id} or {@code ip}; null is the default entity
- * @param values by their keys; in a change, null removes one
+ * @param entity maps {@code user}, {@code client-id} or {@code ip} to a name; a null name is the
+ *     default entity
+ * @param values the quotas by key; in a change, null removes the quota
  */
 record ClientQuota(
     SortedMap<String, @Nullable String> entity, SortedMap<String, @Nullable Double> values) {
@@ -55,7 +56,7 @@ record ClientQuota(
     return quota;
   }
 
-  /** The broker checks the names and values. */
+  /** Leaves the validation of names and values to the broker. */
   void alter(Cluster cluster) {
     if (entity == null || entity.isEmpty() || values == null || values.isEmpty()) {
       throw new BadRequestException("a change of quotas needs an entity and values");
@@ -78,7 +79,7 @@ record ClientQuota(
     return new OpData().key(it.getKey()).remove(value == null).value(value == null ? 0 : value);
   }
 
-  /** For the audit log. */
+  /** Describes the change for the audit log. */
   String inWords() {
     return "set %s of %s".formatted(String.join(", ", values.keySet()), entityInWords());
   }

@@ -37,7 +37,7 @@ public final class MirrorsRoute implements Routes.Handler {
 
   private record Reading(LinkStatus status, MirrorPace.Estimate pace) {}
 
-  /** The first of {@code count} items. */
+  /** The first few items of a list, and the list's full size. */
   record Some<T>(int count, List<T> shown) {
     static <T> Some<T> of(List<T> all, int most) {
       return new Some<>(all.size(), all.stream().limit(most).toList());
@@ -100,7 +100,7 @@ public final class MirrorsRoute implements Routes.Handler {
       Sight sight,
       Function<List<Topic>, Some<Topic>> cut) {
     LinkStatus seen = all.only(sight::seesTopic);
-    // These lines may name any topic, group or user.
+    // Only administrators see these lines, which may name any topic, group or user.
     int lines = sight.permit().isOfAdministrator() ? MAX_LINES : 0;
     return new Link(
         seen.link().name(),

@@ -15,9 +15,10 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * The transactions that have begun and not ended, the oldest first.
+ * The open transactions, oldest first.
  *
- * @param undescribed how many more there are; each costs a request, so {@link #MAX_ROWS} are read
+ * @param undescribed how many transactions were omitted; each needs a request, so at most {@link
+ *     #MAX_ROWS} are described
  */
 record OpenTransactions(List<Transaction> rows, int undescribed) {
   private static final int MAX_ROWS = 500;
@@ -25,9 +26,9 @@ record OpenTransactions(List<Transaction> rows, int undescribed) {
       List.of("Ongoing", "PrepareCommit", "PrepareAbort", "PrepareEpochFence");
 
   /**
-   * One of them.
+   * An open transaction.
    *
-   * @param producerId as a text, which a browser does not round
+   * @param producerId a string, because JavaScript would round a large number
    */
   record Transaction(
       String transactionalId,

@@ -25,11 +25,13 @@ record QuorumPage(
     int leaderEpoch,
     long highWatermark,
     List<Replica> replicas) {
-  /** Without a leader a broker waits for one, much longer than a page should. */
+  /**
+   * If the quorum has no leader, the broker would wait for one much longer than a page should take.
+   */
   private static final int TIMEOUT_MS = 5_000;
 
   /**
-   * A voter or an observer. What the leader does not know is -1.
+   * A voter or an observer. Values that the leader does not know are -1.
    *
    * @param role Leader, Follower or Observer
    * @param lag offsets behind the leader
@@ -90,7 +92,10 @@ record QuorumPage(
             .toList());
   }
 
-  /** Times are by the leader's clock, whose own last fetch is now. */
+  /**
+   * Timestamps use the leader's clock, and the leader reports the current time as its own last
+   * fetch.
+   */
   private static Replica replicaOf(ReplicaState replica, String role, ReplicaState leader) {
     return new Replica(
         replica.replicaId(),

@@ -26,9 +26,9 @@ final class Reassignments {
   private Reassignments() {}
 
   /**
-   * An ongoing one.
+   * An ongoing reassignment.
    *
-   * @param leaderBytes what each new replica has to copy, -1 if unknown
+   * @param leaderBytes how much each new replica has to copy, -1 if unknown
    */
   record Reassignment(
       String topic,
@@ -41,11 +41,11 @@ final class Reassignments {
   /**
    * A replica that is being added.
    *
-   * @param bytes copied so far, -1 if its broker does not tell
+   * @param bytes the bytes copied so far, -1 if the broker does not report them
    */
   record NewReplica(int broker, long bytes, boolean isInSync) {}
 
-  /** Those of the topics that the state has. */
+  /** Returns the ongoing reassignments of the topics in {@code state}. */
   static List<Reassignment> of(Map<TopicPartition, PartitionMove> ongoing, ClusterState state) {
     Map<Integer, Map<TopicPartition, Long>> sizes = new HashMap<>();
     state
@@ -90,7 +90,7 @@ final class Reassignments {
         .collect(Collectors.toMap(LogDir.Replica::partition, LogDir.Replica::sizeBytes, Math::max));
   }
 
-  /** The brokers that a partition is to be on, the preferred leader first. */
+  /** A partition's target replicas, with the preferred leader first. */
   record Target(List<Integer> replicas) {
     Target {
       if (replicas == null || replicas.isEmpty() || replicas.stream().anyMatch(Objects::isNull)) {

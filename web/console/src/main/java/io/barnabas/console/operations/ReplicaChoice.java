@@ -12,8 +12,8 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
- * Chooses the replicas of one topic. It keeps those that can stay, so that little is copied, and
- * prefers distinct racks to an even spread. Use it once.
+ * Chooses the replicas of one topic. It keeps existing replicas where possible, to minimize
+ * copying, and prefers distinct racks to an even spread. Each instance is single-use.
  */
 final class ReplicaChoice {
   private final List<Integer> brokers;
@@ -23,7 +23,8 @@ final class ReplicaChoice {
   private final Map<Integer, Integer> load = new HashMap<>();
 
   /**
-   * @param brokers that may get new replicas; at least as many as the replication factor
+   * @param brokers the brokers that may get new replicas; at least as many as the replication
+   *     factor
    */
   ReplicaChoice(List<Integer> brokers, RackGoal racks, int factor) {
     this.brokers = brokers;
@@ -87,7 +88,10 @@ final class ReplicaChoice {
         .orElseThrow();
   }
 
-  /** Moves one replica to a broker that has at least two fewer; false if there is none. */
+  /**
+   * Moves one replica to a broker that has at least two fewer replicas. Returns false if there is
+   * no such broker.
+   */
   private boolean evenOut(List<Integer> replicas) {
     for (int from : replicas.stream().sorted(Comparator.comparingInt(it -> -loadOf(it))).toList()) {
       int to = bestAddition(without(replicas, from));

@@ -21,14 +21,15 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The reassignments that give a whole topic another replication factor, or other brokers.
+ * The reassignments that change a topic's replication factor or brokers.
  *
- * @param moves of the partitions that change
- * @param copiedBytes what the new replicas have to fetch
+ * @param moves one entry for each partition that changes
+ * @param copiedBytes how much the new replicas have to fetch
  */
 record TopicPlan(String topic, List<Move> moves, long copiedBytes, int minIsr) {
   /**
-   * @param brokers over which the topic is spread evenly; null leaves its replicas where they are
+   * @param brokers the brokers to spread the topic evenly over; null leaves existing replicas in
+   *     place
    * @param apply false for a preview
    */
   record Wish(int replicationFactor, @Nullable List<Integer> brokers, boolean apply) {}

@@ -1,4 +1,4 @@
-/** What operators look at: broker settings, ACLs, the quorum, reassignments, transactions. */
+/** The pages for operators: broker configs, ACLs, the quorum, reassignments and transactions. */
 @NullMarked
 package io.barnabas.console.operations;
 

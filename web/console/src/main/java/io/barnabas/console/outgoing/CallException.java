@@ -17,16 +17,19 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLHandshakeException;
 import org.jspecify.annotations.Nullable;
 
-/** A request that got no response. The message is a sentence without its subject, the server. */
+/**
+ * Thrown when a request gets no response. The message, such as "is unreachable", is meant to follow
+ * the server's name.
+ */
 public final class CallException extends IOException {
-  /** How far the request came. */
+  /** How far the request got. */
   public enum Stage {
     NOT_SENT,
     TIMED_OUT,
     BROKEN
   }
 
-  /** The JDK's words, before the status of the proxy's response. */
+  /** The start of the JDK's error message, which is followed by the proxy's status code. */
   private static final String TUNNEL_REFUSED = "Tunnel failed, got: ";
 
   private final Stage stage;
@@ -53,7 +56,10 @@ public final class CallException extends IOException {
     return new CallException(stage, getMessage() + " (directly, as " + proxy + " failed)", this);
   }
 
-  /** Other messages than these may quote what a server sent. */
+  /**
+   * Translates known failures. Other exception messages are not passed on, because they may quote
+   * the server's response.
+   */
   static CallException of(Throwable failure) {
     List<Throwable> causes =
         Stream.iterate(failure, Objects::nonNull, Throwable::getCause).toList();

@@ -30,12 +30,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Calls the configured servers only: no redirect is followed. Of several it keeps to the one that
- * responded last. A request that changes something goes to the next only if it was not sent. Any
- * thread.
+ * Calls only the configured servers, and follows no redirects. It prefers the server that responded
+ * last. A write fails over to the next server only if it was not sent. Thread-safe.
  *
- * <p>A server that the proxy does not reach is called directly, as a proxy in the environment may
- * be meant for the internet alone.
+ * <p>A server that is unreachable through the proxy is called directly, because a proxy from the
+ * environment may be meant only for the internet.
  */
 public final class HttpCaller implements AutoCloseable {
   private static final Logger LOG = LoggerFactory.getLogger(HttpCaller.class);
@@ -64,7 +63,7 @@ public final class HttpCaller implements AutoCloseable {
   }
 
   /**
-   * @param deadline for the whole exchange with one server
+   * @param deadline the time limit for the whole exchange with one server
    */
   public HttpCaller(List<Url> servers, Duration deadline) {
     this(servers, Proxies.ofProcess(), deadline, InetAddress::getByName);
@@ -78,10 +77,10 @@ public final class HttpCaller implements AutoCloseable {
   }
 
   /**
-   * Sends a request, with the credentials of the server that gets it.
+   * Sends a request, with the credentials of the server that receives it.
    *
-   * @param target what follows the server's own path
-   * @throws CallException of the last server that was tried
+   * @param target the path and query to append to the server's URL
+   * @throws CallException with the failure of the last server that was tried
    */
   public <T> HttpResponse<T> send(HttpRequest.Builder request, String target, BodyHandler<T> body)
       throws IOException {
@@ -90,7 +89,7 @@ public final class HttpCaller implements AutoCloseable {
     return send(request, target, body, isRead);
   }
 
-  /** As {@link #send}, for a request that had better arrive twice than not at all. */
+  /** Like {@link #send}, but also retries a write that may already have arrived. */
   public <T> HttpResponse<T> sendAtLeastOnce(
       HttpRequest.Builder request, String target, BodyHandler<T> body) throws IOException {
     return send(request, target, body, true);
@@ -146,13 +145,13 @@ public final class HttpCaller implements AutoCloseable {
     int status = response.statusCode();
     boolean triesDirectly =
         mayRepeat ? ForwardProxy.mayFailWith(status) : ForwardProxy.refusesWith(status);
-    // Only the server responds inside a tunnel.
+    // A response inside a TLS tunnel comes from the server, never from the proxy.
     return response.sslSession().isEmpty() && triesDirectly
         ? bypass(server, proxy, mayRepeat, exchange).orElse(response)
         : response;
   }
 
-  /** Empty if the server does not respond directly either. */
+  /** Retries without the proxy. Returns empty if the server does not respond directly either. */
   private <T> Optional<HttpResponse<T>> bypass(
       Url server, ForwardProxy proxy, boolean mayRepeat, Exchange<T> exchange) throws IOException {
     try {
@@ -165,7 +164,7 @@ public final class HttpCaller implements AutoCloseable {
       if (mayRepeat || e.stage() == CallException.Stage.NOT_SENT) {
         return Optional.empty();
       }
-      // The request may have arrived, so a write must not go on to the next server.
+      // The request may have arrived, so a write must not be retried on the next server.
       throw e.after(proxy);
     }
   }
@@ -200,7 +199,10 @@ public final class HttpCaller implements AutoCloseable {
     }
   }
 
-  /** The JDK's client refuses a name with an underscore, and is given its IP address. */
+  /**
+   * Resolves a host name with an underscore to its IP address, because the JDK's client rejects
+   * such names.
+   */
   private String hostOf(Url server) throws CallException {
     if (server.hasStandardHost()) {
       return server.host();
@@ -219,7 +221,8 @@ public final class HttpCaller implements AutoCloseable {
       ForwardProxy proxy = route.proxy();
       HttpClient.Builder http = HttpClient.newBuilder();
       if (servers.size() > 1 || proxy != null) {
-        // Before the deadline, so that a write may go on to the next server or route.
+        // Connecting times out before the deadline, so that an unsent write can try the next server
+        // or route.
         http.connectTimeout(deadline.dividedBy(2));
       }
       client =
@@ -245,7 +248,9 @@ public final class HttpCaller implements AutoCloseable {
     }
   }
 
-  /** In slices, so that a pause of this process does not count against the server. */
+  /**
+   * Waits in several slices, so that a pause of this process does not use up the server's deadline.
+   */
   private <T> T await(Future<T> response)
       throws ExecutionException, InterruptedException, TimeoutException {
     for (int left = SLICES; ; left--) {

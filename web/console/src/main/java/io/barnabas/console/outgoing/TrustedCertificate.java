@@ -13,7 +13,10 @@ import javax.net.ssl.SSLEngine;
 import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
-/** Trusts what the option {@code certificate} of an address names, whatever its issuer and host. */
+/**
+ * Trusts the certificate given by a URL's {@code certificate} option, regardless of its issuer and
+ * host name.
+ */
 public final class TrustedCertificate extends X509ExtendedTrustManager {
   static final String ANY = "any";
 

@@ -20,16 +20,17 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An address as users type it. {@link URI} alone finds no host in {@code schema_registry}, nor
- * behind a user name with an {@code @}. No message repeats the text, which may have a password.
+ * A URL as users type it. {@link URI} is not enough: it can't parse a host like {@code
+ * schema_registry}, or a user name with an {@code @}. Error messages never quote the URL, which may
+ * contain a password.
  *
  * @param scheme in lower case
  * @param user empty for none
- * @param host in lower case; an IPv6 address has its brackets
- * @param port -1 for the scheme's own
- * @param path percent-encoded, as is the query
- * @param query with its question mark; empty for none
- * @param options what follows a {@code #}, and is never sent
+ * @param host in lower case; an IPv6 address keeps its brackets
+ * @param port -1 for the scheme's default port
+ * @param path percent-encoded
+ * @param query percent-encoded, with its question mark; empty for none
+ * @param options the options after {@code #}, which are never sent to the server
  */
 public record Url(
     String scheme,
@@ -52,10 +53,11 @@ public record Url(
   private static final String ENCODE = "percent-encode spaces and / ? # in a password";
 
   /**
-   * Reads {@code scheme://[user:password@]host[:port][/path][?query][#options]}.
+   * Parses {@code scheme://[user:password@]host[:port][/path][?query][#options]}.
    *
-   * @param plain the scheme without TLS; with an s at its end it has TLS
-   * @throws IllegalArgumentException with what is wrong
+   * @param plain the expected scheme, such as {@code http}; its TLS form, ending in s, is accepted
+   *     too
+   * @throws IllegalArgumentException if the URL is invalid
    */
   public static Url parse(String text, String plain) {
     Matcher form = FORM.matcher(text.strip());
@@ -86,16 +88,17 @@ public record Url(
   }
 
   /**
-   * Reads the servers of one HTTP API, with commas between them, as Confluent's clients take them.
-   * Their paths have no slash at the end.
+   * Parses a comma-separated list of one API's server URLs, as Confluent's clients accept it.
+   * Trailing slashes are removed.
    *
-   * @throws IllegalArgumentException with what is wrong
+   * @throws IllegalArgumentException if the list is invalid
    */
   public static List<Url> parseServers(String text) {
     List<Url> urls = new ArrayList<>();
     for (String one : NEXT_IN_LIST.splitAsStream(text.strip()).toList()) {
       Url it = parse(one, "http");
-      // Otherwise a part of a password would be sent as a path, and shown.
+      // An unescaped slash in a password would put the rest of it in the path, which is sent and
+      // displayed.
       require(!it.path.contains("@"), ENCODE);
       require(
           !it.path.matches(".*(,|://).*"),
@@ -111,7 +114,7 @@ public record Url(
     return List.copyOf(urls);
   }
 
-  /** Without credentials and query. */
+  /** The URL with its certificate option, but without credentials or query. */
   public String withCertificate() {
     return this + (certificate().isEmpty() ? "" : "#" + CERTIFICATE + "=" + certificate());
   }
@@ -156,13 +159,13 @@ public record Url(
         .replaceAll(it -> URLEncoder.encode(it.group(), UTF_8).replace("+", "%20"));
   }
 
-  /** A plus stays one, and so does a percent sign that begins no escape. */
+  /** Decodes percent escapes. Plus signs and stray percent signs are left unchanged. */
   public static String decode(String text) {
     return URLDecoder.decode(
         text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), UTF_8);
   }
 
-  /** Reads what follows the {@code #}. */
+  /** Parses the options after the {@code #}. */
   public static Map<String, String> optionsOf(String fragment) {
     Map<String, String> options = new HashMap<>();
     for (String option : fragment.isEmpty() ? new String[0] : fragment.split("&", -1)) {
@@ -189,7 +192,7 @@ public record Url(
     }
   }
 
-  /** Empty if the JVM's certificate authorities decide. */
+  /** The {@code certificate} option; empty to use the JVM's trust store. */
   public String certificate() {
     return options.getOrDefault(CERTIFICATE, "");
   }
@@ -205,17 +208,17 @@ public record Url(
         : "";
   }
 
-  /** False for a name that RFC 2396 does not allow, as one with an underscore. */
+  /** False for a host name that RFC 2396 forbids, such as one with an underscore. */
   boolean hasStandardHost() {
     return URI.create("//" + host).getHost() != null;
   }
 
-  /** Scheme and port, around this or another spelling of the host. */
+  /** Returns {@code scheme://hostText[:port]}. */
   String origin(String hostText) {
     return scheme + "://" + hostText + (port < 0 ? "" : ":" + port);
   }
 
-  /** Without credentials, query and options. */
+  /** Omits the credentials, query and options. */
   @Override
   public String toString() {
     return origin(host) + path;

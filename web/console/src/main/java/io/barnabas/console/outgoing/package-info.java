@@ -1,4 +1,4 @@
-/** Reads the addresses that users give the console, and calls them. */
+/** Parses the URLs that users configure in the console, and sends HTTP requests to them. */
 @Internal
 @NullMarked
 package io.barnabas.console.outgoing;

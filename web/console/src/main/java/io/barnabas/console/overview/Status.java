@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The state of the quorum and the brokers, and what could not be read. All is well only if nothing
- * is {@code unknown}.
+ * The state of the quorum and the brokers, and the parts of the overview that could not be read.
+ * The cluster counts as healthy only if {@code unknown} is empty.
  *
  * @param controllerId the active controller, -1 if there is none or it is not known
  */
@@ -26,7 +26,7 @@ public record Status(
     LAG
   }
 
-  /** Each argument is empty where it could not be read in time. */
+  /** An argument is empty if its data could not be read in time. */
   public static Status of(
       Optional<ClusterHealth> health,
       Optional<ClusterState> cluster,

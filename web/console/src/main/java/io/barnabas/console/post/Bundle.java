@@ -7,20 +7,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The notices of one message.
+ * The notices that are sent together in one message.
  *
- * @param end the outbox position behind the last of them
+ * @param end the outbox position after the last notice
  */
 record Bundle(Channel channel, String text, List<Notice> notices, long end) {
-  /** A notice that comes later than this says when it happened. */
+  /** A notice that is delayed by more than this is prefixed with its original time. */
   private static final long LATE_MS = 60_000;
 
   /**
    * Takes as many notices as fit into a message.
    *
    * @param label names the sender
-   * @param waiting those from position {@code start} on
-   * @param dropped how many before them were never delivered
+   * @param waiting the notices from position {@code start} on
+   * @param dropped how many earlier notices were dropped undelivered
    */
   static Bundle of(
       Channel channel, String label, List<Notice> waiting, long start, long dropped, long nowMs) {
@@ -56,7 +56,10 @@ record Bundle(Channel channel, String text, List<Notice> notices, long end) {
         : text;
   }
 
-  /** WeChat cuts a text at 2,048 bytes; some are left for the label and the line of losses. */
+  /**
+   * WeChat truncates text at 2,048 bytes. The limit leaves room for the label and the line about
+   * dropped notices.
+   */
   private static int maxBytes(Channel.Kind kind) {
     return switch (kind) {
       case WECHAT -> 1_800;

@@ -15,19 +15,19 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers an outbox, at least once and in order. A channel with notices has a thread of its own,
- * so one that fails delays no other. Any thread.
+ * Delivers an outbox's notices, at least once and in order. Each channel with pending notices has
+ * its own thread, so a failing channel does not delay the others. Thread-safe.
  */
 public final class Courier implements AutoCloseable {
   private static final Logger log = LoggerFactory.getLogger(Courier.class);
   private static final Backoff RETRY = new Backoff(1_000, 30_000);
 
-  /** A robot takes 20 messages a minute, and three nodes may share it. */
+  /** A chat bot accepts 20 messages a minute, and three nodes may share one bot. */
   private static final long ROBOT_PACE_MS = 10_000;
 
   private static final long PACE_MS = 1_000;
 
-  /** A quarter of an hour, which outlasts greylisting. */
+  /** Enough retries for 15 minutes, which outlasts greylisting. */
   private static final int DEFERRED_ATTEMPTS = 30;
 
   private final Outbox outbox;
@@ -38,7 +38,10 @@ public final class Courier implements AutoCloseable {
   private final Set<Channel> served = new HashSet<>();
   private final Map<Channel, String> failures = new HashMap<>();
 
-  /** Receivers that the last mail did not reach; shown until one reaches all. */
+  /**
+   * The recipients that each channel's last email did not reach. Shown until an email reaches all
+   * recipients.
+   */
   private final Map<Channel, String> refusals = new HashMap<>();
 
   /** Waits between messages; ends early when the latch opens. */
@@ -47,7 +50,7 @@ public final class Courier implements AutoCloseable {
   }
 
   /**
-   * @param label goes before each message
+   * @param label the prefix of each message
    */
   public Courier(Outbox outbox, String label, Runnable onDelivered) {
     this(
@@ -76,7 +79,7 @@ public final class Courier implements AutoCloseable {
     }
   }
 
-  /** Why the last attempt failed; empty if it did not. */
+  /** Why the last delivery attempt failed; empty if it succeeded. */
   public synchronized String failure(Channel channel) {
     return failures.getOrDefault(channel, refusals.getOrDefault(channel, ""));
   }
@@ -103,12 +106,15 @@ public final class Courier implements AutoCloseable {
     } catch (RuntimeException | Error defect) {
       Defects.report("alert delivery", defect);
       synchronized (this) {
-        served.remove(channel); // so that the next wake starts it again
+        served.remove(channel); // Lets the next wake() start a new thread.
       }
     }
   }
 
-  /** Under the lock of {@link #wake}, so that no notice is left without a thread. */
+  /**
+   * Shares the lock of {@link #wake}, so that a notice added as this thread exits still gets a
+   * thread.
+   */
   private synchronized Optional<Bundle> next(Channel channel) {
     Optional<Bundle> next =
         closed.getCount() == 0
@@ -141,7 +147,10 @@ public final class Courier implements AutoCloseable {
     onDelivered.run();
   }
 
-  /** On its own thread, so that the other receivers wait for nobody; the pace bounds how many. */
+  /**
+   * Retries deferred recipients on a separate thread, so that other recipients are not delayed. The
+   * send rate bounds the number of these threads.
+   */
   private void retry(Bundle bundle, List<String> deferred) {
     List<String> left = deferred;
     try {
@@ -169,14 +178,14 @@ public final class Courier implements AutoCloseable {
     }
   }
 
-  /** One line for an outage, however long it is. */
+  /** Records a failed delivery. Only the first failure of an outage is logged. */
   private synchronized void note(Channel channel, Exception failure) {
     String reason =
         failure instanceof IOException
             ? String.valueOf(failure.getMessage())
             : failure.getClass().getName();
     if (Defects.isDefect(failure)) {
-      // Its message may quote the channel's address, which is a secret.
+      // Drop the exception's message, which may quote the channel's secret URL.
       RuntimeException masked = new RuntimeException(reason);
       masked.setStackTrace(failure.getStackTrace());
       Defects.report("alert delivery", masked);
@@ -193,7 +202,7 @@ public final class Courier implements AutoCloseable {
     };
   }
 
-  /** What is not delivered stays in the outbox. */
+  /** Undelivered notices stay in the outbox. */
   @Override
   public void close() {
     closed.countDown();

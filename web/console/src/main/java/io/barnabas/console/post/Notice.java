@@ -1,10 +1,10 @@
 package io.barnabas.console.post;
 
 /**
- * Says that an alert fired, or was resolved.
+ * A notification that an alert fired or was resolved.
  *
- * @param name of the alert
- * @param isSilent whether it is only kept, and not posted
+ * @param name the alert's name
+ * @param isSilent whether the notice is only recorded, and not posted
  */
 public record Notice(
     String name,

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Keeps the latest notices, and how far each channel has got them. A position counts all notices
- * there ever were. Any thread.
+ * Keeps the latest notices and each channel's delivery position. Like a log offset, a position
+ * counts all notices ever added. Thread-safe.
  */
 public final class Outbox {
   static final int MAX_NOTICES = 1_000;
@@ -19,17 +19,17 @@ public final class Outbox {
   private long endAtLastChannels;
 
   /**
-   * What is kept across restarts.
+   * The state that is saved across restarts.
    *
    * @param start the position of the first notice
-   * @param endAtLastChannels where a channel begins that is not known yet
+   * @param endAtLastChannels the position at which a new channel starts
    */
   public record Saved(
       long start, List<Notice> notices, List<Position> positions, long endAtLastChannels) {
     public static final Saved EMPTY = new Saved(0, List.of(), List.of(), 0);
   }
 
-  /** The first notice that a channel has not got. */
+  /** The position of the next notice to deliver to a channel. */
   public record Position(Channel channel, long next) {}
 
   public Outbox(Saved saved) {
@@ -64,7 +64,9 @@ public final class Outbox {
     start += excess;
   }
 
-  /** Says which channels there are. A new one gets what came since this was last said. */
+  /**
+   * Sets the current channels. A new channel receives the notices added since the previous call.
+   */
   public synchronized void setChannels(List<Channel> channels) {
     positions.keySet().retainAll(channels);
     channels.forEach(channel -> positions.putIfAbsent(channel, endAtLastChannels));
@@ -75,12 +77,12 @@ public final class Outbox {
     return List.copyOf(positions.keySet());
   }
 
-  /** The newest first. */
+  /** The retained notices, newest first. */
   public synchronized List<Notice> notices() {
     return List.copyOf(notices.reversed());
   }
 
-  /** How many notices a channel has yet to get. */
+  /** How many notices are still to be delivered to a channel. */
   public synchronized int waiting(Channel channel) {
     return (int)
         from(positions.getOrDefault(channel, end())).stream().filter(it -> !it.isSilent()).count();
@@ -90,7 +92,10 @@ public final class Outbox {
     return notices.subList(Math.clamp(position - start, 0, notices.size()), notices.size());
   }
 
-  /** The next message for a channel; the same again until it is {@link #delivered}. */
+  /**
+   * The next message for a channel. Its notices are returned again until {@link #delivered} is
+   * called.
+   */
   synchronized Optional<Bundle> next(Channel channel, String label, long nowMs) {
     if (waiting(channel) == 0) {
       return Optional.empty();

@@ -3,7 +3,7 @@ package io.barnabas.console.post;
 import java.io.IOException;
 import java.util.List;
 
-/** Says that a mail has reached some of its receivers, and that the server refused the others. */
+/** Thrown when the mail server accepts some of an email's recipients and rejects the others. */
 final class PartialDeliveryException extends IOException {
   private static final long serialVersionUID = 1;
 
@@ -14,7 +14,7 @@ final class PartialDeliveryException extends IOException {
     this.deferred = deferred;
   }
 
-  /** Those that were refused for now (4xx), as greylisting does. */
+  /** The recipients that were rejected temporarily (4xx), for example by greylisting. */
   List<String> deferred() {
     return deferred;
   }

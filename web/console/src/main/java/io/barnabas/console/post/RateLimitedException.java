@@ -2,7 +2,7 @@ package io.barnabas.console.post;
 
 import java.io.IOException;
 
-/** Says that a channel takes no more messages for a while. */
+/** Thrown when a channel's rate limit is exceeded. */
 final class RateLimitedException extends IOException {
   private static final long serialVersionUID = 1;
 

@@ -20,7 +20,7 @@ import java.util.concurrent.TimeUnit;
 import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
-/** Posts JSON over HTTP, and tells whether it was accepted. */
+/** Posts JSON over HTTP, and checks that it was accepted. */
 final class Webhook {
   private static final int MAX_RESPONSE_BYTES = 16 << 10;
   private static final int MAX_REASON_CHARS = 200;
@@ -28,14 +28,14 @@ final class Webhook {
   private static final long RATE_LIMIT_SECONDS = 60;
   private static final long MAX_RATE_LIMIT_SECONDS = 600;
 
-  /** DingTalk's codes for "too fast", and WeChat's 45009. */
+  /** The rate-limit error codes: 45009 is WeChat's, and the others are DingTalk's. */
   private static final Set<Integer> RATE_LIMITED = Set.of(130101, 410100, 660026, 45009);
 
   private Webhook() {}
 
   /**
-   * @param timeout for the whole exchange
-   * @throws IOException if the other side can't be reached or refuses it; the message says so
+   * @param timeout the time limit for the whole exchange
+   * @throws IOException if the webhook is unreachable or rejects the message
    */
   static void post(Channel channel, Object body, Duration timeout) throws IOException {
     Url target = channel.target();
@@ -52,7 +52,7 @@ final class Webhook {
               request,
               query,
               _ -> {
-                start.reset(); // a proxy's refusal may have come first
+                start.reset(); // Discard any earlier error response from a proxy.
                 return BodySubscribers.ofByteArrayConsumer(
                     part -> part.ifPresent(it -> keep(start, it)));
               });
@@ -67,7 +67,7 @@ final class Webhook {
     start.write(part, 0, Math.min(part.length, MAX_RESPONSE_BYTES - start.size()));
   }
 
-  /** DingTalk's signature is valid for an hour, so each attempt has its own. */
+  /** Adds DingTalk's signature. It expires after an hour, so each attempt is signed again. */
   static String signed(String query, String secret, long nowMs) throws IOException {
     if (secret.isEmpty()) {
       return query;

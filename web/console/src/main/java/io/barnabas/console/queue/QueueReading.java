@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads share groups: their lag from the coordinators, their deliveries from the leaders. */
 @Internal
 public final class QueueReading {
-  /** Each costs several requests. */
+  /** Limited because reading each group takes several requests. */
   private static final int MAX_GROUPS = 200;
 
   private static final int MAX_PARTITIONS = 10_000;
@@ -54,7 +54,10 @@ public final class QueueReading {
 
   private final Cluster cluster;
 
-  /** A leader that does not respond costs one timeout, not one for each group. */
+  /**
+   * Leaders that failed to respond and are now skipped, so that each costs one timeout rather than
+   * one per group.
+   */
   private final Set<Integer> silentLeaders = new HashSet<>();
 
   public QueueReading(Cluster cluster) {
@@ -97,8 +100,8 @@ public final class QueueReading {
   }
 
   /**
-   * One record's state; empty if the group has not begun to read the partition. Kafka tells only
-   * the start offset.
+   * One record's state; empty if the group has not begun to read the partition. With Apache Kafka,
+   * only records below the start offset have a known state.
    */
   public Optional<ShareRecord> record(String group, TopicPartition partition, long offset) {
     var state = offsetsOf(group).get(partition);
@@ -212,7 +215,10 @@ public final class QueueReading {
     return byLeader;
   }
 
-  /** By partition, the leader's response to the last of these tagged fields. */
+  /**
+   * Sends the tagged fields to the partitions' leaders. Returns each partition's response to the
+   * last field.
+   */
   private Map<TopicPartition, ByteBuffer> askLeaders(
       String group, Set<TopicPartition> partitions, List<RawTaggedField> fields) {
     Map<TopicPartition, ByteBuffer> found = new HashMap<>();

@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Semaphore;
 
-/** The routes of the page of queues. */
+/** The routes of the Queues page. */
 public final class QueueRoutes {
   private static final int KEPT_MS = 2_000;
   private static final int PARTITIONS_IN_LIST = 10;
@@ -27,11 +27,11 @@ public final class QueueRoutes {
   private final Clients clients;
   private final Recent<Queues> queues;
 
-  /** Two at once would send the same dead letters. */
+  /** Allows one resend at a time, because concurrent resends would send the same dead letters. */
   private final Semaphore resending = new Semaphore(1);
 
   /**
-   * The topics that the visitor has confirmed, and needs permissions on.
+   * The topics of a resend, as the user confirmed them. Permissions are checked on these topics.
    *
    * @param from the group's dead-letter topic
    * @param to all topics of the group

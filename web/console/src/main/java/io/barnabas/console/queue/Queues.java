@@ -14,14 +14,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * The share groups of a cluster.
  *
- * @param unread the ids of those beyond the limit
+ * @param unread the ids of the groups that were not read because the limit was reached
  */
 record Queues(List<Queue> queues, List<String> unread) {
   /**
    * One share group.
    *
-   * @param deadLetters null if it has no topic for them
-   * @param failure why it could not be read; empty if it could
+   * @param deadLetters null if the group has no dead-letter topic
+   * @param failure why the group could not be read, or empty
    */
   record Queue(
       String group,
@@ -38,19 +38,19 @@ record Queues(List<Queue> queues, List<String> unread) {
   /**
    * One share partition.
    *
-   * @param lag its unfinished offsets; -1 if that is not known
-   * @param deliveries null unless its leader is a Barnabas broker that responds
+   * @param lag the number of unfinished offsets, or -1 if unknown
+   * @param deliveries null unless the leader is a Barnabas broker that responds
    */
   record Partition(String topic, int partition, long lag, @Nullable ShareDeliveries deliveries) {}
 
   /**
    * A group's dead-letter topic.
    *
-   * @param unsent its offsets behind those that were sent again; -1 if that is not known
+   * @param unsent the number of offsets not yet resent, or -1 if unknown
    */
   record DeadLetters(String topic, boolean exists, long unsent) {}
 
-  /** A share group with some of its partitions, of which {@code total} match. */
+  /** A share group with one page of its partitions. */
   record Card(
       String group,
       String state,
@@ -71,7 +71,7 @@ record Queues(List<Queue> queues, List<String> unread) {
     }
   }
 
-  /** What one visitor gets. */
+  /** The share groups that one user is authorized to see. */
   record Page(List<Queue> queues, long unread) {}
 
   Page seenWith(Permit permit) {

@@ -1,4 +1,4 @@
-/** Shows share groups as queues, and sends their dead letters again. */
+/** Shows share groups as queues, and resends their dead letters. */
 @NullMarked
 package io.barnabas.console.queue;
 

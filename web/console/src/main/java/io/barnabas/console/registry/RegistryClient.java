@@ -27,7 +27,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a registry through the part of Confluent's API that it has. */
+/** A client for an external schema registry, which may implement only part of Confluent's API. */
 record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
   private static final int SCHEMA_BYTES = Math.min(ConsoleMemory.MESSAGE_BYTES, 8 << 20);
   private static final int LIST_BYTES = Math.clamp(ConsoleMemory.SHARE / 8, 8 << 20, 32 << 20);
@@ -81,7 +81,7 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     if (found.orElse(null) instanceof ObjectNode schema
         && !schema.path("references").isEmpty()
         && !schema.has("subject")) {
-      // Confluent does not say here in which context the references are meant.
+      // Confluent's response omits the context that the references belong to, so look it up.
       firstIdOf(guid).ifPresent(id -> schema.put("subject", contextIn(id)));
     }
     return textOf(found);
@@ -102,7 +102,7 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     HttpResponse<byte[]> response =
         connection.call(schema + "/subjects" + query, null, SCHEMA_BYTES);
     if (lacksRoute(response)) {
-      // Karapace names them only with their versions.
+      // Karapace has no /subjects route for an id, but its /versions route names the subjects.
       return elements(find(schema + "/versions" + query)).stream()
           .map(it -> it.path("subject").asText())
           .distinct()
@@ -149,7 +149,7 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     String versions = "/compatibility/subjects/" + segment(subject) + "/versions";
     HttpResponse<byte[]> response = post(versions + "?verbose=true", candidate);
     if (lacksRoute(response)) {
-      // Karapace wants a version.
+      // Karapace requires a version in the path.
       response = post(versions + "/latest?verbose=true", candidate);
       if (found(response).isEmpty()) {
         return List.of();
@@ -178,7 +178,7 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
 
   @Override
   public void delete(String subject, OptionalInt version, boolean isPermanent) throws IOException {
-    // The registry would delete the target, on which the visitor's permission was not checked.
+    // Deleting an alias would delete its target, for which the user's permission was not checked.
     if (!ownConfig(subject).path("alias").asText("").isEmpty()) {
       throw new IOException("'" + subject + "' is an alias; delete the subject that it stands for");
     }
@@ -241,7 +241,10 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     return response;
   }
 
-  /** A name stays one segment of the path, and dots do not lead out of it. */
+  /**
+   * Encodes a name as a single path segment. Rejects {@code .} and {@code ..}, which would change
+   * the path.
+   */
   private static String segment(String name) throws IOException {
     if (name.matches("\\.{0,2}")) {
       throw new IOException("'" + name + "' can't be a subject of an outside registry");
@@ -259,7 +262,10 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
         : Optional.of(bodyOf(response));
   }
 
-  /** A bare 404 is about the path; a registry names what it lacks, as in 40403. */
+  /**
+   * A plain 404 means an unknown route. For a missing resource, a registry sends an error code such
+   * as 40403.
+   */
   private static boolean lacksRoute(HttpResponse<byte[]> response) {
     return response.statusCode() == NOT_FOUND
         && errorOf(response).path("error_code").asInt() / 100 != NOT_FOUND;

@@ -10,11 +10,11 @@ import java.time.Instant;
 import java.time.InstantSource;
 import org.jspecify.annotations.Nullable;
 
-/** Calls a registry at the configured address only: no redirect is followed. Any thread. */
+/** Calls a registry at the configured address only, and follows no redirects. Thread-safe. */
 final class RegistryConnection implements AutoCloseable {
   private static final String MEDIA_TYPE = "application/vnd.schemaregistry.v1+json";
 
-  /** For so long after a timeout, nobody else waits for one. */
+  /** After a timeout, calls fail immediately for this long. */
   private static final Duration PAUSE = Duration.ofSeconds(10);
 
   private final RegistrySource.Outside address;
@@ -32,7 +32,7 @@ final class RegistryConnection implements AutoCloseable {
 
   /**
    * @param body null for a GET
-   * @throws IOException if no whole response has come by the deadline
+   * @throws IOException if no complete response arrives by the deadline
    */
   HttpResponse<byte[]> call(String path, byte @Nullable [] body, int maxBytes) throws IOException {
     return call(body == null ? "GET" : "POST", path, body, maxBytes);

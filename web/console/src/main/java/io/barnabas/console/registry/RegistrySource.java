@@ -5,22 +5,24 @@ import io.barnabas.console.outgoing.Url;
 import io.barnabas.schema.SchemaCatalog;
 import java.util.List;
 
-/** Where the schemas of a cluster are. */
+/** The location of a cluster's schema registry. */
 public sealed interface RegistrySource {
   /** The registry of this process. */
   record Own(SchemaCatalog catalog) implements RegistrySource {}
 
   /**
-   * Any registry with Confluent's API.
+   * An external registry with Confluent's API.
    *
-   * @param url without credentials or a slash at its end; those of several servers have commas
-   * @param authorization the header for each one's credentials, empty for none; with commas too
+   * @param url the servers' comma-separated URLs, without credentials or a trailing slash
+   * @param authorization the servers' comma-separated Authorization headers; empty for a server
+   *     without credentials
    */
   record Outside(String url, String authorization) implements RegistrySource {
     /**
-     * Reads what {@link ConnectAddress#parse} reads.
+     * Parses the same format as {@link ConnectAddress#parse}.
      *
-     * @throws IllegalArgumentException if it is something else; the message does not repeat it
+     * @throws IllegalArgumentException if the text is malformed; the message does not quote the
+     *     text
      */
     public static Outside parse(String text) {
       ConnectAddress address = ConnectAddress.parse(text);

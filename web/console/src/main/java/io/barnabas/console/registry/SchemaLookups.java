@@ -18,8 +18,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds schemas by their id for one request. Binary data can look like a million ids, and a
- * registry can hang, so it gives up after some failures or some seconds. One thread.
+ * Looks up schemas by id for one request. Failures and waiting time are limited, because binary
+ * data can look like countless ids and a registry can hang. Not thread-safe.
  */
 public final class SchemaLookups {
   static final int MAX_FAILURES = 32;
@@ -34,7 +34,7 @@ public final class SchemaLookups {
   private final Set<SchemaId> permitted = new HashSet<>();
   private Duration waited = Duration.ZERO;
 
-  /** What became of a look-up. */
+  /** The result of a lookup. */
   public sealed interface Outcome {}
 
   public record Found(PayloadDecoder decoder) implements Outcome {}
@@ -66,14 +66,15 @@ public final class SchemaLookups {
     }
     Instant start = clock.instant();
     Outcome outcome = ask(id);
-    // One slow look-up, or one pause of this process, does not end them all.
+    // Cap each lookup's share, so that one slow lookup or process pause does not use up the whole
+    // time limit.
     long tookMs = Duration.between(start, clock.instant()).toMillis();
     waited = waited.plusMillis(Math.clamp(tookMs, 0, MAX_WAIT.toMillis() / 2));
     remember(id, outcome);
     return outcome;
   }
 
-  /** From now on asks again for what has failed, and checks permissions anew. */
+  /** Forgets failed lookups and granted permissions, so that both are checked again. */
   public void renew() {
     failures.clear();
     permitted.clear();
@@ -97,7 +98,8 @@ public final class SchemaLookups {
   private Outcome ask(SchemaId id) {
     Missing unknown = new Missing("schema " + id + " is not in the registry");
     try {
-      // Anybody who can write to a topic can name any id, and would learn its fields.
+      // Without this check, anyone who can write to a topic could learn any schema's fields by
+      // using its id.
       if (!permit.isOfAdministrator()) {
         List<String> subjects = id.subjectsIn(catalog);
         if (subjects.stream().noneMatch(subject -> Subjects.isSeen(subject, permit))) {

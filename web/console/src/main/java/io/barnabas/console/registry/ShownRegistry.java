@@ -7,7 +7,10 @@ import io.barnabas.schema.decode.DecoderCache;
 import java.time.Duration;
 import java.time.InstantSource;
 
-/** The registry of a shown cluster, and the decoders that all its visitors share. Any thread. */
+/**
+ * The schema registry of a cluster in the console, with a decoder cache that all users share.
+ * Thread-safe.
+ */
 public final class ShownRegistry implements AutoCloseable {
   private static final Duration DEADLINE = Duration.ofSeconds(5);
   private static final long CACHE_BYTES = Math.clamp(ConsoleMemory.SHARE / 16, 2 << 20, 32 << 20);
@@ -27,7 +30,7 @@ public final class ShownRegistry implements AutoCloseable {
     this.decoders = new DecoderCache(catalog, CACHE_BYTES, InstantSource.system());
   }
 
-  /** For the keys, or for the values, of one request. */
+  /** Creates the lookups for either the keys or the values of one request. */
   public SchemaLookups lookups(Permit permit) {
     return new SchemaLookups(catalog, decoders, permit, InstantSource.system());
   }

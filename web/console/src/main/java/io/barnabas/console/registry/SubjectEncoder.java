@@ -23,9 +23,9 @@ import java.util.Optional;
 @Internal
 public record SubjectEncoder(ShownRegistry registry, Permit permit) {
   /**
-   * The bytes in Confluent's wire format; empty if there is no such subject.
+   * Returns the bytes in Confluent's wire format, or empty if the subject does not exist.
    *
-   * @throws BadRequestException if the text does not fit, or the registry can't tell
+   * @throws BadRequestException if the text does not match the schema, or the schema can't be read
    */
   public Optional<ByteBuffer> encode(String subject, String text) {
     requireSeen(subject);
@@ -72,7 +72,7 @@ public record SubjectEncoder(ShownRegistry registry, Permit permit) {
     return subject;
   }
 
-  /** People type a string without its quotes, also one that looks like a number. */
+  /** Accepts a string without quotes, even if it looks like a number. */
   private static byte[] encode(PayloadEncoder encoder, String text) throws EncodingException {
     JsonNode json;
     try {

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * A subject and some of its versions, the newest first.
+ * A subject and a page of its versions, newest first.
  *
- * @param topic empty if there is none of its name
- * @param total how many versions it has
- * @param hasOlder whether there are some before the last one here
+ * @param topic the subject's topic; empty if no such topic exists
+ * @param total the subject's number of versions
+ * @param hasOlder whether there are older versions than those on this page
  */
 record SubjectPage(
     String subject,
@@ -25,7 +25,10 @@ record SubjectPage(
     boolean hasOlder) {
   private static final int MAX_ROWS = 20;
 
-  /** Each row is a request to an outside registry; a slow one gives a shorter page. */
+  /**
+   * The time limit for a page. Each row needs a request to an external registry, so a slow registry
+   * yields fewer rows.
+   */
   private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(15);
 
   record Row(int version, int id, SchemaType type, List<SchemaReference> references) {

@@ -23,22 +23,22 @@ import java.util.OptionalInt;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Shows the subjects of a registry, checks schemas against them, and registers them. */
+/** The routes that show a registry's subjects, check schema compatibility, and register schemas. */
 public final class SubjectRoutes {
   private static final int KEPT_MS = 2_000;
 
   private final Optional<ShownRegistry> registry;
   private final Predicate<String> isTopic;
 
-  /** One list is in memory at a time, however many visitors type. */
+  /** Shared by all users, so that only one subject list is in memory at a time. */
   private final Recent<List<String>> subjects =
       new Recent<>(KEPT_MS, () -> ask(SchemaCatalog::subjects));
 
   /**
-   * The routes of one cluster.
+   * Creates the routes for one cluster.
    *
-   * @param registry empty if the operator has configured none
-   * @param isTopic whether the cluster has a topic of that name
+   * @param registry empty if no registry is configured
+   * @param isTopic whether the cluster has a topic of the given name
    */
   public SubjectRoutes(Optional<ShownRegistry> registry, Predicate<String> isTopic) {
     this.registry = registry;
@@ -52,19 +52,19 @@ public final class SubjectRoutes {
   record Page(boolean hasRegistry, String url, int total, List<Row> rows) {}
 
   /**
-   * @param topic empty if there is none of its name
+   * @param topic the subject's topic; empty if no such topic exists
    */
   record Row(String subject, String topic) {}
 
-  /** A schema as a visitor has pasted it. */
+  /** A schema that a user has submitted. */
   public record Candidate(
       @Nullable SchemaType type,
       @Nullable String schema,
       @Nullable List<@Nullable SchemaReference> references) {
     /**
-     * As a registry takes it.
+     * Converts this schema to the registry's form.
      *
-     * @throws BadRequestException if a part is missing
+     * @throws BadRequestException if a field is missing
      */
     public SchemaText text() {
       if (type == null || schema == null) {
@@ -82,12 +82,12 @@ public final class SubjectRoutes {
   }
 
   /**
-   * @param reasons empty if the subject would take the schema
+   * @param reasons empty if the schema is compatible
    */
   record Verdict(String compatibility, List<String> reasons) {}
 
   /**
-   * @param problem why the subjects of a topic are not known, or empty
+   * @param problem why the topic's subjects could not be read, or empty
    */
   record OfTopic(List<String> subjects, String problem) {}
 
@@ -131,7 +131,10 @@ public final class SubjectRoutes {
    */
   record Level(@Nullable CompatibilityLevel level) {}
 
-  /** The name of a context is not a subject: its config needs a permission on the cluster. */
+  /**
+   * Requires an existing subject. That rules out context names, whose config needs a permission on
+   * the cluster.
+   */
   private String existingSubject(Request request) {
     String subject = request.name("subject");
     if (ask(it -> it.versions(subject)).isEmpty()) {

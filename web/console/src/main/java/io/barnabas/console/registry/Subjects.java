@@ -6,7 +6,7 @@ import io.barnabas.metadata.acl.ResourceType;
 import io.barnabas.schema.SchemaCatalog;
 import java.util.List;
 
-/** How subjects and topics belong together. The registry authorizes by the same rule. */
+/** Maps between subjects and topics. The registry uses the same mapping for authorization. */
 public final class Subjects {
 
   private Subjects() {}

@@ -1,4 +1,6 @@
-/** A cluster's schema registry, in this process or outside: its pages, and schemas by their id. */
+/**
+ * The console's pages and schema lookups for a cluster's registry, whether built in or external.
+ */
 @NullMarked
 package io.barnabas.console.registry;
 

@@ -4,37 +4,40 @@ import io.barnabas.console.web.BadRequestException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** What a schema has made of a key or a value. */
+/** The result of decoding a key or value. */
 public sealed interface Decoded {
-  /** No schema is meant for it. */
+  /** No schema applies to the payload. */
   record Plain() implements Decoded {}
 
   /**
-   * It was decoded.
+   * The payload was decoded.
    *
-   * @param schema names it for a person
+   * @param schema the schema's display name
    */
   record AsJson(ByteBuffer json, String schema) implements Decoded {
     static final String OF_TOPIC = "the topic's schema";
 
-    /** Other binary data may look like an id, and fit its schema by chance. */
+    /**
+     * Whether the schema was found by an id in the payload. Such a match may be a coincidence,
+     * since any binary data can look like an id.
+     */
     public boolean isById() {
       return !schema.equals(OF_TOPIC);
     }
   }
 
-  /** The schema that a user gave to the topic does not fit. */
+  /** The payload does not match the schema that a user assigned to the topic. */
   record Misfit(String reason) implements Decoded {}
 
-  /** It seems to name a schema of the registry, which could not be had or does not fit. */
+  /** The payload seems to have a schema id, but the schema is unavailable or does not match. */
   record Unresolved(String reason) implements Decoded {}
 
   record TooLarge(String reason) implements Decoded {}
 
   /**
-   * Null unless it was decoded.
+   * Returns the JSON, or null if the payload was not decoded.
    *
-   * @throws BadRequestException if it is too large to tell
+   * @throws BadRequestException if the payload is too large to decode
    */
   default byte @Nullable [] bytesOrNull() {
     return switch (this) {

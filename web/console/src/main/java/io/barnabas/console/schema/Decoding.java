@@ -12,13 +12,16 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the keys and values of one request. The schema that a user gave to the topic comes first,
- * as the ids in its values may be those of another registry. One thread.
+ * Decodes the keys and values of one request. A schema that a user assigned to the topic takes
+ * precedence, because the ids in the values may belong to another registry. Not thread-safe.
  */
 public final class Decoding {
   private final @Nullable ValueDecoder ofTopic;
 
-  /** Apart, so that binary keys do not use up the look-ups of values. Null without a registry. */
+  /**
+   * Keys have separate lookups, so that binary keys do not use up the lookup limit for values. Null
+   * without a registry.
+   */
   private final @Nullable SchemaLookups ofKeys;
 
   private final @Nullable SchemaLookups ofValues;
@@ -36,9 +39,9 @@ public final class Decoding {
   }
 
   /**
-   * Without a registry.
+   * Creates a decoding that uses no registry.
    *
-   * @param decoder of the topic's values, null if they need none
+   * @param decoder the decoder for the topic's values, or null if they need none
    */
   public static Decoding by(@Nullable ValueDecoder decoder) {
     return new Decoding(decoder, null, null, Formats.AUTO);
@@ -101,18 +104,18 @@ public final class Decoding {
     }
   }
 
-  /** Whether a serializer seems to have written the key or value, even if its schema is unknown. */
+  /** Whether the key or value seems to have a schema id, even if that schema is unknown. */
   boolean hasSchemaId(ConsumerRecord<ByteBuffer, ByteBuffer> record, boolean ofKey) {
     ByteBuffer payload = ofKey ? record.key() : record.value();
     ByteBuffer header = last(record.headers(), ofKey ? Framed.KEY_HEADER : Framed.VALUE_HEADER);
-    // Eight bytes may be a number.
+    // An eight-byte payload may be a plain number, so it counts only if it decodes.
     return payload != null
         && Framed.of(payload, header).isPresent()
         && (payload.remaining() != Long.BYTES
             || (ofKey ? key(record) : value(record)) instanceof Decoded.AsJson);
   }
 
-  /** For a request that goes on and on: schemas that were missing may have come. */
+  /** Lets a long-running request retry missing schemas, which may have been registered since. */
   public void renew() {
     if (ofKeys != null && ofValues != null) {
       ofKeys.renew();
@@ -143,7 +146,8 @@ public final class Decoding {
                 ByteBuffer.wrap(found.decoder().jsonOf(framed)), "schema " + framed.id());
       };
     } catch (IOException e) {
-      // Even one that is too large may be binary data that merely looks like it.
+      // Oversized payloads count as unresolved too: they may be binary data that only seems to have
+      // a schema id.
       return new Decoded.Unresolved(
           "schema %s does not fit: %s".formatted(framed.id(), e.getMessage()));
     }

@@ -12,10 +12,10 @@ import java.util.Optional;
 import java.util.function.Predicate;
 
 /**
- * Turns typed keys and values into the bytes that the consumers of a topic expect.
+ * Encodes the keys and values that a user typed as the bytes that the topic's consumers expect.
  *
- * @param schemaFile the name of the file that a user gave to the topic, or empty
- * @param recent asked only where there is no subject
+ * @param schemaFile the name of the schema file that a user assigned to the topic, or empty
+ * @param recent the topic's recent messages, which are read only if there is no subject
  */
 @Internal
 public record Encoding(
@@ -46,7 +46,8 @@ public record Encoding(
       return Optional.of(inFormat(decoding.formats().value(), text, false));
     }
     Optional<ByteBuffer> encoded = encoder.flatMap(it -> it.encode(topic + "-value", text));
-    // The file does not say whether consumers expect an id before the value, or which.
+    // A schema file does not say whether consumers expect a schema id before the value, or which
+    // id.
     if (encoded.isEmpty() && !schemaFile.isEmpty()) {
       throw new BadRequestException(
           "nothing was sent: %s has the schema %s, but no subject to encode with. Register %s-value, or choose plain text"
@@ -93,7 +94,10 @@ public record Encoding(
     }
   }
 
-  /** Subjects may be named after records, or lie in a registry that the console does not know. */
+  /**
+   * Allows plain text only if recent messages have no schema id. Their subject may be named after
+   * the record type, or be in a registry that the console does not know.
+   */
   private Optional<ByteBuffer> asText(boolean isKey) {
     String part = isKey ? "key" : "value";
     if ((isKey ? decoding.formats().key() : decoding.formats().value()) == PayloadFormat.SCHEMA) {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  */
 @Internal
 public enum PayloadFormat {
-  /** By the schema if there is one, or else as text or bytes. */
+  /** Uses the schema if there is one, and otherwise text or bytes. */
   AUTO,
   STRING,
   JSON,
@@ -107,7 +107,7 @@ public enum PayloadFormat {
     return new Decoded.AsJson(ByteBuffer.wrap(Json.bytes(value)), toString());
   }
 
-  /** The decoded payload as a person reads it; null unless it was decoded. */
+  /** The decoded payload as display text; null if it was not decoded. */
   public @Nullable String textOf(Decoded decoded) {
     byte[] json = decoded.bytesOrNull();
     if (json == null) {
@@ -130,7 +130,7 @@ public enum PayloadFormat {
     }
   }
 
-  /** The bytes of a typed text, without a schema; empty if the text does not have this format. */
+  /** Encodes user input without a schema; empty if the input is not valid in this format. */
   public Optional<ByteBuffer> encode(String typed) {
     String text = typed.strip();
     try {
@@ -159,7 +159,7 @@ public enum PayloadFormat {
     }
   }
 
-  /** What {@link #encode} takes, for an error message. */
+  /** Describes the input that {@link #encode} accepts, for error messages. */
   public String expected() {
     return switch (this) {
       case AUTO, SCHEMA, STRING -> "text";

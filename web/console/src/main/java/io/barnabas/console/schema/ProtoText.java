@@ -18,7 +18,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
 
-/** A {@code .proto} file that a user gives to a topic. It is kept as what protoc would make. */
+/**
+ * A {@code .proto} file that a user assigns to a topic. It is stored as a descriptor set, like
+ * protoc's output.
+ */
 record ProtoText(FileDescriptor file) {
   /**
    * @throws IOException if it is invalid, or imports more than the standard files
@@ -48,7 +51,7 @@ record ProtoText(FileDescriptor file) {
     }
   }
 
-  /** The message that the user has named, or else the file's only one. */
+  /** The message type that the user named, or else the file's only message type. */
   String message(String named) throws IOException {
     List<Descriptor> types = file.getMessageTypes();
     if (types.isEmpty()) {

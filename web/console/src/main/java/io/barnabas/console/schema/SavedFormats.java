@@ -15,8 +15,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Remembers the formats that each user chose for a topic. The choice of a user who may alter the
- * topic's configs is also the default for the others. Any thread.
+ * Remembers the formats that each user chose for a topic. If the user may alter the topic's
+ * configs, the choice also becomes the default for other users. Thread-safe.
  */
 @Internal
 public final class SavedFormats {
@@ -47,8 +47,8 @@ public final class SavedFormats {
   }
 
   /**
-   * Saved formats apply only with {@code formats=saved}, so that no choice on a page changes what a
-   * script gets.
+   * Saved formats apply only with {@code formats=saved}, so that a choice made in the browser does
+   * not change the API's responses to scripts.
    */
   public Formats of(String topic, Request request) {
     return (request.text("formats").equals("saved") ? saved(topic, request.user()) : Formats.AUTO)

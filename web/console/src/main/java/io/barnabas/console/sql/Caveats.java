@@ -5,14 +5,14 @@ import io.barnabas.console.schema.Undecoded;
 import java.util.EnumMap;
 import java.util.Map;
 
-/** Counts what a query's rows do not show by themselves. */
+/** Counts the data problems that affect a query's result but are not visible in its rows. */
 final class Caveats {
   enum Kind {
     /** A key, value or header was read as hexadecimal digits. */
     BINARY,
-    /** The topic's schema does not fit a value. */
+    /** A value does not match the topic's schema. */
     UNDECODABLE,
-    /** A value was to be added up or ranked against a number, and was left out. */
+    /** A non-numeric value was skipped in a sum or numeric comparison. */
     NOT_A_NUMBER
   }
 

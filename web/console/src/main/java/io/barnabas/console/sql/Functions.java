@@ -4,7 +4,7 @@ import io.barnabas.console.web.BadRequestException;
 import io.barnabas.console.web.JsonPath;
 import java.util.Locale;
 
-/** Understands the call of a function, after its name. */
+/** Parses a function call whose name has just been read. */
 record Functions(Cursor cursor, ExpressionParser expressions) {
   Expression call(Token name) {
     cursor.expect("(");
@@ -60,7 +60,7 @@ record Functions(Cursor cursor, ExpressionParser expressions) {
     throw new BrokenQueryException("key or value is expected here", at);
   }
 
-  /** A field of the key, of the value or of one of their fields; or a header. */
+  /** Builds the expression for a header, or for a possibly nested field of the key or value. */
   static Expression field(Expression document, String path, int at) {
     try {
       return switch (document) {

@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Writes the whole result of a query as CSV: no text is cut, and no limit is assumed. */
+/** Writes a query's complete result as CSV, with no text truncation and no default row limit. */
 public final class QueryCsv implements TopicScan.Visitor {
   private final Query query;
   private final Decoding decoding;
@@ -32,9 +32,9 @@ public final class QueryCsv implements TopicScan.Visitor {
   }
 
   /**
-   * The file of a request's query.
+   * Responds with the query's result as a CSV download.
    *
-   * @throws BadRequestException if the query can't be understood
+   * @throws BadRequestException if the query can't be parsed
    */
   public static Answer of(Clients clients, Request request, Schemas schemas) {
     Query query;
@@ -66,7 +66,10 @@ public final class QueryCsv implements TopicScan.Visitor {
     }
   }
 
-  /** A file has no place for the caveat that the page shows. */
+  /**
+   * Fails on a payload that can't be decoded. The page would show a warning, but a CSV file has no
+   * place for one.
+   */
   private static void requireDecoded(MessageRow row, boolean isCompared) {
     row.whyUnresolved(isCompared)
         .ifPresent(

@@ -6,7 +6,7 @@ import java.math.BigDecimal;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Estimates the heap that a query's rows or groups hold, and ends a query that holds too much. */
+/** Estimates the heap that a query's rows or groups use, and fails a query that uses too much. */
 final class ResultSize {
   private static final int VALUE_BYTES = 64;
 

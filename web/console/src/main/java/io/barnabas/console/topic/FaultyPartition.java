@@ -15,13 +15,14 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** A partition that the overview or an alert counts. */
+/** A partition with a fault that the overview or an alert reports. */
 @Internal
 public record FaultyPartition(String topic, @JsonUnwrapped PartitionState state) {
   /**
-   * The partitions with the request's {@code fault}.
+   * Lists the partitions with the request's {@code fault}.
    *
-   * @param down brokers that are down, although metadata without a quorum still lists them
+   * @param down brokers that are down but may still be in the metadata, which is stale without a
+   *     quorum
    */
   public static Paging.Page<FaultyPartition> page(
       Cluster client, ClusterState cluster, List<Integer> down, Request request) {

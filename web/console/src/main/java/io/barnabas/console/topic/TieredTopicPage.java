@@ -13,7 +13,7 @@ import java.util.Map;
 /**
  * The page of a tiered topic.
  *
- * @param remoteBytes by partition; -1 where the leader does not tell
+ * @param remoteBytes each partition's size in remote storage; -1 if its leader does not report it
  */
 @Internal
 public record TieredTopicPage(
@@ -42,7 +42,7 @@ public record TieredTopicPage(
       try {
         RemoteStatus.ask(client, leader, wanted).ifPresent(it -> sizes.putAll(it.sizeBytes()));
       } catch (ClientException _) {
-        // Its partitions are shown as unknown.
+        // The sizes of this leader's partitions are shown as unknown.
       }
     }
     return new TieredTopicPage(

@@ -20,8 +20,9 @@ import java.util.TreeMap;
 /**
  * An idempotent or transactional producer in one partition (KIP-664).
  *
- * @param producerId as a string, which a browser does not round
- * @param transactionalId empty if the producer has none, or the visitor may not describe it
+ * @param producerId a string, because JavaScript would round a large number
+ * @param transactionalId empty if the producer has none, or the user is not authorized to describe
+ *     it
  * @param transactionStartOffset -1 without an open transaction
  */
 @Internal
@@ -43,7 +44,7 @@ public record TopicProducer(
 
   private record Found(int partition, ActiveProducer producer) {}
 
-  /** Producers, and by partition the reasons why some are missing. */
+  /** A page of producers, and the error of each partition that could not be described. */
   public record Page(
       @JsonUnwrapped Paging.Page<TopicProducer> producers, Map<Integer, String> unavailable) {}
 

@@ -17,9 +17,9 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * One page of the topics that were searched for.
+ * One page of the topics that match a search.
  *
- * @param total how many there are on all pages
+ * @param total the number of matches on all pages
  */
 @Internal
 public record TopicTable(long total, List<Row> rows) {
@@ -36,7 +36,7 @@ public record TopicTable(long total, List<Row> rows) {
   /**
    * One topic.
    *
-   * @param replicationFactor of the partition with the fewest replicas; -1 if it is not known
+   * @param replicationFactor the lowest replica count among its partitions; -1 if unknown
    */
   public record Row(@JsonUnwrapped TopicRow topic, int replicationFactor) {
     static Row of(TopicState topic, double perSecond) {
@@ -50,10 +50,10 @@ public record TopicTable(long total, List<Row> rows) {
   }
 
   /**
-   * The page that was asked for.
+   * Returns the requested page.
    *
-   * @param perSecond messages in a second, by topic
-   * @throws BadRequestException if there is no such order
+   * @param perSecond each topic's messages per second
+   * @throws BadRequestException if the sort column is unknown
    */
   public static TopicTable of(
       ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
@@ -61,7 +61,7 @@ public record TopicTable(long total, List<Row> rows) {
     return new TopicTable(page.total(), page.rows());
   }
 
-  /** The topics of all pages. */
+  /** Exports all matching topics, without paging. */
   public static Answer csv(
       ClusterState cluster, ToDoubleFunction<String> perSecond, Request request) {
     return Csv.of(

@@ -21,7 +21,8 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * The clients that fail a topic's schema validation, from all brokers that have a replica of it.
+ * The clients that fail a topic's schema validation, collected from all brokers that host the
+ * topic.
  *
  * @param mode off, report or enforce
  * @param unreachable brokers whose counts are missing

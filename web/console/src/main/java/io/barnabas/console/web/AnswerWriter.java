@@ -68,13 +68,16 @@ final class AnswerWriter {
     return ByteBuffer.wrap(bytes.toByteArray());
   }
 
-  /** The name comes from the visitor, and must not end the quotes or the header. */
+  /**
+   * Sanitizes the file name, which comes from the user and must not break out of the quotes or the
+   * header.
+   */
   private static void attach(Exchange exchange, String name) {
     exchange.setHeader(
         "Content-Disposition", "attachment; filename=\"" + name.replaceAll("[^\\w.-]", "_") + "\"");
   }
 
-  /** What goes wrong on the way is told as the last event: the status has been sent already. */
+  /** Reports a failure as the last event, because the HTTP status has already been sent. */
   private static void tell(Answer.Source source, OutputStream out) throws IOException {
     EventStream events = new EventStream(out);
     try {

@@ -4,7 +4,7 @@ import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 
-/** Runs a check before each write; what that throws keeps the bytes back. */
+/** Runs a check before each write. If the check throws, nothing is written. */
 final class CheckedOutput extends FilterOutputStream {
   private final Runnable check;
 

@@ -10,16 +10,19 @@ import static io.barnabas.console.figures.ConsoleMemory.SHARE;
 public final class ConsoleBudget {
   private static final int MB = 1 << 20;
 
-  /** The tokens of one JSON document. */
+  /** The maximum number of tokens in one JSON document. */
   public static final int JSON_TOKENS = MESSAGE_BYTES / 16;
 
-  /** The rows, or the groups, that one query keeps. */
+  /** The memory limit for the rows or groups of one query. */
   public static final int RESULT_BYTES = Math.clamp(SHARE / 16, 5 * MB, 64 * MB);
 
   /** The largest request body, such as an import. */
   public static final int BODY_BYTES = Math.clamp(SHARE * 2 / 3, 2 * MB, 32 * MB);
 
-  /** Held while one fetch is read and decoded, so that long scans take turns with pages. */
+  /**
+   * Acquired for each fetch while it is read and decoded, so that long scans do not starve page
+   * loads.
+   */
   public static final WorkLimit FETCHES = limit("reads", 16L * MESSAGE_BYTES, 1, 4);
 
   public static final WorkLimit SCANS = limit("searches and queries", 4L * RESULT_BYTES, 2, 8);

@@ -13,8 +13,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes a table as RFC 4180 has it, for spreadsheets. A text that one would run as a formula, or
- * change into a number, gets an apostrophe before it.
+ * Writes RFC 4180 CSV for spreadsheets. Text that a spreadsheet would run as a formula, or alter by
+ * reading it as a number, is prefixed with an apostrophe.
  */
 public final class Csv {
   /** Without it Excel reads the file in the machine's legacy encoding. */
@@ -23,12 +23,15 @@ public final class Csv {
   private static final Pattern FORMULA =
       Pattern.compile("[\\t\\r\\n]|[\\s\\p{Z}\\p{Cc}\\p{Cf}]*+[-=+@－＝＋＠]");
 
-  /** Leading zeros, more digits than a spreadsheet keeps, or what reads as an exponent. */
+  /**
+   * Digit strings that a spreadsheet would alter: with leading zeros, too many digits, or an
+   * apparent exponent.
+   */
   private static final Pattern ALTERED_DIGITS = Pattern.compile("0\\d+|\\d{16,}|\\d+[eE]\\d+");
 
   private final OutputStream out;
 
-  /** Begins a file with the names of its columns. */
+  /** Starts a file by writing its header row. */
   public Csv(OutputStream out, List<String> columns) throws IOException {
     this.out = out;
     out.write(BYTE_ORDER_MARK.getBytes(UTF_8));
@@ -44,7 +47,7 @@ public final class Csv {
     };
   }
 
-  /** A file of rows that are at hand. */
+  /** Responds with the rows as a CSV download. */
   public static Answer of(String name, List<String> columns, Stream<List<?>> rows) {
     return Answer.export(
         name + ".csv",
@@ -56,7 +59,7 @@ public final class Csv {
         });
   }
 
-  /** Null is an empty cell; all but numbers and truth values are quoted. */
+  /** Writes null as an empty cell, and quotes everything except numbers and booleans. */
   public void row(List<?> cells) throws IOException {
     out.write(
         cells.stream().map(Csv::cell).collect(Collectors.joining(",", "", "\r\n")).getBytes(UTF_8));

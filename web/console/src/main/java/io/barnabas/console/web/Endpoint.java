@@ -9,7 +9,7 @@ public interface Endpoint {
 
   int port();
 
-  /** Whether one of the next ports will do, if that one is taken. */
+  /** Whether to try the following ports if {@link #port} is in use. */
   boolean anyPort();
 
   /** Empty for plain HTTP. */

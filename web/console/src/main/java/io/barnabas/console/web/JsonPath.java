@@ -24,9 +24,9 @@ public record JsonPath(List<String> steps) {
           "\\.\"([^\"]*)\"|\\['([^']*)']|\\[\"([^\"]*)\"]|\\[(\\d+)]|\\.(?!\\*(?:$|[.\\[]))([^.\\[]+)");
 
   /**
-   * Reads a path.
+   * Parses a path.
    *
-   * @throws BadRequestException if it is none, or could name several parts
+   * @throws BadRequestException if the path is malformed, or could match several fields
    */
   public static JsonPath parse(String text) {
     boolean hasRoot = text.equals("$") || text.startsWith("$.") || text.startsWith("$[");
@@ -50,13 +50,16 @@ public record JsonPath(List<String> steps) {
     return new JsonPath(Stream.concat(steps.stream(), rest.steps.stream()).toList());
   }
 
-  /** That part, null if there is none. A field may have the rest of the path as its name. */
+  /**
+   * Returns the node at this path, or null. Falls back to a field with a dotted name, such as
+   * {@code "a.b"}, that matches the rest of the path.
+   */
   public @Nullable JsonNode in(JsonNode document) {
     JsonNode node = document;
     JsonNode dotted = null;
     for (int i = 0; i < steps.size() && node != null; i++) {
       if (node.isTextual()) {
-        // JSON in a string, as log shippers write it.
+        // Log shippers embed JSON in strings, so try to parse the string.
         JsonNode inner = Json.boundedDocument(node.textValue().getBytes(UTF_8));
         node = Objects.requireNonNullElse(inner, node);
       }

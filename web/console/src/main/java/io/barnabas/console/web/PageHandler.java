@@ -16,8 +16,9 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes a visitor's request through the guard, the login and the limits to its route. A path that
- * no route knows and that is no file gets the pages' document, which knows what to show.
+ * Passes a request through the browser guard, the login check and the limits to its route. A path
+ * that is neither a route nor a static file gets the app's HTML page, which routes it in the
+ * browser.
  */
 final class PageHandler implements HttpServer.Handler {
 
@@ -52,7 +53,8 @@ final class PageHandler implements HttpServer.Handler {
     Visitor visitor = visitorOf(exchange);
     boolean isFirst = first.find(head.method(), path).isPresent();
     String user = isFirst || !path.startsWith("/api/") ? "" : entrance.nameOf(visitor);
-    // Files are the same for all. Browsers ask for a script with Origin, but can't add our header.
+    // Static files skip the guard: they are the same for all users, and browsers request scripts
+    // with an Origin but without our header.
     boolean isFile = head.isRead() && Assets.find(path) != null;
     Optional<String> refusal = isFile ? Optional.empty() : head.refusalBy(guard);
     if (user == null) {
@@ -78,7 +80,10 @@ final class PageHandler implements HttpServer.Handler {
         : "log in first";
   }
 
-  /** A whole response is sent within its turn, as it holds memory; a stream takes another. */
+  /**
+   * A buffered response is sent while the request's lease is held, because it occupies memory. A
+   * stream takes a separate lease instead.
+   */
   private static void sendInTurn(Exchange exchange, String user, Work work) throws IOException {
     try {
       Answer answer;
@@ -111,7 +116,7 @@ final class PageHandler implements HttpServer.Handler {
         exchange.head().header("Authorization"));
   }
 
-  /** Turns what a route throws into a response. */
+  /** Converts a route's exceptions into error responses. */
   static Answer orRefusal(RequestHead head, Work work) throws ClientGoneException {
     try {
       return work.answer();

@@ -38,12 +38,15 @@ public final class Paging {
             : List.<String[]>of(new String[] {search});
   }
 
-  /** Without {@code rows}, a route that was released unpaged keeps its released response. */
+  /**
+   * Whether the request asks for paging with {@code rows}. Without it, routes that predate paging
+   * keep their old response format.
+   */
   public boolean isWanted() {
     return !request.text("rows").isEmpty();
   }
 
-  /** Whether the text contains every word of the search, in any case; {@code *} is a wildcard. */
+  /** Whether the text contains every word of the search, ignoring case; {@code *} is a wildcard. */
   public boolean matches(String text) {
     String lower = text.toLowerCase(Locale.ROOT);
     for (String[] parts : words) {
@@ -69,7 +72,7 @@ public final class Paging {
     return order == null ? rows : rows.sorted(request.flag("down") ? order.reversed() : order);
   }
 
-  /** Cuts the requested page out of rows that are filtered and sorted already. */
+  /** Returns the requested page of rows that are already filtered and sorted. */
   public <T> Page<T> page(Stream<T> rows) {
     List<T> all = rows.toList();
     long size = Math.clamp(request.number("rows", DEFAULT_ROWS), 1, MAX_ROWS);
@@ -77,7 +80,7 @@ public final class Paging {
     return new Page<>(all.size(), all.stream().skip(skipped).limit(size).toList());
   }
 
-  /** Filters by each row's text, sorts, and cuts the page. */
+  /** Filters by each row's text, sorts, and returns the requested page. */
   public <T> Page<T> page(
       Stream<T> rows, Function<T, String> text, Map<String, Comparator<T>> columns) {
     return page(sorted(rows.filter(row -> matches(text.apply(row))), columns));

@@ -14,12 +14,17 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.function.Supplier;
 
-/** Answers health checks and scrapes, which wait for no page, no body and no slow client. */
+/**
+ * Serves health checks and metrics scrapes. They never wait behind page requests, request bodies or
+ * slow clients.
+ */
 final class ProbeHandler implements HttpServer.Handler {
   private static final String METRICS = "/metrics";
   static final Set<String> PATHS = Set.of("/health", "/ready", "/ready/in-sync", METRICS);
 
-  /** Each holds a page of metrics while its client reads. */
+  /**
+   * Limits concurrent scrape responses, each of which stays in memory until its client has read it.
+   */
   private static final int MAX_SENDING = 4;
 
   private final Supplier<Routes> routes;
@@ -38,7 +43,7 @@ final class ProbeHandler implements HttpServer.Handler {
   public void handle(Exchange exchange) throws IOException {
     RequestHead head = exchange.head();
     String path = exchange.sender().site().withoutPrefix(head.path());
-    // HAProxy checks with OPTIONS unless it is told otherwise.
+    // HAProxy's health checks use OPTIONS by default.
     Optional<Router.Match<Routes.Handler>> match =
         PATHS.contains(path) && (head.isRead() || head.method().equals("OPTIONS"))
             ? routes.get().find("GET", path)
@@ -48,7 +53,7 @@ final class ProbeHandler implements HttpServer.Handler {
     } else if (path.equals(METRICS)) {
       scrape(exchange, match.get().handler());
     } else {
-      // Anybody may read these, by whatever name.
+      // Health checks need no login, and accept any Host header.
       AnswerWriter.send(exchange, answer(exchange, match.get().handler()));
     }
   }
@@ -71,7 +76,7 @@ final class ProbeHandler implements HttpServer.Handler {
     send(exchange, page);
   }
 
-  /** The slowest reader makes room for a new one. */
+  /** Sends a scrape response. If too many are in progress, aborts the oldest. */
   private void send(Exchange exchange, Answer page) throws IOException {
     synchronized (sending) {
       sending.add(exchange);

@@ -8,14 +8,17 @@ import java.io.IOException;
 
 /** Admits HTTP requests within the {@link ConsoleBudget}. */
 final class RequestLimits {
-  /** All that may be sent before a login: only the number of connections bounds these. */
+  /**
+   * The largest body accepted before login. It is small because only the connection limit bounds
+   * the number of such requests.
+   */
   private static final int LOGIN_BYTES = 16 << 10;
 
   private static final int SMALL_BODY_BYTES = 64 << 10;
 
   private RequestLimits() {}
 
-  /** Waits for a request's turn. Files and logins never wait. */
+  /** Waits until the request may run. Requests for static files and logins never wait. */
   static WorkLimit.Lease admit(RequestHead head, String user) {
     if (user.isEmpty()) {
       return () -> {};
@@ -25,7 +28,7 @@ final class RequestLimits {
         .acquire();
   }
 
-  /** The body, in an array of its size. */
+  /** Reads the whole body into an array of exactly its size. */
   static byte[] bodyOf(Exchange exchange, String user) throws IOException {
     if (exchange.head().isRead()) {
       return new byte[0];

@@ -9,9 +9,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Takes secrets out of a text that others wrote, such as a stack trace.
+ * Redacts secrets in text from other systems, such as a stack trace.
  *
- * @param known are hidden wherever they stand; others only in a URL or after a telling name
+ * @param known secrets to redact wherever they occur; other secrets are found only in a URL or
+ *     after a name such as {@code password}
  */
 public record Secrets(List<String> known) {
   public static final Secrets NONE = new Secrets(List.of());
@@ -29,7 +30,10 @@ public record Secrets(List<String> known) {
           Pattern.compile("://[^\\s/:@]{0,256}:([^\\s/]{1,256})@"),
           Pattern.compile("(?i)jdbc:oracle:\\w+:[^\\s/]{1,256}/([^\\s@]{1,256})@"));
 
-  /** The secrets among settings: by their names, and within their values. */
+  /**
+   * Collects the secrets in the settings: whole values whose names suggest a secret, and secrets
+   * embedded in values.
+   */
   public static Secrets among(Map<String, String> settings) {
     List<String> known = new ArrayList<>();
     settings.forEach(

@@ -3,7 +3,7 @@ package io.barnabas.console.web;
 import io.barnabas.http.Capacity;
 import java.time.Duration;
 
-/** Lets so many pieces of work run at once; the others wait in the order they came. Any thread. */
+/** Limits how many tasks run at once; the others wait in arrival order. Thread-safe. */
 public final class WorkLimit {
   private static final Duration MAX_WAIT = Duration.ofSeconds(30);
 
@@ -15,16 +15,16 @@ public final class WorkLimit {
     turns = new Capacity(count);
   }
 
-  /** The right to run, until it is closed. */
+  /** A permit to run, which is released on close. */
   public interface Lease extends AutoCloseable {
     @Override
     void close();
   }
 
   /**
-   * Waits for a turn.
+   * Waits for a lease.
    *
-   * @throws BadRequestException if none comes in half a minute
+   * @throws BadRequestException if no lease is available within 30 seconds
    */
   public Lease acquire() {
     return turns

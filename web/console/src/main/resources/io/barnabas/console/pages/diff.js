@@ -2,13 +2,13 @@
 
 /** @typedef {{ sign: ' ' | '-' | '+', text: string }} Line */
 
-/** Beyond this many pairs of lines, all that lies between the equal ends counts as replaced. */
+/** Above this many line pairs, everything between the common prefix and suffix is shown as replaced. */
 const maxPairs = 4000000;
 
 /** @param {Line['sign']} sign @param {string[]} texts @returns {Line[]} */
 const marked = (sign, texts) => texts.map((text) => ({ sign, text }));
 
-/** Keeps a longest common subsequence. @param {string[]} before @param {string[]} after @returns {Line[]} */
+/** Diffs by longest common subsequence. @param {string[]} before @param {string[]} after @returns {Line[]} */
 const aligned = (before, after) => {
   const width = after.length + 1;
   const common = new Uint16Array((before.length + 1) * width);

@@ -1,4 +1,4 @@
-// Fields that keep every typed character, and show what it means or why it is refused.
+// Form fields that keep the input as typed, and show its parsed value or an error.
 import { useState } from './lib/hooks.js';
 import { query, useData } from './api.js';
 import { number } from './format.js';
@@ -8,7 +8,7 @@ import { Dialog, Field, html } from './ui.js';
 /** @typedef {{ target: HTMLInputElement }} InputEvent */
 
 /**
- * The meaning of a text, or its error. A blank text has neither.
+ * Parses input into a value or an error. Blank input yields neither.
  * @template T
  * @param {string} typed
  * @param {(typed: string) => T} parse
@@ -35,7 +35,7 @@ export const useTyped = (first, parse) => {
 };
 
 /**
- * Always a text field: a browser drops what it dislikes from a field for numbers.
+ * Numbers use a text field too, because browsers silently drop invalid input from a number field.
  * @param {{ of: { typed: string, set: (typed: string) => void, error?: string }, label: string, tip?: string, note?: unknown, as?: string }} props
  */
 export const Input = ({ of, label, tip, note, as = 'input', ...attributes }) => html`
@@ -53,14 +53,14 @@ export const Check = ({ name, checked, onChange, children }) => html`
   <label class="check"><input type="checkbox" name=${name} checked=${checked}
     onChange=${(/** @type {InputEvent} */ event) => onChange(event.target.checked)} />${children}</label>`;
 
-/** What a change will do. @param {{ children: unknown }} props */
+/** A notice that explains the effect of a change. @param {{ children: unknown }} props */
 export const Effect = ({ children }) => html`<div class="notice plain effect" role="status"><div>${children}</div></div>`;
 
-/** The text of a `datetime-local` field. @param {number} ms */
+/** Formats a time for a `datetime-local` field. @param {number} ms */
 export const localTime = (ms) => new Date(ms - new Date(ms).getTimezoneOffset() * 60000).toISOString().slice(0, 16);
 
 /**
- * The existing topics or groups that a pattern covers; null until they are known.
+ * The existing topics or groups that match a pattern; null while loading.
  * @param {string} type
  * @param {{ name?: string, prefixed?: boolean }} pattern
  * @returns {{ total: number, rows: string[] } | null}

@@ -9,17 +9,17 @@ import { html, Loaded, queryOfPlace, Search, setQuery, Sorted } from './ui.js';
  * @typedef {object} Options
  * @property {number} [everyMs] 0 loads the list once
  * @property {number} [rows]
- * @property {string} [sort] the first order
+ * @property {string} [sort] the initial sort column
  * @property {boolean} [down]
- * @property {string[]} [filters] further parameters that the visitor sets
+ * @property {string[]} [filters] the names of further query parameters that the user sets
  * @property {Record<string, unknown>} [fixed] parameters that the page sets
- * @property {boolean} [isLocal] keeps the state out of the address, for a list within another page
+ * @property {boolean} [isLocal] keeps the state out of the URL, for a list within another page
  * @property {(path: string, everyMs: number, evenHidden: boolean) => ReturnType<typeof useData>} [load]
  * @typedef {ReturnType<typeof useList>} List
  */
 
 /**
- * One page of a list. Its search, order and page live in the address.
+ * Loads one page of a list. The search, sort order and page number are kept in the URL.
  * @param {string} path
  * @param {Options} options
  */
@@ -77,5 +77,5 @@ export const Rows = ({ list, row, empty, children }) => html`
     : html`<div class="card empty">${empty}</div>`}
   <${Pager} list=${list} total=${list.data.total} />`;
 
-/** As Rows, with what a page shows while they load or can't be had. @param {Parameters<typeof Rows>[0]} props */
+/** Like Rows, but also shows the loading and error states. @param {Parameters<typeof Rows>[0]} props */
 export const Table = (props) => html`<${Loaded} of=${props.list}>${() => html`<${Rows} ...${props} />`}<//>`;

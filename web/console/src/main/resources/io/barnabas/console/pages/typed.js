@@ -1,9 +1,9 @@
-// Reads what people type into forms. Each function returns the meaning, or throws an Error that says what to type.
+// Parses form input. Each function returns the parsed value, or throws an Error that says what to type.
 import { number } from './format.js';
 import { t } from './text.js';
 import { rawOf, ungrouped } from './units.js';
 
-/** Without the spaces and invisible characters that come with a paste. @param {string} typed */
+/** Trims spaces and invisible characters, which pasted text often has. @param {string} typed */
 export const trimmed = (typed) => typed.replace(/^[\s\p{Cf}]+|[\s\p{Cf}]+$/gu, '');
 
 /** @param {string} typed */
@@ -20,7 +20,7 @@ export const wholeOf = (typed, min = 0, max = Number.MAX_SAFE_INTEGER) => {
 
 const perSecond = /\s*\/\s*(s|sec|second|秒)$/i;
 
-/** A rate, or with `/%$/` a percentage. @param {string} typed */
+/** Parses a positive rate, or a percentage if `unit` is `/%$/`. @param {string} typed */
 export const positiveOf = (typed, unit = perSecond) => {
   const text = ungrouped(trimmed(typed)).replace(unit, '').trim();
   if (!/^\d*\.?\d+$/.test(text) || !Number(text)) {
@@ -29,7 +29,7 @@ export const positiveOf = (typed, unit = perSecond) => {
   return Number(text);
 };
 
-/** Bytes a second. In a rate, Mb may mean megabits, and so is refused. @param {string} typed */
+/** Parses a rate in bytes per second. Rejects units like Mb, which may mean megabits. @param {string} typed */
 export const byteRateOf = (typed) => {
   const text = ungrouped(trimmed(typed)).replace(perSecond, '');
   const raw = /[KMGT]b$/.test(text) ? 0 : Number(rawOf('.bytes', text));
@@ -39,7 +39,7 @@ export const byteRateOf = (typed) => {
   return raw;
 };
 
-/** A number alone means seconds. @param {string} typed */
+/** Parses a duration. A number without a unit means seconds. @param {string} typed */
 export const secondsOf = (typed) => {
   const seconds = Number(rawOf('.ms', ungrouped(typed).replace(/^\d+$/, '$& s'))) / 1000;
   if (seconds < 1 || !Number.isSafeInteger(seconds)) {
@@ -66,7 +66,7 @@ export const topicOf = (typed) => {
 };
 
 /**
- * The resources of an ACL or a threshold: `shop.*` is the prefix `shop.`.
+ * Parses the resource pattern of an ACL or lag threshold: `shop.*` means the prefix `shop.`.
  * @param {string} type
  * @param {string} typed
  */
@@ -84,7 +84,7 @@ export const patternOf = (type, typed, isPrefix = false) => {
 
 const unquoted = (/** @type {string} */ typed) => trimmed(typed).replace(/^["'“‘](.*)["'”’]$/, '$1');
 
-/** A user's name, without `User:`. @param {string} typed */
+/** Parses a user name, removing any `User:` prefix. @param {string} typed */
 export const userOf = (typed) => {
   const name = trimmed(unquoted(typed).replace(/^(user\s*[:：=\s]\s*)+/i, ''));
   if (/^\/[A-Za-z]+=/.test(name)) {
@@ -111,7 +111,7 @@ export const groupOf = (typed) => {
 
 /**
  * @param {string} typed
- * @param {boolean} isVerbatim for the types and names of a custom principal builder
+ * @param {boolean} isVerbatim keeps the text unchanged, for the types and names of a custom principal builder
  */
 export const principalOf = (typed, isVerbatim = false) => {
   const [, user, rest] = /** @type {string[]} */ (/^((?:user\s*[:：]\s*)*)(.*)$/is.exec(unquoted(typed)));
@@ -125,7 +125,7 @@ export const principalOf = (typed, isVerbatim = false) => {
   return `User:${rest === '*' ? '*' : userOf(rest)}`;
 };
 
-/** An IP address as a broker writes it, because ACLs compare it as text. @param {string} typed */
+/** Normalizes an IP address to the broker's notation, because ACLs compare addresses as text. @param {string} typed */
 export const addressOf = (typed) => {
   const text = trimmed(typed.normalize('NFKC')).replace(/^\/|^\[|]$/g, '');
   if (/^\d{1,3}(\.\d{1,3}){3}$/.test(text) && text.split('.').every((part) => Number(part) < 256)) {
@@ -154,7 +154,7 @@ export const hostOf = (typed) => {
 };
 
 /**
- * Lines of `name=value`.
+ * Parses lines of `name=value`.
  * @param {string} typed
  * @returns {Record<string, string>}
  */
@@ -177,7 +177,7 @@ export const settingsOf = (typed) => {
 const escapes = { t: '\t', n: '\n', r: '\r', f: '\f' };
 
 /**
- * A pasted `.properties` file, with its continued lines and escapes. A backslash that Java would drop is refused.
+ * Parses a pasted `.properties` file, with line continuations and escapes. Rejects a backslash that Java would silently drop.
  * @param {string} typed
  */
 export const propertiesOf = (typed) => {

@@ -1,4 +1,4 @@
-// Configs with units. Numbers are BigInts, since a double does not hold 9223372036854775807.
+// Parses and formats config values with units. Uses BigInt, since a double can't hold 9223372036854775807.
 import { t } from './text.js';
 
 /** @typedef {[size: bigint, shown: string, typed: RegExp]} Unit */
@@ -27,7 +27,7 @@ const sizes = [
 const maxLong = '9223372036854775807';
 
 /**
- * The raw value that lifts a config's limit, if it has one.
+ * The raw value that means "unlimited" for this config, if there is one.
  * @param {string} name
  */
 const noLimit = (name) => {
@@ -50,7 +50,7 @@ const asSize = (count) => {
 };
 
 /**
- * A raw value in words; empty if it needs none.
+ * Formats a raw value for display; empty if it needs no formatting.
  * @param {string} name
  * @param {string} raw
  */
@@ -70,20 +70,20 @@ export const readable = (name, raw) => {
 };
 
 /**
- * What can be typed for a config; empty if it has no unit.
+ * Example inputs for a config; empty if it has no unit.
  * @param {string} name
  */
 export const examples = (name) =>
   [name.endsWith('.ms') && `2 ${t('d')}, 90 ${t('min')}`, name.endsWith('.bytes') && '1 GiB, 500 MB', noLimit(name) && t('unlimited')].filter(Boolean).join(', ');
 
 /**
- * With ASCII digits, and without thousands separators.
+ * Converts digits to ASCII, and removes thousands separators.
  * @param {string} typed
  */
 export const ungrouped = (typed) => typed.normalize('NFKC').trim().replace(/\b[1-9]\d{0,2}(,\d{3})+(?!\d)/g, (grouped) => grouped.replaceAll(',', ''));
 
 /**
- * The raw value of what was typed; null if it is none. A number without a unit is raw already.
+ * Converts input to the raw config value; null if it is invalid. A number without a unit is taken as raw.
  * @param {string} name
  * @param {string} typed
  */

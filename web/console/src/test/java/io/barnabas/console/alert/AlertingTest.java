@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Alerts across restarts, and while what they rely on is away. */
+/** Tests alerts across restarts, and while their dependencies are unavailable. */
 class AlertingTest {
   @TempDir Path folder;
   private Supplier<List<GroupLag>> groups = List::of;
@@ -33,7 +33,7 @@ class AlertingTest {
     return folder.resolve("console.alerts");
   }
 
-  /** Of a database that can't be opened. */
+  /** Creates a sampler whose history database can't be opened. */
   private LagSampler sampler(Alerting alerting) {
     HistoryConnection history =
         new HistoryConnection(new HistoryAddress("jdbc:none:", folder, folder));

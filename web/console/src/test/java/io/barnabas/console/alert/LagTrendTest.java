@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** Growing, stalled, stopped and waiting groups are told apart. */
+/** Tests that growing, stalled, stopped and waiting groups are distinguished. */
 class LagTrendTest {
   private final GroupCheck check = new GroupCheck(List.of(), List.of());
   private long committed = 100;
@@ -20,7 +20,10 @@ class LagTrendTest {
   private String member;
   private Wait wait;
 
-  /** Takes samples, between which so many messages are written and read. Returns the last alert. */
+  /**
+   * Takes samples, with the given numbers of messages written and read before each. Returns the
+   * last sample's alert text.
+   */
   private String after(int samples, int written, int read) {
     List<Finding> found = List.of();
     for (int i = 0; i < samples; i++) {

@@ -19,7 +19,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
-/** Rates from end offsets, a sample a second. */
+/** Tests message rates computed from end offsets, at one sample per second. */
 class ClusterTrafficTest {
   private static final long SILENT = -1;
   private static final long OFFLINE = -2;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Against a stand-in; the conformance tests have a real worker. */
+/** Uses a stub server; the conformance tests use a real Connect worker. */
 class ConnectClientTest {
   private final List<String> requests = new CopyOnWriteArrayList<>();
   private HttpServer server;

@@ -10,10 +10,15 @@ import org.junit.jupiter.api.RepeatedTest;
 import org.junit.jupiter.api.io.TempDir;
 
 class EmbeddedHistoryTest {
-  /** A broker left two samples in it. After one more write, H2's compaction at close loses two. */
+  /**
+   * A database with two samples, written by a broker. It reproduces an H2 bug: after one more
+   * write, compaction on close loses two samples.
+   */
   private static final Path KEPT = Path.of("src/test/resources/history/console.mv.db");
 
-  /** The compaction has 200 ms, which a JVM spends on loading classes the first time. */
+  /**
+   * Repeated because H2 compacts for at most 200 ms, which the first run spends on loading classes.
+   */
   @RepeatedTest(4)
   void closingLosesNeitherOldNorNewRows(@TempDir Path folder) throws Exception {
     Files.copy(KEPT, folder.resolve("console.mv.db"));

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Keeps the history in a real MariaDB, through its own driver and through MySQL's. */
 @Tag("slow")
 class HistoryOnMariaDbTest {
-  /** As Kafka Eagle's file has them. */
+  /** The JDBC options from Kafka Eagle's config file. */
   private static final String OPTIONS =
       "?useUnicode=true&characterEncoding=UTF-8&zeroDateTimeBehavior=convertToNull";
 
@@ -56,7 +56,10 @@ class HistoryOnMariaDbTest {
     return drivers;
   }
 
-  /** The database does not exist yet, and two clusters share it. One has an embedded history. */
+  /**
+   * Two clusters share a database that does not exist yet. The first cluster has an embedded
+   * history to import.
+   */
   private void takeOverFromEagle(String url, Path drivers, String name) throws SQLException {
     Path file = folder.resolve("console.of." + name);
     ReleasedTables.fill(new HistoryAddress("", drivers, file));

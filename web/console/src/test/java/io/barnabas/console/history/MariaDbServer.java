@@ -7,7 +7,10 @@ import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** A real MariaDB on an empty folder, with the old default of latin1 and the one user ann. */
+/**
+ * A real MariaDB in an empty folder, with the old default character set latin1 and a single user,
+ * ann.
+ */
 final class MariaDbServer implements AutoCloseable {
   static final Path PROGRAM = Path.of("/usr/sbin/mariadbd");
   static final HistoryAddress.Login LOGIN = new HistoryAddress.Login("ann", "p&w=1");

@@ -11,7 +11,10 @@ import java.sql.Statement;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** The tables as the first release created them, and what every database must do with them. */
+/**
+ * Creates the tables as the first release did, and has the assertions that every database must
+ * pass.
+ */
 final class ReleasedTables {
   private ReleasedTables() {}
 
@@ -38,7 +41,10 @@ final class ReleasedTables {
         .containsExactly(new Channel(1, Channel.Kind.SLACK, "http://localhost/old"));
   }
 
-  /** Names that a collation takes for the same, or a character set refuses; and old rows go. */
+  /**
+   * Checks names that a collation may treat as equal or a character set may reject. Also checks
+   * that old rows expire.
+   */
   static void assertKeepsAnyName(History history) throws SQLException {
     List<String> names =
         List.of("mail", "Mail", "mail ", "máil", "消费组😀", "a'\\\"`;", "nul\0", "长".repeat(600));

@@ -13,7 +13,9 @@ import org.junit.jupiter.api.Test;
 class PartitionReaderTest {
   private static final TopicPartition PARTITION = new TopicPartition("t", 0);
 
-  /** Answers with the responses in turn, and then with the last one again. */
+  /**
+   * Reads from a fake fetcher that returns the responses in order and then repeats the last one.
+   */
   private static void read(PartitionData... responses) {
     AtomicInteger fetches = new AtomicInteger();
     new PartitionReader(

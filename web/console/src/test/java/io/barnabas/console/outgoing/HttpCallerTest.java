@@ -186,7 +186,7 @@ class HttpCallerTest {
     }
   }
 
-  /** The JDK's server takes no CONNECT. */
+  /** Uses a raw socket, because the JDK's HTTP server does not support CONNECT. */
   private static ServerSocket refusingProxy(int status, AtomicInteger asked) throws IOException {
     ServerSocket listener = new ServerSocket(0, 9, InetAddress.ofLiteral("127.0.0.1"));
     String response =

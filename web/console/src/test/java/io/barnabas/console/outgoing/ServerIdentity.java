@@ -12,7 +12,7 @@ import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManagerFactory;
 
-/** A self-signed certificate for 127.0.0.1; its context shows it, and trusts it. */
+/** A self-signed certificate for 127.0.0.1, with a TLS context that both presents and trusts it. */
 public record ServerIdentity(SSLContext context, String fingerprint) {
   public static ServerIdentity selfSigned(Path folder) throws Exception {
     Path file = folder.resolve("server.p12");

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** Delivers to a webhook over HTTP; the pauses are noted, not waited for. */
+/** Delivers to a webhook over HTTP. Pauses are recorded instead of slept. */
 class CourierTest {
   private final Receiver receiver = new Receiver();
   private final Outbox outbox = new Outbox(Outbox.Saved.EMPTY);
@@ -27,7 +27,7 @@ class CourierTest {
   }
 
   private static List<Notice> notices(int count, boolean isSilent) {
-    long nowMs = Long.MAX_VALUE; // never late
+    long nowMs = Long.MAX_VALUE; // so that no notice counts as late
     return IntStream.range(0, count)
         .mapToObj(
             i -> new Notice("n", "K", "g" + i, false, nowMs, "alert " + i, "告警 " + i, isSilent))

@@ -88,7 +88,7 @@ class MailTest {
     server.close();
   }
 
-  /** Serves one visit; what it was told comes at the end. */
+  /** Serves one SMTP connection, and completes with the lines that the client sent. */
   private CompletableFuture<List<String>> serve(Offer offer, String replyToMail) {
     return CompletableFuture.supplyAsync(
         () -> {
@@ -107,7 +107,7 @@ class MailTest {
         Thread::startVirtualThread);
   }
 
-  /** True if TLS is to begin. */
+  /** Handles SMTP commands. Returns true if the connection must now switch to TLS. */
   private boolean converse(Socket client, boolean offersTls, String replyToMail, List<String> told)
       throws IOException {
     BufferedReader in = new BufferedReader(new InputStreamReader(client.getInputStream(), UTF_8));

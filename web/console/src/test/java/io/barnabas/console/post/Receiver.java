@@ -14,7 +14,9 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 
-/** A webhook on loopback that refuses as it is told to, and accepts after that. */
+/**
+ * A webhook on loopback that first returns the queued error responses, and then accepts messages.
+ */
 public final class Receiver implements AutoCloseable {
   private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
   private final Queue<Refusal> refusals = new ConcurrentLinkedQueue<>();
@@ -22,7 +24,6 @@ public final class Receiver implements AutoCloseable {
 
   private record Refusal(int status, String body) {}
 
-  /** What was posted. */
   public record Message(String query, JsonNode body) {
     public String text() {
       return body.has("msgtype") ? body.at("/text/content").asText() : body.path("text").asText();

@@ -12,7 +12,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 
-/** Look-ups, and the cache behind them, against a registry that fails in chosen ways. */
+/** Tests schema lookups and their cache against a stub registry with injected failures. */
 class SchemaLookupsTest {
   private static final String FOUND = "found";
   private static final String SCHEMA = "{'schema':'\\'int\\''}";

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Responds as a test says, on the loopback address, and has the clock of its clients. */
+/** A registry on loopback with scripted responses. It also serves as its clients' clock. */
 final class StubRegistry implements InstantSource, AutoCloseable {
   final List<String> asked = new CopyOnWriteArrayList<>();
   private final Map<String, HttpHandler> handlers = new ConcurrentHashMap<>();
@@ -45,7 +45,7 @@ final class StubRegistry implements InstantSource, AutoCloseable {
     server.start();
   }
 
-  /** Bodies are written with single quotes. */
+  /** Replaces single quotes in {@code body} with double quotes. */
   static void respond(HttpExchange exchange, int status, String body) throws IOException {
     try (exchange) {
       exchange.sendResponseHeaders(status, 0);

@@ -51,7 +51,7 @@ class QueryAgainstH2Test {
   private static final List<String> PATTERNS =
       List.of("%", "O%", "%a", "_", "__", "%l_a", "", "%京", "x%b", "1%0", "%%a%");
 
-  /** Ours, then H2's. */
+  /** Maps our column expressions to H2's. */
   private static final Map<String, String> NAMES =
       Map.of(
           "partition",
@@ -277,7 +277,10 @@ class QueryAgainstH2Test {
     return lines;
   }
 
-  /** Numbers are exact, but for averages, whose digits each database chooses. */
+  /**
+   * Formats a row for comparison. Only averages are rounded, because their precision differs
+   * between databases.
+   */
   private static String lineOf(Query query, List<@Nullable Object> row) {
     StringBuilder line = new StringBuilder();
     for (int i = 0; i < row.size(); i++) {

@@ -9,7 +9,10 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/** A target of {@code proof/fuzz/run}: a query is parsed or called broken. */
+/**
+ * A target of {@code proof/fuzz/run}: every query must either parse or throw {@code
+ * BrokenQueryException}.
+ */
 public class SqlJazzerTest {
 
   public static List<ByteBuffer> seeds() {

@@ -40,7 +40,7 @@ class WebServerTest {
     }
   }
 
-  /** As a bare {@code proxy_pass} of nginx hands a browser's request on. */
+  /** Sends a browser's request the way nginx forwards it with a plain {@code proxy_pass}. */
   private static String get(WebServer server, String path) throws IOException {
     int port = URI.create(server.url()).getPort();
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

@@ -79,7 +79,7 @@ const DeleteDialog = ({ acl: { operation, ...acl }, onDone, onClose }) => html`
     <${Summary} acl=${{ ...acl, operation }} />
   <//>`;
 
-/** Tools and earlier releases accept such ACLs. @param {Acl} acl */
+/** Detects an ACL that can never match. The command-line tools and earlier releases accept such ACLs. @param {Acl} acl */
 const neverMatches = (acl) =>
   (/^user:/i.test(acl.principal) && !acl.principal.startsWith('User:'))
   || (!acl.host.includes('/') && parsed(acl.host.replace(/%.*/, ''), hostOf).value !== acl.host.replace(/%.*/, ''))
@@ -89,7 +89,7 @@ export const Acls = () => {
   const [creates, setCreates] = useState(false);
   const [deleted, setDeleted] = useState(null);
   const acls = useList('/api/acls', { everyMs: 0, sort: 'principal' });
-  // A broker applies a change a moment after the controller has accepted it.
+  // Reload after a delay, because brokers apply a change shortly after the controller accepts it.
   const reload = () => setTimeout(acls.reload, 500);
   /** @param {Acl} acl */
   const row = (acl) => html`

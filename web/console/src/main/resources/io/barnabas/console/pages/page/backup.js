@@ -8,7 +8,7 @@ import { Head, html, Loaded, Tip } from '../ui.js';
 import { useCurrent } from './current.js';
 
 /**
- * A negative time stands for none, a negative count for a bucket that could not be listed.
+ * A negative time means there is no such restore point. A negative count means the bucket could not be listed.
  * @typedef {{ nowMs: number, count: number, oldestMs: number, completeMs: number, partialMs: number }} Summary
  * @typedef {{ timeMs: number, isComplete: boolean }} Point
  * @typedef {{ count: number, shown: string[] }} Lines
@@ -21,10 +21,10 @@ const Notice = ({ title, lines, kind }) => lines.count > 0 && html`
     <div><strong>${title}</strong>${lines.shown.map((line) => html`<div>${line}</div>`)}
       ${lines.shown.length === 0 && html`<div class="soft">${t('Administrators see the details.')}</div>`}</div></div>`;
 
-/** A cluster id as kafka-storage.sh random-uuid makes it. One that begins with a dash would be read as an option. */
+/** Generates a cluster id like kafka-storage.sh random-uuid. It has no dashes, since a leading dash would look like an option. */
 const newClusterId = () => btoa(String.fromCharCode(...crypto.getRandomValues(new Uint8Array(16)))).replace(/[+/]/g, '_').slice(0, 22);
 
-/** Without all its words a command is not shown. @param {{ title: string, words: (string | undefined)[], children: unknown }} props */
+/** Shows the command only when all its arguments are filled in. @param {{ title: string, words: (string | undefined)[], children: unknown }} props */
 const Command = ({ title, words, children }) => html`
   <div class="command"><h3>${title}</h3><div class="fields">${children}</div>
     ${words.every(Boolean) ? html`<code>${words.map(quoted).join(' ')}</code>` : html`<p class="soft small">${t('Fill in the fields to get the command.')}</p>`}</div>`;
@@ -54,7 +54,7 @@ const Commands = ({ point: { timeMs, isComplete }, brokers }) => {
 
 /** @param {{ status: Status, isNewest: boolean, onUntil: (ms: number | null) => void }} props */
 const Points = ({ status: { summary, points }, isNewest, onUntil }) => {
-  // It stays while new points come, so that no command changes while it is being copied.
+  // Keep the selection when new restore points arrive, so that a command does not change while it is being copied.
   const [chosen, choose] = useState(points.find((point) => point.isComplete) ?? points[0]);
   const nodes = useData('/api/brokers', 0, true);
   const lastMs = points.at(-1)?.timeMs ?? -1;

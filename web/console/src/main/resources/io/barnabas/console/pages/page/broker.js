@@ -61,7 +61,7 @@ export const BrokerSettings = ({ parts: [id] }) => {
   const settings = useData(path);
   const [search, setSearch] = useState('');
   const [chosen, setChosen] = useState(null);
-  // A broker applies a change a moment after the controller has accepted it.
+  // Reload after a delay, because brokers apply a change shortly after the controller accepts it.
   const reload = () => setTimeout(settings.reload, 500);
   return html`
     <${Head} title=${t('Broker {id}', { id })} above=${html`<a class="crumb" href="/brokers">${t('Brokers')}</a>`}

@@ -1,4 +1,4 @@
-// The form for a new schema: checks whether a subject would take it, and registers it.
+// The form that checks a new schema's compatibility and registers it.
 import { useEffect, useRef, useState } from '../lib/hooks.js';
 import { get, query, send, useData } from '../api.js';
 import { laidOut } from '../payload.js';
@@ -13,7 +13,7 @@ import { Field, html, tell } from '../ui.js';
  * @typedef {{ target: HTMLInputElement }} Input
  */
 
-/** Laying out takes too long beyond this. */
+/** Longer schemas are not pretty-printed, which would take too long. */
 const maxLaidOut = 200000;
 
 const formats = [['AVRO', 'Avro'], ['PROTOBUF', 'Protobuf'], ['JSON', 'JSON Schema']];
@@ -66,7 +66,7 @@ export const NewSchema = ({ subject: given, versions = [], onRegistered }) => {
     : subject && !/-(key|value)$/.test(subject) && t('Serializers look for TOPIC-value and TOPIC-key by default.');
   const [isBusy, setBusy] = useState(false);
   const [verdict, setVerdict] = useState(null);
-  // A verdict that comes after an edit is about another schema.
+  // Counts edits, so that the result of checking an outdated draft can be discarded.
   const edits = useRef(0);
   const shown = useRef();
   useEffect(() => {

@@ -1,4 +1,4 @@
-// The configs of a topic, and the pieces that show and take a config's value.
+// A topic's configs, and the components that display and edit a config value.
 import { useState } from '../lib/hooks.js';
 import { send, useData } from '../api.js';
 import { Check } from '../form.js';
@@ -10,7 +10,7 @@ import { Note } from './gaps.js';
 /** @typedef {{ name: string, value: string | null, source: string, meaning: string }} Setting */
 
 /**
- * Configs that work only while another config has a certain value, or lists it.
+ * Configs that take effect only while another config equals or contains a certain value.
  * @type {[configs: RegExp, other: string, value: string][]}
  */
 const conditions = [
@@ -25,7 +25,7 @@ const conditions = [
 ];
 
 /**
- * Why a config does nothing beside the others; empty if it works.
+ * Explains why the other configs make this config ineffective; empty if it takes effect.
  * @param {string} name
  * @param {Setting[]} settings
  */
@@ -50,7 +50,7 @@ export const ConfigValue = ({ name, raw }) => {
 };
 
 /**
- * The text to begin an edit with: in units, if those say it exactly.
+ * The initial text of the edit field. It uses units if they represent the value exactly.
  * @param {{ name: string, value: string | null }} setting
  */
 export const editable = ({ name, value }) => {
@@ -59,7 +59,7 @@ export const editable = ({ name, value }) => {
 };
 
 /**
- * The raw value to save.
+ * Converts the input to the raw value to save, or throws if it is invalid.
  * @param {string} name
  * @param {string} typed
  */
@@ -92,7 +92,7 @@ export const Loss = ({ setting: { name, value }, typed }) => {
 };
 
 /**
- * What will be saved, to be shown below the field.
+ * A preview of the value that will be saved, shown below the field.
  * @param {string} name
  * @param {string} typed
  */
@@ -145,7 +145,7 @@ const Row = ({ setting, idle, onEdit }) => html`
   </tr>`;
 
 /**
- * Whether the name or value has each word of a filter.
+ * Whether every word of the filter occurs in the config's name or value.
  * @param {{ name: string, value: string | null }} setting
  * @param {string} filter
  */

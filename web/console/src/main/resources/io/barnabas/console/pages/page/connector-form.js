@@ -9,7 +9,7 @@ import { Dialog, html, tell } from '../ui.js';
 /** @typedef {{ name: string, isImportant: boolean, isSecret: boolean, defaultValue: string, documentation: string, recommended: string[], errors: string[] }} Definition */
 
 /**
- * JavaScript would round a long number.
+ * A JSON reviver that keeps numbers as typed, because JavaScript would round large ones.
  * @param {string} _
  * @param {unknown} value
  * @param {{ source: string }} [context]
@@ -17,7 +17,7 @@ import { Dialog, html, tell } from '../ui.js';
 const numberAsTyped = (_, value, context) => (typeof value === 'number' ? (context?.source ?? value) : value);
 
 /**
- * A config in JSON, also in the form that creates a connector: `{"name": ..., "config": ...}`.
+ * Parses a JSON config. Also accepts the body of a create request: `{"name": ..., "config": ...}`.
  * @param {string} text
  * @returns {Record<string, string>}
  */
@@ -58,7 +58,7 @@ export const NewConnector = ({ onDone, onClose }) => {
   useEffect(() => {
     let isCurrent = true;
     if (className) {
-      // Older workers describe a sink only if it has topics.
+      // Pass a dummy topic, because older workers describe a sink's settings only if it has topics.
       validate({ 'connector.class': className, topics: 'any' })
         .then((fields) => ({ fields }), (error) => ({ fields: [], failure: error.message })).then((result) => isCurrent && setChecked(result));
     }
@@ -77,7 +77,7 @@ export const NewConnector = ({ onDone, onClose }) => {
   };
   /** @param {Definition} field */
   const isShown = ({ name, isImportant, errors }) => name !== 'connector.class' && (showsAll || isImportant || name in values || name in edited || (checked.of && errors.length));
-  /** An error is about the value that was validated. @param {Definition} field */
+  /** Shows a field's error only while the field still has the value that was validated. @param {Definition} field */
   const errorOf = ({ name, errors }) => (checked.of && checked.of[name] === values[name] ? errors.join(' ') : '');
   const classes = [...new Set(['', ...(plugins.data ?? []).map((/** @type {{ class: string }} */ plugin) => plugin.class), className])];
   const failure = plugins.error?.message ?? checked.failure ?? checked.fields.find(({ name }) => name === 'connector.class')?.errors.join(' ');

@@ -24,7 +24,7 @@ const Row = ({ name, status, onRestart }) => html`
     <td class="num">${onRestart && html`<button class="button quiet" onClick=${onRestart}>${t('Restart')}</button>`}</td></tr>`;
 
 /**
- * The settings that differ, null for a removed one. A secret that is left as [hidden] is none of them, and so keeps its value.
+ * The changed settings, with null for a removed one. A secret left as [hidden] counts as unchanged.
  * @param {Record<string, string>} before
  * @param {string} text
  */

@@ -2,8 +2,8 @@ import { useEffect } from '../lib/hooks.js';
 import { useData } from '../api.js';
 
 /**
- * As useData, asked for again after each response. A failure replaces the data: a state from before an outage
- * must not pass for the present one.
+ * Like useData, but reloads `everyMs` after each response. An error replaces the data, so that data from before
+ * an outage does not look current.
  * @param {string} path
  * @param {number} everyMs
  */

@@ -1,4 +1,4 @@
-// The choice of how a topic's keys and values are decoded.
+// Lets the user choose how a topic's keys and values are decoded.
 import { send, useData } from '../api.js';
 import { t } from '../text.js';
 import { html, queryOfPlace, setQuery, tell } from '../ui.js';
@@ -10,11 +10,11 @@ export const formatNames = {
   auto: t('Automatic'), string: 'String', json: 'JSON', integer: 'Integer', long: 'Long', double: 'Double', uuid: 'UUID', hex: 'Hex', schema: t('Schema'),
 };
 
-/** The parameters that a link needs. @param {Formats | null} formats */
+/** The format parameters for a link, omitting those set to `auto`. @param {Formats | null} formats */
 export const withoutAuto = (formats) => Object.fromEntries(Object.entries(formats ?? {}).filter(([, format]) => format !== 'auto'));
 
 /**
- * The formats in the page's address, or else those that the console has saved. `values` is null until they are known.
+ * The formats in the page's URL, or else the saved formats. `values` is null while loading.
  * @param {string} topic
  */
 export const useFormats = (topic) => {

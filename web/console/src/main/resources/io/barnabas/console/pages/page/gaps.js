@@ -1,4 +1,4 @@
-// Says what is missing from the messages that a page shows.
+// Notices that warn when a list of messages is incomplete.
 import { number } from '../format.js';
 import { t } from '../text.js';
 import { html } from '../ui.js';

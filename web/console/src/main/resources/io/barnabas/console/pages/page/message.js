@@ -13,7 +13,7 @@ import { groupPath, typeOf } from './groups.js';
  * @typedef {{ id: string, protocol: string, committed: number, hasPassed: boolean, record: { state: string, deliveries: number } | null, failure: string }} Position
  */
 
-/** @type {Record<string, string[]>} by the state of a share group's record: its name, colour and meaning */
+/** @type {Record<string, string[]>} the label, colour and explanation of each state of a share group's record */
 const shareStates = {
   AVAILABLE: [t('Available'), 'warn'],
   ACQUIRED: [t('Acquired'), 'warn'],
@@ -44,7 +44,7 @@ const positionRow = (position) => {
       <td><span class="dot ${tone}"></span> ${name} <span class="soft">${deliveries >= 0 && t('Deliveries: {n}.', { n: deliveries })} ${meaning}</span></td></tr>`;
 };
 
-/** Which groups have passed the message. @param {{ path: string }} props */
+/** Shows which groups have consumed the message. @param {{ path: string }} props */
 const Positions = ({ path }) => {
   const list = useList(`${path}/consumers`, { isLocal: true, rows: 10, sort: 'id' });
   return html`

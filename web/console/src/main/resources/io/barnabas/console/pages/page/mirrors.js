@@ -5,14 +5,14 @@ import { Bar, Head, html, Loaded, Tip } from '../ui.js';
 import { useCurrent } from './current.js';
 
 /**
- * Negative figures are unknown.
+ * A negative number means that the value is unknown.
  * @typedef {{ name: string, state: string, partitions: number, percent: number, lag: number, lagMs: number }} Topic
  * @typedef {{ count: number, shown: string[] }} Lines
  * @typedef {{ bytesPerSecond: number, leftMs: number }} Pace
  * @typedef {{ name: string, source: string, pace: Pace, topics: { count: number, shown: Topic[] }, problems: Lines, waitsFor: Lines, notCopied: Lines }} Link
  */
 
-/** @type {Record<string, string[]>} the name and the color of each */
+/** @type {Record<string, string[]>} the label and colour of each mirror state */
 const states = {
   MIRRORING: [t('MIRRORING'), 'accent'],
   PAUSED: [t('PAUSED'), 'warn'],

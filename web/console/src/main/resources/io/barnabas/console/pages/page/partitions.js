@@ -1,4 +1,4 @@
-// Tables of partitions: those of one topic, their producers, and those of the cluster that have a fault.
+// Tables of a topic's partitions, of their producers, and of the cluster's faulty partitions.
 import { useState } from '../lib/hooks.js';
 import { session } from '../api.js';
 import { bytes, number, time } from '../format.js';

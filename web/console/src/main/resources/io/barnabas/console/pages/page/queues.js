@@ -22,7 +22,7 @@ const count = (value) => (value === undefined || value < 0 ? '–' : number(valu
 const link = (topic) => html`<a class="name" href="/topics/${encodeURIComponent(topic)}">${topic}</a>`;
 
 /**
- * Lag and deliveries are read one after the other, so their difference can be below zero.
+ * Clamped at zero, because lag and deliveries are read at different times.
  * @param {Partition} partition
  */
 const waiting = ({ lag, deliveries }) =>

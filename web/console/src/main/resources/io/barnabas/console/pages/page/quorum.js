@@ -8,7 +8,7 @@ import { useCurrent } from './current.js';
  * @typedef {{ isKraft: boolean, problem: string, leaderId: number, leaderEpoch: number, highWatermark: number, replicas: Replica[] }} State
  */
 
-/** Voters fetch twice a second. */
+/** A replica that has not fetched for this long is flagged. Voters normally fetch twice a second. */
 const maxFetchGapMs = 10000;
 
 /** @type {Record<string, string>} */

@@ -29,7 +29,7 @@ const keys = [
   { key: 'connection_creation_rate', name: t('Connection rate'), tip: t('New connections a second, on each broker.'), shown: rate, parse: positiveOf, isOfAddress: true },
 ];
 
-/** Null for the default entity. @param {string} type @param {string} typed */
+/** Parses an entity name. Returns null for the default entity. @param {string} type @param {string} typed */
 const nameOf = (type, typed) => {
   const name = trimmed(typed);
   if (/^((user:)?\*|<default>)$/i.test(name)) {
@@ -46,7 +46,7 @@ const EntityName = ({ entity }) => Object.keys(types).filter((type) => type in e
   <div class="nowrap"><span class="soft">${types[type]}</span> ${entity[type] === null ? html`<span class="tag">${t('default')}</span>` : html`<span class="name">${entity[type]}</span>`}</div>`);
 
 /**
- * Sends only what was edited, so that it undoes nobody else's change.
+ * Sends only the edited quotas, so that it does not overwrite another user's change.
  * @param {{ quota?: Quota, onDone: () => void, onClose: () => void }} props
  */
 const QuotaDialog = ({ quota, onDone, onClose }) => {

@@ -1,4 +1,4 @@
-// Sends a new message, one again, or a copy. What was not edited keeps its bytes.
+// Dialogs that produce, resend or copy a message. Unedited parts keep their original bytes.
 import { useState } from '../lib/hooks.js';
 import { query, send, useData } from '../api.js';
 import { Check, Input, useMatches, useTyped } from '../form.js';
@@ -27,7 +27,7 @@ const isEditable = (payload, format) =>
 const lineOf = ({ name, value }) =>
   `${name}: ${value.kind === 'binary' ? '0x' : ''}${value.text.slice(0, 200)}${value.text.length > 200 ? '…' : ''}`.replace(/[\r\n]/g, '↵');
 
-/** A line that was left alone stands for its header's bytes. @param {string} text @param {Header[]} originals */
+/** Parses header lines. An unedited line keeps the original header's bytes. @param {string} text @param {Header[]} originals */
 const headersOf = (text, originals) => {
   const unused = originals.map(lineOf);
   return text.split('\n').filter((line) => line.trim()).map((line) => {
@@ -50,7 +50,7 @@ const Uncommitted = ({ of }) =>
 
 /** @param {{ topic: string, partitions: number, formats: import('./formats.js').Formats, original?: Message, onClose: () => void, onSent: () => void }} props */
 export const SendDialog = ({ topic, partitions, formats, original, onClose, onSent }) => {
-  // Each is null until it is edited.
+  // The key, value and headers are each null until edited.
   const [key, setKey] = useState(null);
   const [value, setValue] = useState(null);
   const [headers, setHeaders] = useState(null);
@@ -88,7 +88,7 @@ export const SendDialog = ({ topic, partitions, formats, original, onClose, onSe
   const kept = t('Not editable here; the original bytes are sent.');
   const isKeyKept = original && !isEditable(original.key, formats.keyFormat);
   const isValueKept = original && !isEditable(original.value, formats.valueFormat);
-  // A message that is cut may have more headers than it shows.
+  // Headers of a truncated message can't be edited, because some may not be shown.
   const areHeadersKept = original?.value.isCut;
   return html`
     <${Dialog} title=${t('Produce to {topic}', { topic })} action=${t('Produce')} onDo=${submit} onClose=${onClose}>

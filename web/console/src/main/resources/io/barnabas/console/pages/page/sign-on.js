@@ -1,16 +1,16 @@
-// Single sign-on: leaves for the identity provider, and finishes the login on the way back.
+// Single sign-on: redirects to the identity provider, and finishes the login when the browser returns.
 import { useState } from '../lib/hooks.js';
 import { signal } from '../lib/signals.js';
 import { root, send, urlOf } from '../api.js';
 import { t } from '../text.js';
 import { go, html } from '../ui.js';
 
-// Not sessionStorage: a provider's link in an e-mail returns in another tab.
+// The pending login is not kept in sessionStorage, because a provider's email link may open in another tab.
 const pendingKey = `signOn ${root.pathname}`;
 const finishedKey = `signedOn ${root.pathname}`;
 const failure = signal('');
 
-/** If the provider has sent the browser here, logs in. Resolves to true if the page is being left. */
+/** Finishes the login if the provider has redirected here. Resolves to true if the browser is navigating away. */
 export const finishSignOn = async () => {
   if (location.origin + location.pathname !== urlOf('/sso/callback')) {
     return false;
@@ -34,10 +34,10 @@ export const finishSignOn = async () => {
   }
 };
 
-/** A logout is no lost session. */
+/** Called on logout, so that the logout is not reported as a lost session. */
 export const forgetSignOn = () => sessionStorage.removeItem(finishedKey);
 
-/** Never leaves without a click: the provider still knows a user who has just logged out. */
+/** Redirects only after a click. Otherwise the provider would log a user who just logged out straight back in. */
 export const SignOn = () => {
   const [rejected, setRejected] = useState('');
   const [busy, setBusy] = useState(false);

@@ -16,7 +16,7 @@ const meanings = {
 
 const levels = Object.keys(meanings).flatMap((level) => (level === 'NONE' ? [[level]] : [[level], [`${level}_TRANSITIVE`]]));
 
-/** Without a subject, it sets the default. @param {{ subject?: string, current?: string, onDone: () => void, onClose: () => void }} props */
+/** Sets a subject's compatibility level, or the default level if no subject is given. @param {{ subject?: string, current?: string, onDone: () => void, onClose: () => void }} props */
 export const CompatibilityDialog = ({ subject, current, onDone, onClose }) => {
   const fallback = useData('/api/compatibility', 0, true).data ?? '';
   const [chosen, choose] = useState(current);
@@ -35,13 +35,13 @@ export const CompatibilityDialog = ({ subject, current, onDone, onClose }) => {
     <//>`;
 };
 
-/** Without a version, it deletes the subject. @param {{ subject: string, version?: number, onDone: () => void, onClose: () => void }} props */
+/** Deletes a version, or the whole subject if no version is given. @param {{ subject: string, version?: number, onDone: () => void, onClose: () => void }} props */
 export const DeleteSchemaDialog = ({ subject, version, onDone, onClose }) => {
   const [isPermanent, setPermanent] = useState(false);
   const [isSoftDeleted, setSoftDeleted] = useState(false);
   const confirmation = useTyped('', trimmed);
   const path = `/api/subjects/${encodeURIComponent(subject)}${version ? `/versions/${version}` : ''}`;
-  // A registry deletes permanently only what is soft-deleted already.
+  // The registry requires a soft deletion before a permanent one.
   const remove = async () => {
     if (!isSoftDeleted) {
       await send('DELETE', path);

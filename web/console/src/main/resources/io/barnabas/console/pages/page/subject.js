@@ -1,4 +1,4 @@
-// One subject: its versions, what changed between two, and the form for a new one.
+// A subject's page: its versions, the diff between two versions, and the form for a new version.
 import { useState } from '../lib/hooks.js';
 import { get, query, useData } from '../api.js';
 import { diff } from '../diff.js';
@@ -17,7 +17,7 @@ import { subjectPath, TopicLink } from './subjects.js';
  * @typedef {{ subject: string, topic: string, compatibility: string, total: number, versions: Row[], hasOlder: boolean }} Page
  */
 
-/** Equal lines that are shown around a change. */
+/** The number of unchanged lines shown around a change. */
 const context = 8;
 
 /** @param {{ references: Reference[] }} props */

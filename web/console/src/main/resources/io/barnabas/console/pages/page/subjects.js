@@ -13,7 +13,7 @@ export const subjectPath = (subject) => `/schemas/${encodeURIComponent(subject)}
 /** @param {{ topic: string }} props */
 export const TopicLink = ({ topic }) => html`<a class="ref name" href="/topics/${encodeURIComponent(topic)}">${topic}</a>`;
 
-/** The subjects of a topic; nothing while they are not known. @param {{ topic: string }} props */
+/** Links to a topic's subjects. Renders nothing while loading. @param {{ topic: string }} props */
 export const SubjectLinks = ({ topic }) => {
   /** @type {{ subjects?: string[], problem?: string }} */
   const { subjects = [], problem } = useData(`/api/topics/${encodeURIComponent(topic)}/subjects`, 0, true).data ?? {};
