@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** An assignor that was written for Kafka's consumer. It runs on the client's own thread. */
 record AdaptedAssignor(String group, ConsumerPartitionAssignor kafkas) implements WireAssignor {
-  /** Those that the settings name: the library's, and classes of Kafka's interface. */
+  /** Returns the configured assignors, which may be built in or implement Kafka's interface. */
   static List<Assignor> configured(Map<String, ?> configs, String group, Plugins plugins) {
     Object names = configs.get(Plugins.ASSIGNORS);
     return Arrays.stream(Settings.text(names == null ? "" : names).split(","))

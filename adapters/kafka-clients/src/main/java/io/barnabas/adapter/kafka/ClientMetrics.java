@@ -15,7 +15,7 @@ import org.apache.kafka.common.metrics.MetricConfig;
 import org.apache.kafka.common.metrics.Metrics;
 import org.apache.kafka.common.metrics.MetricsReporter;
 
-/** Shows a client's counters under Kafka's names, to callers and to {@code metric.reporters}. */
+/** Exposes a client's metrics under Kafka's names, to callers and to {@code metric.reporters}. */
 final class ClientMetrics implements AutoCloseable {
   private final Metrics metrics;
 
@@ -52,7 +52,10 @@ final class ClientMetrics implements AutoCloseable {
     metrics.close();
   }
 
-  /** The mean since a reading that is at least a window old, so that records pay nothing for it. */
+  /**
+   * The average rate since a sample that is at least one window old. It is computed on read, so it
+   * adds no cost per record.
+   */
   private static final class PerSecond implements DoubleSupplier {
     private static final long WINDOW_NS = TimeUnit.SECONDS.toNanos(30);
 

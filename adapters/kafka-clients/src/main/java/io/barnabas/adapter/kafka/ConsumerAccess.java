@@ -31,7 +31,7 @@ final class ConsumerAccess {
     }
   }
 
-  /** A call that a timeout or a wakeup ends. */
+  /** Runs a blocking call that a timeout or a wakeup can interrupt. */
   <R> R get(Duration timeout, Supplier<R> call) {
     return get(() -> consumer.calls().within(Conversions.checked(timeout), call));
   }

@@ -9,7 +9,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 
-/** What a consumer's thread counts, for any thread to read. */
+/** Consumer metrics. The consumer's thread updates them, and any thread may read them. */
 final class ConsumerMeters {
   final LongAdder commits = new LongAdder();
   final LongAdder rebalances = new LongAdder();

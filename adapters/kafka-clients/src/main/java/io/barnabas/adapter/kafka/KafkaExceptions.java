@@ -31,7 +31,7 @@ import org.apache.kafka.common.errors.WakeupException;
 import org.apache.kafka.common.protocol.Errors;
 import org.jspecify.annotations.Nullable;
 
-/** Gives the library's failures the types that Kafka's clients throw. */
+/** Translates the client library's exceptions into the types that Kafka's clients throw. */
 final class KafkaExceptions {
   private KafkaExceptions() {}
 
@@ -51,7 +51,7 @@ final class KafkaExceptions {
     }
   }
 
-  /** What keeps a client from being constructed. */
+  /** Translates an exception thrown while constructing a client. */
   static RuntimeException ofConstructor(RuntimeException failure) {
     return switch (failure) {
       case KafkaException known -> known;
@@ -61,7 +61,7 @@ final class KafkaExceptions {
     };
   }
 
-  /** The outermost cause that has a counterpart decides. */
+  /** Translates a failure by its outermost cause that has an equivalent Kafka exception. */
   static RuntimeException of(Throwable wrapped) {
     Throwable failure = ClientException.causeOf(wrapped);
     for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
@@ -104,7 +104,7 @@ final class KafkaExceptions {
     };
   }
 
-  /** Never a timeout, for that would tell the caller to try the commit again. */
+  /** Never returns a TimeoutException, which would tell the caller to retry the commit. */
   static RuntimeException abortRequired(Exception cause) {
     return switch (cause) {
       case ProducerFencedException fenced -> new ProducerFencedException(fenced.getMessage());
@@ -125,7 +125,8 @@ final class KafkaExceptions {
       case INVALID_TOPIC_EXCEPTION -> new InvalidTopicException(message, topics);
       default -> {
         RuntimeException named = Errors.forCode(refused.code().code()).exception(message);
-        // Only a batch may run out of retries; all else is retried until the time is over.
+        // Only a produce batch can exhaust its retries. Other requests are retried until they time
+        // out.
         yield refused.isRetriable() && !(failure instanceof DeliveryException)
             ? new TimeoutException(message, named)
             : named;

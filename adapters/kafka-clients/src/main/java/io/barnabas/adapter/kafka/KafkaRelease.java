@@ -4,7 +4,7 @@ import java.util.Arrays;
 import org.apache.kafka.clients.consumer.ConsumerRecords;
 import org.apache.kafka.clients.producer.ProducerInterceptor;
 
-/** What the application's release of kafka-clients has, of what came after 3.9. */
+/** Detects which APIs newer than 3.9 the application's version of kafka-clients has. */
 final class KafkaRelease {
   static final boolean HAS_NEXT_OFFSETS = has(ConsumerRecords.class, "nextOffsets", 0);
   static final boolean ACKNOWLEDGES_WITH_HEADERS =

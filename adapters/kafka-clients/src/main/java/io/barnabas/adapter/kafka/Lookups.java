@@ -24,7 +24,7 @@ import org.apache.kafka.common.PartitionInfo;
 import org.apache.kafka.common.TopicPartition;
 import org.jspecify.annotations.Nullable;
 
-/** A consumer's questions about topics and offsets, which change nothing. */
+/** A consumer's read-only lookups of topic metadata and offsets. */
 record Lookups(Cluster cluster, Consumer<?, ?> consumer, ClientProperties settings) {
   List<PartitionInfo> partitionsFor(String topic) {
     return describe(
@@ -77,7 +77,8 @@ record Lookups(Cluster cluster, Consumer<?, ?> consumer, ClientProperties settin
           }
           wanted.put(Conversions.ours(partition), OffsetSpec.ofTime(time));
         });
-    consumer.offsets(wanted.keySet(), new StartPosition.AtOffset(0)); // waits for the partitions
+    // Called only to wait for the partitions' metadata.
+    consumer.offsets(wanted.keySet(), new StartPosition.AtOffset(0));
     var question =
         OffsetLookup.question(
             wanted,

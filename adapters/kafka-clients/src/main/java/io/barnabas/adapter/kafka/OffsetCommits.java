@@ -21,7 +21,7 @@ import org.apache.kafka.common.errors.RetriableException;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
-/** Commits for a consumer. Callbacks and interceptors hear of it on the consumer's own thread. */
+/** Commits a consumer's offsets. Callbacks and interceptors run on the consumer's own thread. */
 final class OffsetCommits
     implements io.barnabas.client.consume.ConsumerInterceptor<byte[], byte[]> {
   private final Consumer<?, ?> consumer;
@@ -39,7 +39,7 @@ final class OffsetCommits
     this.meters = meters;
   }
 
-  /** Without the metadata of the commit that a position was read from. */
+  /** Returns the current positions, without any metadata inherited from an earlier commit. */
   Map<TopicPartition, OffsetAndMetadata> positions() {
     Map<TopicPartition, OffsetAndMetadata> positions = Conversions.kafkas(consumer.positions());
     positions.replaceAll(
@@ -47,7 +47,9 @@ final class OffsetCommits
     return positions;
   }
 
-  /** Earlier asynchronous commits have called back when it returns. */
+  /**
+   * Commits synchronously. The callbacks of earlier asynchronous commits run before this returns.
+   */
   void sync(Map<TopicPartition, OffsetAndMetadata> offsets, Duration timeout) {
     CompletableFuture<?> earlier = pending;
     try {
@@ -114,7 +116,7 @@ final class OffsetCommits
     return records;
   }
 
-  /** Hears of automatic commits too. */
+  /** Also called for auto-commits. */
   @Override
   public void onCommit(Map<io.barnabas.client.TopicPartition, CommittedOffset> offsets) {
     meters.commits.increment();

@@ -12,7 +12,7 @@ import org.apache.kafka.common.errors.ProducerFencedException;
 import org.apache.kafka.common.errors.TransactionAbortedException;
 import org.jspecify.annotations.Nullable;
 
-/** Answers a producer's transactional calls in each state as Kafka's producer does. Any thread. */
+/** Handles transactional calls in each transaction state as KafkaProducer does. Thread-safe. */
 final class ProducerTransactions {
   private final Producer<?, ?> producer;
   private final AtomicReference<@Nullable Exception> failure = new AtomicReference<>();
@@ -69,7 +69,7 @@ final class ProducerTransactions {
     failure.updateAndGet(known -> known instanceof ProducerFencedException ? known : null);
   }
 
-  /** A send has failed. */
+  /** Marks the open transaction as failed, for example after a failed send. */
   void fail(Exception why) {
     if (isOpen
         && !(why instanceof TransactionAbortedException)

@@ -36,7 +36,8 @@ final class Settings {
   }
 
   /**
-   * With the values of config providers, and a client id that tells the metrics of clients apart.
+   * Resolves config providers, and adds a unique client id if none is set, to keep each client's
+   * metrics separate.
    */
   static Map<String, Object> completed(Map<String, ?> given, String role) {
     Map<String, Object> configs =
@@ -50,7 +51,10 @@ final class Settings {
     return configs;
   }
 
-  /** Those that the library serves, as text. Unknown names may be a plugin's, and are no error. */
+  /**
+   * Returns the settings for the client library, as strings. Unknown names are allowed because they
+   * may belong to a plugin.
+   */
   static ClientProperties forLibrary(Map<String, ?> configs) {
     Map<String, String> values = new HashMap<>();
     configs.forEach(

@@ -13,7 +13,10 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.common.KafkaException;
 import org.jspecify.annotations.Nullable;
 
-/** What a consumer reads. As with Kafka's, a subscription takes effect in the next poll. */
+/**
+ * A consumer's subscription or manual assignment. As in KafkaConsumer, a subscription takes effect
+ * in the next poll.
+ */
 final class Subscriptions implements RebalanceListener {
   private final Consumer<?, ?> consumer;
   private final ConsumerMeters meters;
@@ -26,7 +29,9 @@ final class Subscriptions implements RebalanceListener {
     this.meters = meters;
   }
 
-  /** For a pattern, the topics of which this member has partitions. */
+  /**
+   * Returns the subscribed topics. For a pattern, these are the topics of the assigned partitions.
+   */
   Set<String> topics() {
     return switch (wanted) {
       case null -> Set.of();
@@ -54,7 +59,7 @@ final class Subscriptions implements RebalanceListener {
     want(Subscription.Matching.of(pattern), kafkas);
   }
 
-  /** In the syntax of RE2, which only the brokers can judge. */
+  /** Subscribes to a pattern in RE2 syntax, which only the brokers can validate. */
   void subscribeRe2(@Nullable String regex, @Nullable ConsumerRebalanceListener kafkas) {
     if (regex == null || regex.isEmpty()) {
       throw new IllegalArgumentException("the pattern can't be null or empty");

@@ -27,7 +27,7 @@ import org.apache.kafka.common.config.ConfigException;
 import org.junit.jupiter.api.Test;
 
 class AdaptedAssignorTest {
-  /** As subclasses, Kafka's assignors count as the application's own. */
+  /** A subclass of one of Kafka's assignors is treated as a custom assignor. */
   public static final class OwnRange extends RangeAssignor {}
 
   public static final class OwnSticky extends CooperativeStickyAssignor {}

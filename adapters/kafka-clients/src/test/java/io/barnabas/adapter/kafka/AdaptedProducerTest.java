@@ -167,7 +167,8 @@ class AdaptedProducerTest {
       assertThatThrownBy(() -> producer.send(RECORD).get())
           .isInstanceOf(IllegalStateException.class);
       assertThat(broker.heard).containsExactly("COMMIT");
-      producer.close(Duration.ZERO); // Kafka's would wait for the refused record.
+      // With a longer timeout, KafkaProducer would wait for the rejected record.
+      producer.close(Duration.ZERO);
     }
   }
 

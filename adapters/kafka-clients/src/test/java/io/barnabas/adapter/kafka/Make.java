@@ -15,7 +15,10 @@ import org.apache.kafka.common.serialization.IntegerDeserializer;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The two makes of Kafka's interfaces. Kafka's shows that a test expects the right thing. */
+/**
+ * The two implementations of Kafka's client interfaces. Tests also run against Kafka's own to
+ * validate their expectations.
+ */
 enum Make {
   KAFKA,
   ADAPTER;

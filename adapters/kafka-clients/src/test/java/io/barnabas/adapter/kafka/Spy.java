@@ -13,12 +13,15 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.Cluster;
 import org.apache.kafka.common.TopicPartition;
 
-/** An interceptor that doubles what is sent, and a partitioner that follows the key. */
+/**
+ * An interceptor that doubles each sent value, and a partitioner that derives the partition from
+ * the key.
+ */
 public class Spy
     implements ProducerInterceptor<String, String>,
         ConsumerInterceptor<String, Integer>,
         Partitioner {
-  /** Static, because plugins are made by their names. */
+  /** Static, because clients instantiate plugins by class name. */
   static final List<String> CALLS = new CopyOnWriteArrayList<>();
 
   /** An interceptor that throws at every record. */

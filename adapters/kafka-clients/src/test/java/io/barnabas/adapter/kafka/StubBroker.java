@@ -54,9 +54,12 @@ import org.apache.kafka.common.requests.ResponseHeader;
 import org.apache.kafka.common.requests.SyncGroupRequest;
 import org.apache.kafka.common.utils.Utils;
 
-/** Answers for the topic {@code t} of two partitions, just enough for a client to go on. */
+/** A minimal broker stub with one topic, {@code t}, which has two partitions. */
 public final class StubBroker implements AutoCloseable {
-  /** Limits under which topics have names, and a request is about one group or transaction. */
+  /**
+   * Maximum API versions, chosen so that requests identify topics by name and cover a single group
+   * or transaction.
+   */
   private static final Map<ApiKeys, Integer> VERSIONS =
       Map.of(
           ApiKeys.METADATA,
@@ -76,10 +79,10 @@ public final class StubBroker implements AutoCloseable {
           ApiKeys.END_TXN,
           3);
 
-  /** What partition 0 holds. Produced records are not added. */
+  /** The records of partition 0. Produced records are not added. */
   final List<SimpleRecord> log = new CopyOnWriteArrayList<>();
 
-  /** Commits of offsets and ends of transactions. */
+  /** The OffsetCommit and EndTxn requests received. */
   final List<String> heard = new CopyOnWriteArrayList<>();
 
   final Map<ApiKeys, Errors> refusals = new ConcurrentHashMap<>();

@@ -54,7 +54,7 @@ class SpringFactoriesTest {
     }
   }
 
-  /** Spring's own factory shows that a test expects the right thing. */
+  /** Tests also run against Spring's own factory to validate their expectations. */
   private DefaultKafkaConsumerFactory<String, String> consumers(boolean isAdapted) {
     return isAdapted
         ? new AdaptedConsumerFactory<>(configs)
