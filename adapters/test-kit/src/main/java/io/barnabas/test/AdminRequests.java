@@ -22,13 +22,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The few requests that the kit needs, written out so that it brings no client library. */
+/**
+ * The few requests that the test kit needs, encoded by hand to avoid a dependency on a client
+ * library.
+ */
 record AdminRequests(int port) {
   private static final int METADATA = 3;
   private static final int CREATE_TOPICS = 19;
 
   /**
-   * Of both: it has no tagged fields, and can leave replication and auto-creation to the caller.
+   * Version 4 of both APIs has no tagged fields, and lets the caller use the default replication
+   * factor and disable auto-creation.
    */
   private static final int VERSION = 4;
 
@@ -56,7 +60,7 @@ record AdminRequests(int port) {
                 out.writeUTF(setting.getValue());
               }
               out.writeInt(TIMEOUT_MS);
-              out.writeBoolean(false); // not only validated
+              out.writeBoolean(false); // validateOnly
             });
     text(skip(in, Integer.BYTES)); // count, name
     short error = in.getShort();
@@ -70,7 +74,7 @@ record AdminRequests(int port) {
     await(() -> metadata(List.of()), known -> known.brokers.containsAll(ids), "the brokers " + ids);
   }
 
-  /** The leaders by partition, once all partitions have one. */
+  /** Waits until every partition has a leader, and returns the leaders by partition. */
   Map<Integer, Integer> leaders(String topic) {
     return await(
             () -> metadata(List.of(topic)),
@@ -79,7 +83,7 @@ record AdminRequests(int port) {
         .leaders;
   }
 
-  /** Returns when the registry has loaded its schemas, even if it lets nobody see them. */
+  /** Waits until the registry has loaded its schemas, even if it denies access to them. */
   void awaitRegistry(String url) {
     await(() -> status(url + "/subjects"), status -> status < 500, "its schemas");
   }
@@ -134,13 +138,16 @@ record AdminRequests(int port) {
       for (int left = skip(in, 1).getInt(); left > 0; left--) { // internal, partitions
         known.leaders.put(skip(in, Short.BYTES).getInt(), in.getInt());
         skip(in, in.getInt() * Integer.BYTES); // replicas
-        skip(in, in.getInt() * Integer.BYTES); // in sync
+        skip(in, in.getInt() * Integer.BYTES); // ISR
       }
     }
     return known;
   }
 
-  /** The response, behind its correlation id and throttle time. */
+  /**
+   * Sends a request and returns the response, positioned after the correlation id and throttle
+   * time.
+   */
   @SuppressWarnings("AddressSelection") // the host is a literal
   private ByteBuffer ask(int api, Body body) {
     try (Socket socket = new Socket(NodeSettings.HOST, port)) {

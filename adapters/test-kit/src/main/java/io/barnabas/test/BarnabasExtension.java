@@ -11,14 +11,14 @@ import org.junit.jupiter.api.extension.ParameterResolver;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * Resolves parameters of type {@link TestCluster}: as {@link WithBarnabas} or {@link
- * EmbeddedBarnabas} says, else one broker for the class.
+ * Resolves parameters of type {@link TestCluster}. The cluster is configured by {@link
+ * WithBarnabas} or {@link EmbeddedBarnabas}; the default is one broker per test class.
  */
 public final class BarnabasExtension implements ParameterResolver {
   private static final ExtensionContext.Namespace NAMESPACE =
       ExtensionContext.Namespace.create(BarnabasExtension.class);
 
-  /** By name, since an application need not have Spring. */
+  /** Referenced by name, because Spring may not be on the class path. */
   private static final String SPRING =
       "org.springframework.test.context.junit.jupiter.SpringExtension";
 
@@ -28,7 +28,9 @@ public final class BarnabasExtension implements ParameterResolver {
         && !isAutowired(parameter, context);
   }
 
-  /** JUnit refuses a parameter that two extensions offer. */
+  /**
+   * Whether Spring resolves the parameter. JUnit rejects a parameter that two extensions support.
+   */
   static boolean isAutowired(ParameterContext parameter, ExtensionContext context) {
     return usesSpring(context) && SpringWiring.autowires(parameter, context);
   }
@@ -38,7 +40,7 @@ public final class BarnabasExtension implements ParameterResolver {
     return clusterOf(context).cluster();
   }
 
-  /** Restores them when that test or class ends. */
+  /** Restores the system properties when the context's test or class ends. */
   static void closeWith(ExtensionContext context, SystemProperties properties) {
     context.getStore(NAMESPACE).put(properties, new Open<>(properties, SystemProperties::close));
   }

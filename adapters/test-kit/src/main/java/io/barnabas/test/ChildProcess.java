@@ -18,21 +18,24 @@ import java.util.Properties;
 import java.util.Set;
 
 /**
- * Runs nodes as child processes. Each stops when its standard input ends, so none outlives this
- * JVM, however that ends.
+ * Runs nodes as child processes. A node stops when its standard input closes, so it never outlives
+ * this JVM.
  *
- * @param command gets the file with the settings as one more argument
+ * @param command the command line, to which the path of the settings file is appended
  */
 record ChildProcess(List<String> command, Map<String, String> variables) implements Launcher {
-  /** These are meant for the tests' JVM or for a real broker. */
+  /** Environment variables that are meant for the test JVM or for a real broker. */
   private static final Set<String> NOT_INHERITED =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS", "JMX_PORT");
 
-  /** An installation may be of any release, so its shell watches the input for it. */
+  /**
+   * A shell wrapper that stops the broker when standard input closes. An installed broker may be of
+   * any release, so it can't be relied on to do this itself.
+   */
   private static final String STOP_AT_END_OF_INPUT =
       "exec 3<&0; (read -r _ <&3; kill $$) >/dev/null 2>&1 & exec \"$@\" 3<&-";
 
-  /** The kit's own broker, on another Java. */
+  /** Runs the test kit's bundled broker on another JDK. */
   static ChildProcess onJava(Path home) {
     return new ChildProcess(
         List.of(
@@ -61,7 +64,10 @@ record ChildProcess(List<String> command, Map<String, String> variables) impleme
     return new ChildProcess(List.of("sh", "-c", STOP_AT_END_OF_INPUT, "sh", script), Map.of());
   }
 
-  /** A checkout builds itself at its first use, which takes longer than a node may to start. */
+  /**
+   * Builds a source checkout in advance. Otherwise it would build on first use and exceed the
+   * node's startup timeout.
+   */
   private static void build(Path home) {
     try {
       Process tool = builder(List.of(home.resolve("bin/barnabas").toString()), "--version").start();

@@ -19,9 +19,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * A cluster that runs as a {@link WithBarnabas} or an {@link EmbeddedBarnabas} says.
+ * A running cluster configured by {@link WithBarnabas} or {@link EmbeddedBarnabas}.
  *
- * @param topics the annotation's, and those that were added through Spring's interface
+ * @param topics the annotation's topics, plus those added through Spring's interface
  */
 record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topics, int partitions)
     implements AutoCloseable {
@@ -29,10 +29,12 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
       List.of(WithBarnabas.class, EmbeddedBarnabas.class);
   static final Annotation DEFAULT = Plain.class.getAnnotation(WithBarnabas.class);
 
-  /** By name, since an application need not have spring-kafka-test. */
+  /** Referenced by name, because spring-kafka-test may not be on the class path. */
   static final String SPRING_BROKER = "org.springframework.kafka.test.EmbeddedKafkaBroker";
 
-  /** Spring's older way to name the property that gets the addresses. */
+  /**
+   * Spring's legacy system property, which names the property that receives the broker addresses.
+   */
   private static final String BROKER_LIST_PROPERTY = "spring.embedded.kafka.brokers.property";
 
   private static final Pattern LOCAL_LISTENER =
@@ -42,10 +44,10 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
   private interface Plain {}
 
   /**
-   * Starts it.
+   * Starts the cluster that the annotation describes.
    *
-   * @param builder has the defaults
-   * @param placeholders resolves those in a text
+   * @param builder supplies the defaults
+   * @param placeholders resolves the placeholders in a string
    */
   static DeclaredCluster start(
       Annotation wanted, TestCluster.Builder builder, UnaryOperator<String> placeholders) {
@@ -81,7 +83,7 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
     return new DeclaredCluster(wanted, builder.start(), topics, partitions);
   }
 
-  /** The one annotation among those that a test has. */
+  /** Returns the test's cluster annotation, and throws if the test has more than one. */
   static Optional<Annotation> onlyOne(Object test, List<Annotation> found) {
     if (found.size() > 1) {
       throw new IllegalStateException(
@@ -111,8 +113,8 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
   }
 
   /**
-   * A fixed port is kept, not replaced: the application may have it in its code, and would then
-   * reach whatever else listens there. Removes the settings that name it.
+   * Returns the requested ports and removes them from the settings. A fixed port is honored: the
+   * application may have hard-coded it, and would otherwise connect to whatever else listens there.
    */
   private static int[] takePorts(EmbeddedBarnabas wanted, Properties settings) {
     String older = settings.getProperty("port", "0");
@@ -152,7 +154,8 @@ record DeclaredCluster(Annotation wanted, TestCluster cluster, Set<String> topic
     if (cluster.hasSchemaRegistry()) {
       String urls = cluster.schemaRegistryUrl();
       properties.put("spring.kafka.properties.schema.registry.url", urls);
-      // Spring Cloud's client has had both names. It takes one URL, as an application's own may.
+      // Spring Cloud's client has used both property names. It accepts only one URL, and the same
+      // may be true of the application's own client.
       String first = urls.split(",", 2)[0];
       properties.put("spring.cloud.schema-registry-client.endpoint", first);
       properties.put("spring.cloud.stream.schema-registry-client.endpoint", first);

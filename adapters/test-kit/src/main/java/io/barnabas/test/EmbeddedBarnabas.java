@@ -9,8 +9,8 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.springframework.test.context.aot.DisabledInAotMode;
 
 /**
- * Replaces Spring's {@code @EmbeddedKafka}, whose attributes and defaults it has. It works as
- * {@link WithBarnabas} does, also without Spring, and its cluster always has a schema registry.
+ * Replaces Spring's {@code @EmbeddedKafka}, with the same attributes and defaults. It works like
+ * {@link WithBarnabas}, with or without Spring, and its cluster always has a schema registry.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
@@ -18,40 +18,44 @@ import org.springframework.test.context.aot.DisabledInAotMode;
 @DisabledInAotMode
 @ExtendWith({BarnabasExtension.class, EmbeddedKafkaHabits.class})
 public @interface EmbeddedBarnabas {
-  /** How many nodes; three survive the loss of one. */
+  /** The number of nodes. A cluster of three survives the loss of one node. */
   int count() default 1;
 
-  /** Topics that are there from the start. */
+  /** Topics to create at startup. */
   String[] topics() default {};
 
-  /** Of each of those topics, and of those that are created on first use. */
+  /** The partition count of {@link #topics} and of auto-created topics. */
   int partitions() default 2;
 
   /**
-   * The port of each node, where 0 is any free one. A port that another test cluster of this JVM
-   * has is replaced by a free one. The start fails if another program has it.
+   * The port of each node; 0 picks a free port. A port in use by another test cluster of this JVM
+   * is replaced by a free port. Startup fails if another program uses the port.
    */
   int[] ports() default {0};
 
-  /** Without effect: nodes always shut down cleanly. */
+  /** Ignored: nodes always shut down cleanly. */
   boolean controlledShutdown() default false;
 
-  /** Without effect: there is no ZooKeeper. */
+  /** Ignored: there is no ZooKeeper. */
   boolean kraft() default true;
 
   /**
-   * Broker settings, as lines of a properties file. One local plaintext listener, or {@code port},
-   * gives a single node its port. The data is in a temporary folder, whatever {@code log.dir} says.
+   * Broker settings, as lines of a properties file. A single node takes its port from {@code port}
+   * or from one local plaintext listener. {@code log.dir} is ignored: data goes to a temporary
+   * directory.
    */
   String[] brokerProperties() default {};
 
-  /** A file with more of them, at {@code classpath:} or {@code file:}. The lines win over it. */
+  /**
+   * A {@code classpath:} or {@code file:} location with more broker settings. {@link
+   * #brokerProperties} takes precedence.
+   */
   String brokerPropertiesLocation() default "";
 
-  /** One more property that is set to the brokers' addresses. */
+  /** The name of an additional property to set to the bootstrap servers. */
   String bootstrapServersProperty() default "";
 
-  /** One more property that is set to the URL of the schema registry. */
+  /** The name of an additional property to set to the URL of the schema registry. */
   String schemaRegistryProperty() default "";
 
   /** Starts the HTTP proxy. */

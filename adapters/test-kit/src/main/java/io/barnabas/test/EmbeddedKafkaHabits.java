@@ -9,8 +9,9 @@ import org.junit.jupiter.api.extension.ParameterContext;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives tests what they had from {@code @EmbeddedKafka} outside a Spring context: its broker as a
- * parameter, and system properties, by which an application that a test starts finds the cluster.
+ * Mimics {@code @EmbeddedKafka} outside a Spring context. It injects the broker as a test
+ * parameter, and sets system properties so that an application started by the test finds the
+ * cluster.
  */
 final class EmbeddedKafkaHabits
     implements ParameterResolver,
@@ -29,7 +30,10 @@ final class EmbeddedKafkaHabits
     return SpringBroker.of(BarnabasExtension.clusterOf(context));
   }
 
-  /** A Spring context is loaded later: {@code @BeforeAll} may prepare what it needs. */
+  /**
+   * Skips Spring tests: their context must load later, because {@code @BeforeAll} may do setup for
+   * it.
+   */
   @Override
   public void beforeAll(ExtensionContext context) {
     if (!BarnabasExtension.usesSpring(context)) {
@@ -42,7 +46,7 @@ final class EmbeddedKafkaHabits
     publish(context);
   }
 
-  /** Spring may have replaced a dirty context since. */
+  /** Publishes again, because Spring may have replaced a dirty context since {@code beforeEach}. */
   @Override
   public void beforeTestExecution(ExtensionContext context) {
     publish(context);

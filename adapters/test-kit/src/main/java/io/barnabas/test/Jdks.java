@@ -19,10 +19,10 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Finds a Java that can run the broker. It reads files, and starts nothing.
+ * Finds a JDK that can run the broker, by reading files and without starting a process.
  *
- * @param user the user's home
- * @param systemFolders hold one JDK in each subfolder
+ * @param user the user's home directory
+ * @param systemFolders directories with one JDK in each subdirectory
  */
 record Jdks(Map<String, String> variables, Path user, List<Path> systemFolders) {
   static final int BROKER_JAVA = 25;
@@ -54,7 +54,7 @@ record Jdks(Map<String, String> variables, Path user, List<Path> systemFolders) 
           ".cache/barnabas",
           "Library/Java/JavaVirtualMachines");
 
-  /** Where a home lies in what was installed: the others are those of macOS and of Homebrew. */
+  /** The Java home's path within an installation: the plain, macOS and Homebrew layouts. */
   private static final List<String> LAYOUTS =
       List.of("", "Contents/Home", "libexec/openjdk.jdk/Contents/Home");
 
@@ -69,7 +69,7 @@ record Jdks(Map<String, String> variables, Path user, List<Path> systemFolders) 
         Stream.concat(siblings, SYSTEM.stream().map(Path::of)).toList());
   }
 
-  /** The oldest that suffices, as the broker was tested on that. */
+  /** Returns the oldest JDK that is new enough, because the broker was tested on that version. */
   Optional<Path> find() {
     // GitHub's runners have JAVA_HOME_25_X64 and the like.
     Stream<Path> named =
@@ -96,20 +96,20 @@ record Jdks(Map<String, String> variables, Path user, List<Path> systemFolders) 
         .min(Comparator.comparingInt(Jdks::releaseOf));
   }
 
-  /** The folder above the one that has a program of the PATH. */
+  /** Finds a program on the PATH, and returns the parent of its directory. */
   Optional<Path> homeOnPath(String program) {
     for (Path folder :
         Stream.of(variable("PATH").split(File.pathSeparator, -1)).flatMap(Jdks::path).toList()) {
       try {
         return Optional.of(folder.resolve(program).toRealPath().resolveSibling("..").normalize());
       } catch (IOException absent) {
-        // The next folder may have it.
+        // Try the next directory.
       }
     }
     return Optional.empty();
   }
 
-  /** The program {@code java} of a home that somebody has named. */
+  /** Returns the {@code java} executable of a Java home that the user specified. */
   static Path requireJava(Path named) {
     Path home =
         LAYOUTS.stream()
@@ -133,13 +133,15 @@ record Jdks(Map<String, String> variables, Path user, List<Path> systemFolders) 
         .findFirst();
   }
 
-  /** 0 if it does not say. */
+  /** Returns the Java major version, or 0 if unknown. */
   private static int releaseOf(Path home) {
     Matcher version = VERSION.matcher(new String(bytes(home.resolve("release")), ISO_8859_1));
     return version.find() ? Integer.parseInt(version.group(1)) : 0;
   }
 
-  /** Windows writes {@code Path}, and its shells for Unix {@code PROGRAMFILES}. */
+  /**
+   * Ignores case: Windows uses {@code Path}, and Unix shells on Windows use {@code PROGRAMFILES}.
+   */
   private String variable(String name) {
     return variables.entrySet().stream()
         .filter(it -> it.getKey().equalsIgnoreCase(name))

@@ -7,9 +7,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * One run of a node.
  *
- * @param stop completes when it is asked to stop
- * @param ended completes when the node holds no port and no file any more
- * @param process null in this JVM
+ * @param stop completes when the node is asked to stop
+ * @param ended completes when the node has released its ports and files
+ * @param process null if the node runs in this JVM
  */
 record Launch(
     CompletableFuture<Void> ready,
@@ -20,7 +20,10 @@ record Launch(
     this(new CompletableFuture<>(), new CompletableFuture<>(), new CompletableFuture<>(), process);
   }
 
-  /** Takes a line that the node has printed. Warnings are shown, since nobody reads its log. */
+  /**
+   * Handles a line of the node's output. Warnings go to stderr, because nobody reads the node's
+   * log.
+   */
   void hear(String line) {
     if (line.startsWith("Barnabas is ready")) {
       ready.complete(null);
@@ -29,7 +32,7 @@ record Launch(
     }
   }
 
-  /** Marks the end. The reason counts only if the node never got ready. */
+  /** Marks the run as ended. The reason is reported only if the node never became ready. */
   void end(Throwable reason) {
     ready.completeExceptionally(reason);
     ended.complete(null);
@@ -39,12 +42,14 @@ record Launch(
     return ready.isDone() && !ready.isCompletedExceptionally();
   }
 
-  /** Whether it served clients and is gone, as a child process that was killed. */
+  /**
+   * Whether the node became ready and has since exited, for example because its process was killed.
+   */
   boolean hasDied() {
     return wasReady() && (ended.isDone() || (process != null && !process.toHandle().isAlive()));
   }
 
-  /** Asks for a clean shutdown, also during the start. */
+  /** Requests a clean shutdown. May be called during startup. */
   void askToStop() {
     stop.complete(null);
     try {
@@ -52,11 +57,13 @@ record Launch(
         process.getOutputStream().close();
       }
     } catch (IOException gone) {
-      // It has ended already.
+      // The process has already exited.
     }
   }
 
-  /** Threads can't be killed. */
+  /**
+   * Kills the child process. Does nothing for an in-process node, because threads can't be killed.
+   */
   void kill() {
     if (process != null) {
       process.destroyForcibly();

@@ -3,11 +3,11 @@ package io.barnabas.test;
 import java.nio.file.Path;
 import java.util.Optional;
 
-/** Starts nodes, in this JVM or beside it. */
+/** Starts nodes, in this JVM or as child processes. */
 sealed interface Launcher permits InProcess, ChildProcess {
   Launch launch(NodeSettings node);
 
-  /** For a cluster whose builder names neither a JDK nor an installation. */
+  /** The default launcher, used if the builder specifies neither a JDK nor an installation. */
   static Launcher ofThisMachine() {
     if (Runtime.version().feature() >= Jdks.BROKER_JAVA) {
       return new InProcess();

@@ -13,16 +13,20 @@ import org.springframework.test.context.TestContextManager;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * The clusters of Spring tests that take theirs in a static {@code @BeforeAll}. That was how 0.3.0
- * wired {@link WithBarnabas}, so the method must run before the context is loaded, and what it
- * keeps must outlast a dirty context. The class owns such a cluster, and its contexts borrow it.
+ * Clusters that a Spring test class owns and lends to its contexts. This supports tests that
+ * receive their cluster in a static {@code @BeforeAll} method, which is how 0.3.0 wired {@link
+ * WithBarnabas}. That method must run before the context loads, and its cluster must outlive a
+ * dirty context.
  */
 final class LentClusters {
   private static final Map<Class<?>, DeclaredCluster> RUNNING = new ConcurrentHashMap<>();
 
   private LentClusters() {}
 
-  /** Placeholders need the context first. */
+  /**
+   * Whether the test class owns the cluster. It can't if the annotation has placeholders, which
+   * only a loaded context can resolve.
+   */
   static boolean isLentBy(Class<?> test, Annotation wanted) {
     return wanted instanceof WithBarnabas
         && !wanted.toString().contains("${")
@@ -43,7 +47,9 @@ final class LentClusters {
         key -> DeclaredCluster.start(wanted, TestCluster.builder().schemaRegistry(), text -> text));
   }
 
-  /** The context goes first: its clients would wait for the brokers. */
+  /**
+   * Closes the context before the cluster, or the context's clients would wait for stopped brokers.
+   */
   static void close(Class<?> test) {
     try {
       new TestContextManager(test).getTestContext().markApplicationContextDirty(null);

@@ -21,7 +21,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** What one node is started with. */
+/** The startup settings of one node. */
 record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
   static final String HOST = "127.0.0.1";
 
@@ -42,7 +42,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
           REGISTRY_PORT,
           PROXY_PORT);
 
-  /** Below the ports of outgoing connections, one of which could take a stopped node's. */
+  /** Below the ephemeral range, so that an outgoing connection can't take a stopped node's port. */
   private static final String PORTS = "10000-31999";
 
   private static final Pattern RANGE = Pattern.compile("([1-9]\\d{0,4})-(\\d{1,5})");
@@ -61,10 +61,10 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
   }
 
   /**
-   * Also makes the nodes' folders.
+   * Creates the settings and the directory of each node.
    *
-   * @param ports one for each node; 0 is any free one
-   * @param httpPorts the names of the settings that get a port
+   * @param ports one port per node; 0 picks a free port
+   * @param httpPorts the names of the settings that need a free port
    */
   static List<NodeSettings> forCluster(
       int firstId, int[] ports, Path root, Map<String, String> overrides, Set<String> httpPorts) {
@@ -76,7 +76,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
       NodeSettings node =
           new NodeSettings(
               id, portFor(ports[id - firstId]), root.resolve("node-" + id), defaults(count));
-      // A test gets the threads that it names, however many cores its machine has.
+      // Use the thread count that the test configures, regardless of the number of cores.
       node.values.put("num.worker.threads", overrides.getOrDefault("num.network.threads", "1"));
       node.values.putAll(overrides);
       httpPorts.forEach(name -> node.values.put(name, "" + freePort()));
@@ -152,7 +152,7 @@ record NodeSettings(int id, int port, Path folder, Map<String, String> values) {
     return HOST + ":" + port;
   }
 
-  /** Of the registry or the proxy, if the setting with that name has given it a port. */
+  /** Returns the URL of the registry or the proxy, if the named port setting is set. */
   Optional<String> url(String portName) {
     return Optional.ofNullable(values.get(portName)).map(it -> "http://" + HOST + ":" + it);
   }

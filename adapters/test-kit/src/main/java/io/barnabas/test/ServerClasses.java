@@ -18,15 +18,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Loads the broker from the jars inside the kit's own. It shares only the JDK and SLF4J with the
- * application, so their versions of Netty and kafka-clients never meet.
+ * Loads the broker from jars nested in the test kit's jar. The broker shares only the JDK and SLF4J
+ * with the application, so their versions of Netty and kafka-clients never conflict.
  */
 final class ServerClasses extends URLClassLoader {
   static final String ENTRY = "io.barnabas.broker.EmbeddedServer";
 
   private static final ClassLoader APPLICATION = ServerClasses.class.getClassLoader();
 
-  /** One for the JVM: later starts find the classes loaded and compiled. */
+  /** Shared across the JVM, so that later starts find the classes already loaded and compiled. */
   private static @Nullable ClassLoader shared;
 
   private static @Nullable List<Path> unpacked;
@@ -41,7 +41,7 @@ final class ServerClasses extends URLClassLoader {
     super("barnabas", jars, getPlatformClassLoader());
   }
 
-  /** A broker that the application has on its class path is used as it is. */
+  /** Returns the application's own class loader if the broker is already on its class path. */
   static synchronized ClassLoader loader() {
     if (shared == null) {
       shared = applicationHas(ENTRY) ? APPLICATION : new ServerClasses(urls());
@@ -49,7 +49,7 @@ final class ServerClasses extends URLClassLoader {
     return shared;
   }
 
-  /** For a child process. */
+  /** Returns the class path for a child process. */
   static String classPath() {
     return applicationHas(ENTRY)
         ? System.getProperty("java.class.path")

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 
 /**
- * A cluster behind the interface that Spring's test utilities take. It uses the application's
+ * Adapts a cluster to the interface of Spring's test utilities, using the application's Kafka
  * client.
  */
 final class SpringBroker implements EmbeddedKafkaBroker {
@@ -30,7 +30,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
     this.declared = declared;
   }
 
-  /** As an object, so that callers load without spring-kafka-test. */
+  /** Returns {@code Object} so that calling classes can load without spring-kafka-test. */
   static Object of(DeclaredCluster declared) {
     return new SpringBroker(declared);
   }
@@ -130,7 +130,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
     } else {
       consumer.seekToBeginning(assigned);
     }
-    // A seek is lazy, and would pass over what the test sends next.
+    // Seeks are lazy. Resolve them now, or they would skip the records that the test sends next.
     assigned.forEach(consumer::position);
   }
 

@@ -17,18 +17,18 @@ import org.springframework.core.env.SystemEnvironmentPropertySource;
 import org.springframework.test.context.support.TestPropertySourceUtils;
 
 /**
- * Points a Spring environment to a cluster. Setting the usual properties is not enough: one for the
- * producer, a binder or the application's own client would still lead to a real broker.
+ * Points a Spring environment to a cluster. Setting the usual properties is not enough: an override
+ * for the producer, a binder or a custom client would still point to a real broker.
  */
 record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster declared) {
   private static final String PROPERTIES = "barnabas";
 
-  /** Spring Boot reads a source as environment variables if its name ends so. */
+  /** Spring Boot treats a property source with this name suffix as environment variables. */
   private static final String VARIABLES = "barnabas-systemEnvironment";
 
   private static final String DYNAMIC = "Dynamic Test Properties";
 
-  /** These match a name without its punctuation and case. */
+  /** These patterns match a property name in lower case and without punctuation. */
   private static final Pattern BROKERS =
       Pattern.compile(".*(bootstrapservers?|kafka.*(binderbrokers|bootstrapaddress(es)?))\\d*");
 
@@ -44,7 +44,10 @@ record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster dec
   private static final Pattern USUAL_REGISTRY = Pattern.compile("(?i)http://" + LOCAL + ":8081/?");
   private static final Pattern INDEXED = Pattern.compile(".*(\\[\\d+]|_\\d+_?)");
 
-  /** Puts the cluster's addresses above all sources but {@code @DynamicPropertySource}. */
+  /**
+   * Gives the cluster's addresses precedence over all sources except
+   * {@code @DynamicPropertySource}.
+   */
   void apply() {
     MutablePropertySources sources = environment.getPropertySources();
     sources.remove(PROPERTIES);
@@ -63,7 +66,8 @@ record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster dec
           }
           String value = resolved(name, text.toString());
           if (isDeliberate(source, value)) {
-            // Kept in this source, which outranks the system properties of a running test.
+            // Copy the value into our source, which outranks the system properties of a running
+            // test.
             properties.replaceAll(
                 (ours, address) -> plain(ours).equals(plain(name)) ? value : address);
           } else {
@@ -85,7 +89,10 @@ record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster dec
         && SystemProperties.isSet(name);
   }
 
-  /** What the test's own annotations set stays, as does Confluent's registry in memory. */
+  /**
+   * Whether to keep a value: it comes from the test's own annotations, or selects Confluent's
+   * in-memory mock registry.
+   */
   private static boolean isDeliberate(PropertySource<?> source, String value) {
     return value.startsWith("mock://")
         || (source.getName().equals(TestPropertySourceUtils.INLINED_PROPERTIES_PROPERTY_SOURCE_NAME)
@@ -108,14 +115,17 @@ record SpringProperties(ConfigurableEnvironment environment, DeclaredCluster dec
     } else {
       return;
     }
-    // An element of a list is one address, and so is a URL for any client but Confluent's.
+    // A list element takes a single address. So does a registry URL, except in Confluent's client.
     boolean takesOne =
         INDEXED.matcher(name).matches()
             || (addresses.startsWith("http") && !name.contains("schema.registry.url"));
     into.put(name, takesOne ? addresses.split(",", 2)[0] : addresses);
   }
 
-  /** Other placeholders are left alone: they may lead to a supplier that is not ready. */
+  /**
+   * Resolves placeholders only in values that may be relevant. Resolving others could call a
+   * supplier that is not ready.
+   */
   private String resolved(String name, String text) {
     boolean mayMatter =
         REGISTRY.matcher(plain(name)).matches() || text.contains("9092") || text.contains(":8081");

@@ -22,8 +22,8 @@ import org.springframework.util.ClassUtils;
 import org.springframework.util.ReflectionUtils;
 
 /**
- * Gives the application context of an annotated test its cluster. Spring asks it about every test
- * of a project, through spring.factories, so it calls nothing newer than Spring 5.3.
+ * Adds the cluster to the application context of an annotated test. Through spring.factories,
+ * Spring calls this class for every test of a project, so it must use no API newer than Spring 5.3.
  */
 final class SpringWiring implements ContextCustomizerFactory {
   private static final String BEAN = "barnabasDeclaredCluster";
@@ -37,7 +37,8 @@ final class SpringWiring implements ContextCustomizerFactory {
         MergedAnnotations.from(test, SearchStrategy.TYPE_HIERARCHY).isPresent(EMBEDDED_KAFKA);
     Optional<Customizer> wanted = find(test);
     if (wanted.isEmpty()) {
-      // A method's cluster comes too late for the context, which must not use a real one instead.
+      // A method-level cluster starts after the context loads. Give the context a default cluster,
+      // so that it does not connect to a real one.
       return !hasSpringsOwn && hasAnnotatedMethod(test)
           ? new Customizer(DeclaredCluster.DEFAULT, null)
           : null;
@@ -52,7 +53,10 @@ final class SpringWiring implements ContextCustomizerFactory {
     return wanted.get();
   }
 
-  /** JUnit passes an annotation on to inner classes, whatever Spring is told about nesting. */
+  /**
+   * Also searches enclosing classes: JUnit applies their annotations to inner classes, regardless
+   * of Spring's nested test configuration.
+   */
   private static Optional<Customizer> find(Class<?> test) {
     Optional<Customizer> own =
         DeclaredCluster.onlyOne(test, annotationsOf(test))
@@ -68,7 +72,7 @@ final class SpringWiring implements ContextCustomizerFactory {
         .toList();
   }
 
-  /** Before spring-kafka-test 3.1 it is a class. */
+  /** Before spring-kafka-test 3.1, EmbeddedKafkaBroker is a class rather than an interface. */
   private static boolean hasBrokerInterface() {
     ClassLoader loader = SpringWiring.class.getClassLoader();
     return ClassUtils.isPresent(DeclaredCluster.SPRING_BROKER, loader)
@@ -109,7 +113,7 @@ final class SpringWiring implements ContextCustomizerFactory {
               SystemProperties.untilFirstTest(declared.properties())::close);
       SpringProperties properties = new SpringProperties(context.getEnvironment(), declared);
       properties.apply();
-      // By then @PropertySource has added its files.
+      // Apply again after @PropertySource has added its files.
       context.addBeanFactoryPostProcessor(beans -> properties.apply());
     }
 
@@ -124,7 +128,7 @@ final class SpringWiring implements ContextCustomizerFactory {
         declared =
             DeclaredCluster.start(
                 wanted, defaults, context.getEnvironment()::resolveRequiredPlaceholders);
-        // The first to be registered is the last to be destroyed.
+        // Registered first, so that the cluster is destroyed last.
         beans.registerDisposableBean(BEAN, declared::close);
       }
       beans.registerSingleton(BEAN, declared);

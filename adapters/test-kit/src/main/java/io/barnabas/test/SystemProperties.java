@@ -6,14 +6,17 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** Sets system properties until it is closed. Of several that are open, the latest counts. */
+/** Sets system properties until closed. If several instances are open, the newest wins. */
 final class SystemProperties implements AutoCloseable {
   private static final List<SystemProperties> OPEN = new ArrayList<>();
   private static final Map<String, @Nullable String> ORIGINALS = new HashMap<>();
 
   private final Map<String, String> values;
 
-  /** Set while they only await a test. */
+  /**
+   * Non-null while the properties are provisional: set for a context whose first test has not
+   * started.
+   */
   private @Nullable Thread loadingThread;
 
   SystemProperties(Map<String, String> values) {
@@ -30,7 +33,10 @@ final class SystemProperties implements AutoCloseable {
     }
   }
 
-  /** For a context that is being loaded. Its first test takes them over, and restores them. */
+  /**
+   * Sets provisional properties for a context that is loading. The context's first test takes them
+   * over and later restores the old values.
+   */
   static SystemProperties untilFirstTest(Map<String, String> values) {
     synchronized (OPEN) {
       SystemProperties properties = new SystemProperties(values);
@@ -39,7 +45,10 @@ final class SystemProperties implements AutoCloseable {
     }
   }
 
-  /** For a class whose context was loaded, but whose tests were all skipped. */
+  /**
+   * Closes this thread's provisional properties, which remain if a context was loaded but all its
+   * tests were skipped.
+   */
   static void closeProvisional() {
     synchronized (OPEN) {
       OPEN.stream()
@@ -55,7 +64,7 @@ final class SystemProperties implements AutoCloseable {
     }
   }
 
-  /** Tests that run in parallel end in any order. */
+  /** Instances may close in any order, because tests can run in parallel. */
   @Override
   public void close() {
     synchronized (OPEN) {

@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Makes and deletes the kit's folders, all within one for the JVM. The next JVM deletes what is
- * left of it: after a kill, or on Windows, which does not delete the jars of a running program.
+ * Creates and deletes the test kit's temporary directories, under one root per JVM. The next JVM
+ * deletes leftovers, which remain after a kill, and on Windows, where open jars can't be deleted.
  */
 final class TempFolders {
   private static final String PREFIX = "barnabas-kit-";
   private static final Pattern OWNER = Pattern.compile(PREFIX + "(\\d{1,18})-\\d+");
   private static final String LOCK = "in-use";
 
-  /** The lock lasts only as long as it is reachable. */
+  /** Keeps the lock reachable, because garbage collection would release it. */
   private record Root(Path folder, FileLock lock) {}
 
   private static @Nullable Root root;
@@ -55,11 +55,14 @@ final class TempFolders {
         Files.newDirectoryStream(own.resolveSibling("."), PREFIX + "*")) {
       folders.forEach(folder -> deleteIfAbandoned(folder, own));
     } catch (IOException | DirectoryIteratorException e) {
-      // It is left to the next JVM.
+      // Leave the cleanup to the next JVM.
     }
   }
 
-  /** The lock tells of a JVM in another container, whose process id means nothing here. */
+  /**
+   * Also checks the file lock, because the owner may be a JVM in another container, whose process
+   * id means nothing here.
+   */
   private static void deleteIfAbandoned(Path folder, Path own) {
     Matcher owner = OWNER.matcher(String.valueOf(folder.getFileName()));
     try {
@@ -71,7 +74,7 @@ final class TempFolders {
         delete(folder);
       }
     } catch (IOException | UncheckedIOException | OverlappingFileLockException e) {
-      // Another JVM is deleting it.
+      // Another JVM is deleting the directory.
     }
   }
 

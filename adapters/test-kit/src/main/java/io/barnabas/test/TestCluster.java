@@ -15,8 +15,8 @@ import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
- * One or several real brokers on free loopback ports, with their data in a temporary folder. Any
- * thread.
+ * One or several real brokers on free loopback ports, with their data in a temporary folder.
+ * Thread-safe.
  *
  * <pre>{@code
  * try (TestCluster kafka = TestCluster.builder().topic("orders", 3).start()) {
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
  * }</pre>
  */
 public final class TestCluster implements AutoCloseable {
-  /** Those of the open clusters in this JVM. */
+  /** The client ports of all open clusters in this JVM. */
   private static final Set<Integer> CLIENT_PORTS = ConcurrentHashMap.newKeySet();
 
   private final Path folder;
@@ -52,12 +52,12 @@ public final class TestCluster implements AutoCloseable {
     return builder().start();
   }
 
-  /** For more nodes, topics and settings. */
+  /** Returns a builder for a cluster with more nodes, topics or settings. */
   public static Builder builder() {
     return new Builder();
   }
 
-  /** Describes a cluster. */
+  /** Configures a test cluster. */
   public static final class Builder {
     private final Map<String, String> settings = new HashMap<>();
     private final Map<String, Integer> topics = new LinkedHashMap<>();
@@ -70,7 +70,10 @@ public final class TestCluster implements AutoCloseable {
 
     private Builder() {}
 
-    /** So many nodes. Each is a broker and a controller: three survive the loss of one. */
+    /**
+     * Sets the number of nodes. Each is a broker and a controller, so a cluster of three survives
+     * the loss of one node.
+     */
     public Builder nodes(int count) {
       if (count < 1 || count > 9) {
         throw new IllegalArgumentException("a test cluster has 1 to 9 nodes, not " + count);
@@ -79,15 +82,16 @@ public final class TestCluster implements AutoCloseable {
       return this;
     }
 
-    /** A topic that is there from the start. */
+    /** Adds a topic to create at startup. */
     public Builder topic(String name, int partitions) {
       topics.put(name, partitions);
       return this;
     }
 
     /**
-     * A broker setting for all nodes, by Kafka's name. Listeners and folders are the kit's. {@code
-     * node.id} is the id of the first node, by default 1; the others follow.
+     * Sets a broker setting on all nodes, by its Kafka name. Listeners and log directories can't be
+     * set. {@code node.id} sets the id of the first node (default 1), and the other ids count up
+     * from it.
      */
     public Builder setting(String name, String value) {
       NodeSettings.requireFree(name);
@@ -102,13 +106,13 @@ public final class TestCluster implements AutoCloseable {
       return this;
     }
 
-    /** Runs the nodes as child processes of the Barnabas that is installed there. */
+    /** Runs the nodes as child processes, using the Barnabas installation in {@code folder}. */
     public Builder installation(Path folder) {
       launchers = () -> ChildProcess.installedAt(folder);
       return this;
     }
 
-    /** Runs the nodes as child processes on the Java, 25 or later, that is installed there. */
+    /** Runs the nodes as child processes, using the JDK (25 or later) in {@code folder}. */
     public Builder javaHome(Path folder) {
       launchers = () -> ChildProcess.onJava(folder);
       return this;
@@ -126,22 +130,25 @@ public final class TestCluster implements AutoCloseable {
       return this;
     }
 
-    /** Of the first nodes; 0 is any free one. */
+    /** Sets the ports of the first nodes; 0 picks a free port. */
     Builder ports(int... fixed) {
       ports = fixed;
       return this;
     }
 
-    /** Runs first when the JVM exits: clients that close without a broker wait for one. */
+    /**
+     * Sets a hook that runs at JVM exit before the brokers stop, because closing a client blocks if
+     * no broker is running.
+     */
     Builder beforeExit(Runnable close) {
       closeClients = close;
       return this;
     }
 
     /**
-     * Returns when all nodes serve clients and the topics have leaders.
+     * Starts the cluster, and waits until all nodes serve clients and all topics have leaders.
      *
-     * @throws IllegalStateException if that fails; nothing is left running
+     * @throws IllegalStateException if startup fails; nothing is left running
      */
     public TestCluster start() {
       Launcher launcher = launchers.get();
@@ -172,8 +179,8 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Spring's KRaft broker ignores fixed ports, so tests whose contexts are cached often name the
-   * same.
+   * Returns 0 if another test cluster uses the port. Spring's KRaft broker ignores fixed ports, so
+   * existing tests with cached contexts often request the same port.
    */
   private static int unlessOfAnotherCluster(int port) {
     if (!CLIENT_PORTS.contains(port)) {
@@ -186,13 +193,13 @@ public final class TestCluster implements AutoCloseable {
     return 0;
   }
 
-  /** For {@code bootstrap.servers}. It stays the same when nodes stop and start. */
+  /** Returns the value for {@code bootstrap.servers}, which stays the same when nodes restart. */
   public String bootstrapServers() {
     return nodes.stream().map(node -> node.settings().address()).collect(Collectors.joining(","));
   }
 
   /**
-   * For {@code schema.registry.url}: each node's URL, with commas between them.
+   * Returns the value for {@code schema.registry.url}: the comma-separated URLs of all nodes.
    *
    * @throws IllegalStateException if the cluster was started without the registry
    */
@@ -222,7 +229,9 @@ public final class TestCluster implements AutoCloseable {
             () -> new IllegalStateException("the test cluster was started without " + option));
   }
 
-  /** Holds each node's data, and a child process's output, until the cluster is closed. */
+  /**
+   * Returns the directory with each node's data and child process output. It is deleted on close.
+   */
   public Path folder() {
     return folder;
   }
@@ -232,7 +241,7 @@ public final class TestCluster implements AutoCloseable {
     createTopic(name, partitions, Map.of());
   }
 
-  /** The same with topic settings, such as {@code cleanup.policy}. */
+  /** Like {@link #createTopic(String, int)}, with topic settings such as {@code cleanup.policy}. */
   public synchronized void createTopic(String name, int partitions, Map<String, String> settings) {
     TestNode asked = serving();
     if (!hasQuorum()) {
@@ -247,7 +256,7 @@ public final class TestCluster implements AutoCloseable {
     running().forEach(node -> node.admin().leaders(name));
   }
 
-  /** The id of the node that leads a partition; waits for an election. */
+  /** Returns the node id of a partition's leader, waiting for an election if necessary. */
   public synchronized int leaderOf(String topic, int partition) {
     Integer leader = serving().admin().leaders(topic).get(partition);
     if (leader == null) {
@@ -257,13 +266,17 @@ public final class TestCluster implements AutoCloseable {
   }
 
   /**
-   * Shuts a node down cleanly, also one that waits for its quorum. It keeps its data and its port.
+   * Shuts a node down cleanly, even if it is still waiting for a quorum. The node keeps its data
+   * and its port.
    */
   public synchronized void stopNode(int id) {
     node(id).stop();
   }
 
-  /** Starts a stopped node. Returns when it serves clients, or at once while no quorum runs. */
+  /**
+   * Starts a stopped node and waits until it serves clients. Returns immediately if too few nodes
+   * are running to form a quorum.
+   */
   public synchronized void startNode(int id) {
     node(id).launch();
     awaitQuorum();
@@ -336,7 +349,7 @@ public final class TestCluster implements AutoCloseable {
     try {
       Runtime.getRuntime().removeShutdownHook(closeAtExit);
     } catch (IllegalStateException exiting) {
-      // The hook finds nothing left to do.
+      // The JVM is already exiting, and the hook will do nothing.
     }
   }
 

@@ -12,7 +12,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
-/** One node, through its starts and stops. */
+/** A node of a test cluster, which can be stopped and restarted. */
 final class TestNode {
   static final Duration PATIENCE = Duration.ofSeconds(60);
 
@@ -48,7 +48,10 @@ final class TestNode {
     }
   }
 
-  /** Fails with the first that fails, for which the others may be waiting. */
+  /**
+   * Waits for all nodes to start. Throws as soon as any node fails, because the others may be
+   * waiting for that node.
+   */
   static void awaitStart(List<TestNode> nodes) {
     List<TestNode> waiting = new ArrayList<>(nodes);
     try {
@@ -81,7 +84,10 @@ final class TestNode {
         "node " + settings.id() + " did not start: " + cause + endOfLog(), cause);
   }
 
-  /** Of a child process. Its folder is deleted when a start fails. */
+  /**
+   * Returns the tail of a child process's log for the error message, because a failed start deletes
+   * the log.
+   */
   private String endOfLog() {
     try {
       List<String> lines = Files.readAllLines(settings.log());

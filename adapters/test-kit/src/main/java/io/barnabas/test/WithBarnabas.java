@@ -8,25 +8,25 @@ import java.lang.annotation.Target;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /**
- * Gives a JUnit test class, or one test, a cluster of its own. Constructors and methods get it as a
- * parameter of type {@link TestCluster}. Nested classes share the outer one's.
+ * Gives a JUnit test class or method its own cluster. Constructors and methods receive it as a
+ * parameter of type {@link TestCluster}. Nested classes share the outer class's cluster.
  *
- * <p>On a Spring test the cluster belongs to the application context, is cached with it, and has a
- * schema registry. Spring's properties point to both, and placeholders in topics and settings are
- * resolved. {@link EmbeddedBarnabas} has more attributes.
+ * <p>In a Spring test the cluster belongs to the application context, is cached with it, and has a
+ * schema registry. Spring's properties point to the brokers and the registry, and placeholders in
+ * topics and settings are resolved. {@link EmbeddedBarnabas} has more attributes.
  */
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @ExtendWith({BarnabasExtension.class, EmbeddedKafkaHabits.class})
 public @interface WithBarnabas {
-  /** How many nodes; three survive the loss of one. */
+  /** The number of nodes. A cluster of three survives the loss of one node. */
   int nodes() default 1;
 
-  /** Topics that are there from the start. */
+  /** Topics to create at startup. */
   String[] topics() default {};
 
-  /** Of each of those topics. */
+  /** The partition count of each of the {@link #topics}. */
   int partitions() default 1;
 
   /** Broker settings, each as {@code name=value}. */

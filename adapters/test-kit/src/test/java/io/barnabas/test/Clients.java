@@ -13,13 +13,13 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** What the tests do with a cluster. */
+/** Client helpers for the tests. */
 final class Clients {
   static final Path JAVA_HOME = Path.of(System.getProperty("java.home"));
 
   private Clients() {}
 
-  /** The offset that a record gets in partition 0. */
+  /** Sends a record to partition 0 and returns its offset. */
   static long send(String servers, String topic, String value) throws Exception {
     try (var producer =
         new KafkaProducer<>(
@@ -45,7 +45,7 @@ final class Clients {
     }
   }
 
-  /** Another JVM for tests, with its temporary files in that folder. */
+  /** Prepares a child JVM that uses {@code temp} as its temporary directory. */
   static ProcessBuilder jvm(Path temp, String... words) {
     List<String> command = new ArrayList<>();
     command.add(JAVA_HOME.resolve("bin/java").toString());

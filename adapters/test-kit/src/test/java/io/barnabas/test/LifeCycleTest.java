@@ -125,7 +125,7 @@ class LifeCycleTest {
         try {
           files.add(Files.readSymbolicLink(descriptor));
         } catch (IOException closed) {
-          // Not open any more.
+          // The descriptor was closed in the meantime.
         }
       }
     }
@@ -177,7 +177,10 @@ class LifeCycleTest {
     assertThatThrownBy(cluster::schemaRegistryUrl).hasMessageContaining("without schemaRegistry");
   }
 
-  /** Has a child of each kind, until its input ends. */
+  /**
+   * Starts a bundled and an installed broker as child processes, then waits for standard input to
+   * close.
+   */
   static final class Doomed {
     public static void main(String[] arguments) throws IOException {
       Mode.CHILD.builder().start();
@@ -192,7 +195,7 @@ class LifeCycleTest {
     private Doomed() {}
   }
 
-  /** Only makes a folder. */
+  /** Creates a temporary directory, which triggers the cleanup of abandoned directories. */
   static final class Next {
     public static void main(String[] arguments) throws IOException {
       Files.delete(TempFolders.create("next"));

@@ -15,7 +15,7 @@ import org.springframework.test.context.DynamicPropertyRegistry;
 import org.springframework.test.context.DynamicPropertySource;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
-/** Wired as it had to be with 0.3.0. */
+/** Tests the manual Spring wiring that 0.3.0 required. */
 @Timeout(120)
 @SpringJUnitConfig
 @WithBarnabas

@@ -45,7 +45,7 @@ import org.springframework.test.context.TestPropertySource;
 import org.springframework.test.context.aot.DisabledInAotMode;
 import org.springframework.test.context.junit.jupiter.SpringJUnitConfig;
 
-/** No bean here is a client, so a property that is left wrong reaches nothing. */
+/** No bean in this test is a client, so a wrong address is never connected to. */
 @Timeout(120)
 @SpringTest.OfTheShop
 @Tag("slow")
@@ -247,7 +247,7 @@ class SpringTest {
   @WithBarnabas
   static class Outer {
     @NestedTestConfiguration(NestedTestConfiguration.EnclosingConfiguration.OVERRIDE)
-    @SuppressWarnings("ClassCanBeStatic") // JUnit's nested classes are inner ones
+    @SuppressWarnings("ClassCanBeStatic") // JUnit's nested classes can't be static
     class Overriding {}
   }
 

@@ -36,8 +36,8 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A JVM's default file system that refuses on Linux what Windows refuses: opening a folder,
- * renaming a folder with an open file, replacing an open file, some names, and Unix's attributes.
+ * A default file system for Linux that rejects what Windows rejects: opening a directory, renaming
+ * a directory with an open file, replacing an open file, some file names, and Unix attributes.
  */
 public final class WindowsFiles extends FileSystemProvider {
   private final FileSystemProvider linux;
@@ -96,7 +96,7 @@ public final class WindowsFiles extends FileSystemProvider {
             return true;
           }
         } catch (IOException closed) {
-          // Not open any more.
+          // The descriptor was closed in the meantime.
         }
       }
     }

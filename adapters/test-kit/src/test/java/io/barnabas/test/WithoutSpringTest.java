@@ -11,7 +11,10 @@ import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The verifier may load a type that a class only mentions. */
+/**
+ * Checks that classes link without optional dependencies. The bytecode verifier may load a type
+ * that a class merely references.
+ */
 class WithoutSpringTest {
   @ParameterizedTest
   @CsvSource({
