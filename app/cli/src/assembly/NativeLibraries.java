@@ -16,7 +16,10 @@ import java.util.zip.ZipFile;
 final class NativeLibraries {
   private NativeLibraries() {}
 
-  /** BoringSSL is large, and only processes that have the folder on their library path use it. */
+  /**
+   * BoringSSL is removed from its jar: it is large, and is only used by processes that have the
+   * unpacked libraries on their library path.
+   */
   static boolean staysInJar(String entry) {
     return !entry.contains("/libnetty_tcnative");
   }

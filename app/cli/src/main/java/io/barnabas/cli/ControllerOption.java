@@ -4,7 +4,7 @@ import io.barnabas.client.Cluster;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Lets a tool ask the controllers instead of the brokers (KIP-919). */
+/** Lets a tool connect to the controllers instead of the brokers (KIP-919). */
 public final class ControllerOption {
   @Option(
       names = "--bootstrap-controller",
@@ -16,7 +16,7 @@ public final class ControllerOption {
     return controllers != null;
   }
 
-  /** A client of the controllers if they are named, else of the brokers. */
+  /** Returns a client for the controllers if the option is set, and otherwise for the brokers. */
   public Cluster cluster(ConnectionOptions connection) {
     return controllers == null ? connection.cluster() : connection.controllers(controllers);
   }

@@ -7,15 +7,16 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * A call that needs a class written against Kafka's interfaces. An installation hands the whole
- * call to Apache Kafka's own program, so throw it before anything is read or printed.
+ * Thrown when a command needs a class written against Kafka's interfaces. An installed Barnabas
+ * then reruns the whole command with Apache Kafka's tool, so throw this before reading input or
+ * printing output.
  */
 @Internal
 public final class NeedsKafkaException extends UsageException {
   private final String mainClass;
 
   /**
-   * @param program its main class, below {@code org.apache.kafka.tools}
+   * @param program the main class of Kafka's tool, relative to {@code org.apache.kafka.tools}
    */
   public NeedsKafkaException(String message, String program) {
     super(message);

@@ -21,17 +21,17 @@ public final class OptionChecks {
     }
   }
 
-  /** Refuses an option that is given with an action that does not take it. */
+  /** Rejects an option that the chosen action does not accept. */
   public static <A> void allow(boolean isGiven, String option, A action, Set<A> allowed) {
     refuse(isGiven && !allowed.contains(action), option + " does not go with " + action);
   }
 
-  /** How many of some options are given. */
+  /** Counts the options that are present. */
   public static long count(Boolean... areGiven) {
     return Stream.of(areGiven).filter(it -> it).count();
   }
 
-  /** The only action that is given. */
+  /** Returns the chosen action, and throws unless exactly one was given. */
   public static <A> A oneOf(Map<A, Boolean> areGiven, String message) {
     List<A> given = areGiven.keySet().stream().filter(areGiven::get).toList();
     require(given.size() == 1, message);

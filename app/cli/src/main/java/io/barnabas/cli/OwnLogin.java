@@ -12,15 +12,16 @@ import java.nio.file.Path;
 import java.util.Map;
 import javax.net.ssl.SSLSocket;
 
-/**
- * Finds the administrator's login that {@code barnabas secure} has written into this installation.
- */
+/** Finds the admin credentials that {@code barnabas secure} wrote into this installation. */
 public final class OwnLogin {
   private static final int TIMEOUT_MS = 10_000;
 
   private OwnLogin() {}
 
-  /** Its settings if one of the servers has a certificate of this installation's CA, else none. */
+  /**
+   * Returns the admin client settings if any of the servers has a certificate from this
+   * installation's CA, and otherwise an empty map.
+   */
   public static Map<String, String> at(String servers) {
     Path file =
         Path.of(

@@ -2,7 +2,7 @@ package io.barnabas.cli;
 
 import java.util.stream.Collectors;
 
-/** Writes one line of a properties file, in ASCII, so that it reads back as it was given. */
+/** Formats one line of a properties file in ASCII, escaped so that it parses back unchanged. */
 public final class PropertyLine {
   private PropertyLine() {}
 

@@ -14,7 +14,9 @@ import java.net.http.HttpClient;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses the proxy and its login for each address, as a repository may redirect to any host. */
+/**
+ * Chooses the proxy and its credentials per address, because a repository may redirect to any host.
+ */
 final class ProxyChoice extends ProxySelector {
   private ProxyChoice() {}
 

@@ -19,10 +19,10 @@ import javax.net.ssl.TrustManagerFactory;
 import javax.net.ssl.X509TrustManager;
 
 /**
- * Adds the system's certificate authorities to this JVM's, for downloads behind a private CA. A JDK
- * that no package manager installed knows only the public ones.
+ * Adds the system's CAs to those that this JVM trusts, for downloads behind a private CA. A
+ * manually installed JDK trusts only public CAs.
  *
- * <p>build/toolchain/fetch runs this as a source file, so it uses nothing but the JDK.
+ * <p>build/toolchain/fetch runs this class as a source file, so it must depend only on the JDK.
  */
 final class SystemTrust {
   private static final Pattern PEM =

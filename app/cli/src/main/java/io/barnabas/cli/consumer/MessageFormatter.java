@@ -9,20 +9,20 @@ import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.Set;
 
-/** Prints records as the class of Kafka's that {@code --formatter} names. */
+/** Prints records in the format of the Kafka formatter class that {@code --formatter} names. */
 interface MessageFormatter {
   /**
-   * Prints a record, all of it or nothing.
+   * Prints a record completely or not at all.
    *
-   * @throws IllegalArgumentException if it can't be decoded
+   * @throws IllegalArgumentException if the record can't be decoded
    */
   void print(ConsumerRecord<ByteBuffer, ByteBuffer> record);
 
   /**
-   * The formatter of a class, under its name in any release of Kafka. The internal topics are
-   * always printed as Kafka 4 prints them.
+   * Returns the formatter for a class name from any Kafka release. Internal topics are always
+   * printed in Kafka 4's format.
    *
-   * @throws UsageException if it is not built in
+   * @throws UsageException if the formatter is not built in
    */
   static MessageFormatter of(String className, FormatConfig config, PrintStream out) {
     return switch (className.replaceFirst("^(org\\.apache\\.)?kafka\\..*[.$]", "")) {

@@ -18,8 +18,9 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Makes TLS and SASL settings of the bitnami image's own variables. What is set already stays. That
- * image has default passwords which everybody knows; here a missing one stops the start.
+ * Derives TLS and SASL settings from the Bitnami image's environment variables, without overriding
+ * existing settings. Bitnami falls back to well-known default passwords; here a missing password
+ * fails startup.
  */
 final class BitnamiSecurity {
   private static final String MODULES = "org.apache.kafka.common.security.";
@@ -34,14 +35,14 @@ final class BitnamiSecurity {
     this.settings = settings;
   }
 
-  /** A file in one of that image's two configuration folders. */
+  /** Finds a file in the Bitnami image's two configuration directories. */
   static Optional<Path> mounted(Container container, String file) {
     return container.firstExisting(
         container.get("KAFKA_MOUNTED_CONF_DIR").orElse("/bitnami/kafka/config") + "/" + file,
         "/opt/bitnami/kafka/config/" + file);
   }
 
-  /** Adds the settings, and gives the SCRAM users of a new cluster. */
+  /** Adds the settings, and returns the SCRAM users to create in a new cluster. */
   Set<String> apply() throws UserTextException {
     if (!container.get("KAFKA_ZOOKEEPER_PROTOCOL").orElse("PLAINTEXT").equals("PLAINTEXT")) {
       throw new ClientException(
@@ -60,7 +61,8 @@ final class BitnamiSecurity {
     config
         .controllerListener()
         .ifPresent(name -> addController(name, config.listeners().protocolOf(name)));
-    // Controllers write the first metadata, also those that have no listener for clients.
+    // Controllers write the initial metadata, so they need the users even without a client
+    // listener.
     for (String mechanism : List.of("SCRAM-SHA-256", "SCRAM-SHA-512")) {
       if (settings.getOrDefault(ENABLED, mechanism).contains(mechanism)) {
         clients().forEach((user, password) -> addScramUser(mechanism, user, password));

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * What a container is started with.
+ * A container's environment variables and file system.
  *
- * @param root of its file system
+ * @param root the root of the file system
  */
 record Container(Map<String, String> variables, Path root) {
   Path path(String absolute) {
@@ -24,7 +24,8 @@ record Container(Map<String, String> variables, Path root) {
   }
 
   /**
-   * A variable that is not blank. {@code NAME_FILE} names a file with its value, such as a secret.
+   * Returns a variable's value unless it is blank. If {@code NAME_FILE} is set, the value is read
+   * from that file, such as a mounted secret.
    */
   Optional<String> get(String name) {
     String file = variables.getOrDefault(name + "_FILE", "");
@@ -49,7 +50,7 @@ record Container(Map<String, String> variables, Path root) {
                     "KAFKA_(CFG_|CLIENT_USERS|CERTIFICATE_|TLS_).*|ALLOW_PLAINTEXT_LISTENER"));
   }
 
-  /** Not the variables, which have passwords. */
+  /** Omits the variables, which contain passwords. */
   @Override
   public String toString() {
     return root.toString();

@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     name = "container-entrypoint",
     description = "Start a broker as KAFKA_* and KAFKA_CFG_* say.")
 public final class ContainerCommand implements Callable<Integer> {
-  /** The apache image's, so that controllers which were given none agree. */
+  /** The default of the apache/kafka image, so that controllers without a configured id agree. */
   private static final String DEFAULT_CLUSTER_ID = "5L6g3nShT-eMCtK--X86sw";
 
   private final Console console;
@@ -54,7 +54,10 @@ public final class ContainerCommand implements Callable<Integer> {
   @Option(names = "--no-format", hidden = true)
   private boolean skipsFormat;
 
-  /** An earlier step wrote the file. What was edited or formatted since wins over the variables. */
+  /**
+   * Set if an earlier step already wrote the settings file. Later edits and storage formatting then
+   * take precedence over the variables.
+   */
   @Option(names = "--configured", hidden = true)
   private boolean isConfigured;
 
@@ -65,8 +68,8 @@ public final class ContainerCommand implements Callable<Integer> {
   private @Nullable Path named;
 
   /**
-   * @param root of the container's file system
-   * @param home of the installation
+   * @param root the root of the container's file system
+   * @param home the installation directory
    */
   public ContainerCommand(Console console, Map<String, String> variables, Path root, Path home) {
     this.console = console;
@@ -108,7 +111,7 @@ public final class ContainerCommand implements Callable<Integer> {
     }
   }
 
-  /** A temporary file is readable for its owner only. */
+  /** Writes through a temporary file, which makes the result readable only by its owner. */
   private static void write(Path file, Map<String, String> settings) throws IOException {
     Path whole = Files.createTempFile(file.toAbsolutePath().getParent(), "barnabas", ".new");
     Files.writeString(
@@ -135,7 +138,7 @@ public final class ContainerCommand implements Callable<Integer> {
             .findFirst();
     boolean isSkipped =
         container.get("KAFKA_SKIP_KRAFT_STORAGE_INIT").orElse("").matches("(?i)true|yes|1");
-    // Any other node makes an id, or asks the controllers for it.
+    // Other nodes generate a cluster id or fetch it from the controllers.
     boolean needsId =
         config.cluster().isController()
             && (config.cluster().hasFixedVoters()
@@ -164,12 +167,18 @@ public final class ContainerCommand implements Callable<Integer> {
     return status;
   }
 
-  /** Kubernetes starts no pod without its volumes, so an empty one was replaced. */
+  /**
+   * Kubernetes never starts a pod without its volumes, so in a pod an empty volume is a replaced
+   * volume.
+   */
   private boolean isPod() {
     return container.get("KUBERNETES_SERVICE_HOST").or(() -> container.get("POD_NAME")).isPresent();
   }
 
-  /** The volume may only have been left out of the container's command. */
+  /**
+   * Marks a directory as auto-formatted. It may have been empty only because the container was
+   * started without its volume.
+   */
   private static void markFormatted(Path directory) {
     try {
       if (LogDirectories.isFormatted(directory)) {
@@ -182,8 +191,8 @@ public final class ContainerCommand implements Callable<Integer> {
   }
 
   /**
-   * One formatted directory is enough: an empty one beside it is a new or missing disk, which the
-   * broker handles.
+   * Whether any directory is formatted. An empty directory beside a formatted one is a new or
+   * missing disk, which the broker handles.
    */
   private boolean isFormatted(BrokerConfig config, Optional<String> id) {
     List<Path> formatted =
@@ -201,14 +210,18 @@ public final class ContainerCommand implements Callable<Integer> {
         if (!isConfigured) {
           throw new ClientException(conflict);
         }
-        // Testcontainers for Go formats with a random id, whatever CLUSTER_ID it has set.
+        // Testcontainers for Go formats with a random id, regardless of the CLUSTER_ID that it
+        // sets.
         console.err().println("Warning: " + conflict);
       }
     }
     return !formatted.isEmpty();
   }
 
-  /** Older releases of Kafka stored an id decoded and encoded again, which may change its end. */
+  /**
+   * Also compares the decoded ids: older Kafka releases re-encoded an id before storing it, which
+   * can change its ending.
+   */
   private static boolean isSameId(String given, String stored) {
     try {
       return given.equals(stored)

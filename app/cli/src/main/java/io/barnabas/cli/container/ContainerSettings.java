@@ -13,7 +13,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Puts a broker's settings together: a file, then the variables, then the command line. */
+/**
+ * Merges a broker's settings from a file, environment variables and the command line, in increasing
+ * precedence.
+ */
 final class ContainerSettings {
   private static final String LISTENERS = "listeners";
   private static final String ADVERTISED = "advertised.listeners";
@@ -65,7 +68,10 @@ final class ContainerSettings {
     return !settings.getOrDefault(name, "").isEmpty();
   }
 
-  /** Bitnami's image has these in its own file, so Compose files may name only the voters. */
+  /**
+   * Applies the defaults from the Bitnami image's settings file, because Compose files may set only
+   * the voters.
+   */
   private void addQuorumDefaults() {
     if (isSet("controller.quorum.voters") && !isSet("zookeeper.connect")) {
       String roles = settings.computeIfAbsent("process.roles", _ -> "broker,controller");
@@ -110,7 +116,10 @@ final class ContainerSettings {
     }
   }
 
-  /** The apache and confluentinc images name stores and password files below one folder. */
+  /**
+   * In the apache and confluentinc images, keystore, truststore and password file names are
+   * relative to /etc/kafka/secrets.
+   */
   private void addSecretFiles() {
     for (String store : List.of("key", "keystore", "truststore")) {
       String prefix = "KAFKA_SSL_" + store.toUpperCase(Locale.ROOT);
@@ -134,7 +143,7 @@ final class ContainerSettings {
     return settings;
   }
 
-  /** Those that a new cluster begins with, in the form of {@code --add-scram}. */
+  /** Returns the initial SCRAM users of a new cluster, in the syntax of {@code --add-scram}. */
   List<String> scramUsers() {
     return scramUsers;
   }

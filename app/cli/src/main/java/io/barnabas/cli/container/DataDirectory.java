@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * Chooses where data is kept when no setting says it. The images differ, and their variables do not
- * tell.
+ * Chooses the data directory if none is configured. Each Kafka image has a different default, and
+ * the variables don't identify the image.
  */
 record DataDirectory(Container container) {
   static final String OWN = "/var/lib/barnabas";
@@ -20,7 +20,7 @@ record DataDirectory(Container container) {
   private static final List<String> KNOWN =
       List.of(BITNAMI, "/tmp/kraft-combined-logs", "/tmp/kafka-logs", CONFLUENT, OWN);
 
-  /** Where data is already, else where a volume is mounted, else the usual place. */
+  /** Prefers a directory that has data, then one on a mounted volume, then the image's default. */
   Path choose(boolean hasKafkaVariables) throws IOException {
     List<String> used = KNOWN.stream().filter(this::mayHaveData).toList();
     if (used.size() > 1) {
@@ -34,12 +34,18 @@ record DataDirectory(Container container) {
     return container.path(Stream.concat(used.stream(), mounted).findFirst().orElse(usual));
   }
 
-  /** A directory that can't be looked into must not be passed over for an empty one. */
+  /**
+   * An unreadable directory counts as having data, so that an empty directory is not chosen
+   * instead.
+   */
   private boolean mayHaveData(String directory) {
     return !Files.notExists(container.path(directory).resolve("meta.properties"));
   }
 
-  /** Without anonymous volumes, which the engine makes by itself and names with 64 hex digits. */
+  /**
+   * Returns the mount points, except anonymous volumes, which the container engine creates itself
+   * and names with 64 hex digits.
+   */
   private List<Path> mounts() throws IOException {
     Path table = container.path("/proc/self/mountinfo");
     if (!Files.exists(table)) {

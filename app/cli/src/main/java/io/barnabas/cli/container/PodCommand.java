@@ -37,7 +37,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** The waits of the Helm chart's pods. Each says on standard error what it waits for. */
+/**
+ * Commands that the Helm chart's pods use to wait for a condition. Each prints what it is waiting
+ * for to standard error.
+ */
 @Internal
 @Command(name = "pod", hidden = true, description = "For the Helm chart: the waits of its pods.")
 public final class PodCommand {
@@ -61,8 +64,8 @@ public final class PodCommand {
   }
 
   /**
-   * The first voter founds the quorum only when all other pods say that their volumes are empty
-   * too. Otherwise the loss of its volume would make a second cluster.
+   * The first voter bootstraps the quorum only if all other pods also report empty volumes.
+   * Otherwise, losing the first voter's volume would create a second cluster.
    */
   @Command(description = "With an empty volume: print 'join CLUSTER_ID' or 'found DIRECTORY_ID'.")
   void join(
@@ -105,7 +108,7 @@ public final class PodCommand {
     }
   }
 
-  /** As told by a voter that knows a leader. */
+  /** Fetches the cluster id from a voter that knows the quorum's leader. */
   private static String clusterId(
       Cluster cluster, List<BrokerAddress> voters, String idPrefix, List<String> reasons) {
     for (BrokerAddress voter : voters) {
@@ -198,7 +201,10 @@ public final class PodCommand {
     }
   }
 
-  /** A cluster without a quorum has nothing to lose, and the roll may be what repairs it. */
+  /**
+   * Prints nothing if there is no quorum: a rolling restart can't make that worse, and may repair
+   * it.
+   */
   @Command(description = "Print the ids of the nodes that are down, if the others have a quorum.")
   void down() {
     try (Cluster cluster = cluster()) {
@@ -219,7 +225,7 @@ public final class PodCommand {
         .findFirst();
   }
 
-  /** Answers the kubelet as a starting node does, so that it leaves the pod alone. */
+  /** Responds to the kubelet's probes like a starting node, so that the pod is not restarted. */
   private Closeable standIn(BrokerConfig config, String host, String state) throws IOException {
     Optional<MetricsPort> probes = config.metrics().map(it -> new MetricsPort(it, config));
     PodState told = new PodState(new BrokerAddress(host, statePort), state);
@@ -230,7 +236,7 @@ public final class PodCommand {
   }
 
   private Cluster cluster() {
-    // Pods come and go.
+    // Cache DNS results only briefly, because pod addresses change.
     Security.setProperty("networkaddress.cache.ttl", "1");
     Security.setProperty("networkaddress.cache.negative.ttl", "1");
     ClientProperties settings =
@@ -243,7 +249,7 @@ public final class PodCommand {
     return Cluster.of(settings, "barnabas-cli");
   }
 
-  /** Repeats a look until it throws nothing. */
+  /** Retries until the supplier stops throwing. */
   private <T> T await(Supplier<T> look) throws InterruptedException {
     String told = "";
     while (true) {

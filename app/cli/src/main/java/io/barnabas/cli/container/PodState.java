@@ -11,8 +11,9 @@ import java.net.ServerSocket;
 import java.net.Socket;
 
 /**
- * Tells other pods why this one runs no node. A mesh's sidecar accepts connections at every port,
- * so only an answer counts. The question names the pod, since addresses are reused.
+ * Reports to other pods why this pod is not running a node. A successful connection proves nothing,
+ * because a service mesh sidecar accepts on every port. The request names the pod, because IP
+ * addresses are reused.
  */
 final class PodState implements Closeable {
   /** The volume has no data. */
@@ -25,7 +26,7 @@ final class PodState implements Closeable {
 
   private final ServerSocket server;
 
-  /** Listens at the port of its own address. */
+  /** Listens on the port of {@code own}, this pod's address. */
   PodState(BrokerAddress own, String state) throws IOException {
     server = new ServerSocket(own.port());
     Thread.ofVirtual().start(() -> serve(own.host(), state));
@@ -38,12 +39,12 @@ final class PodState implements Closeable {
           write(socket, state);
         }
       } catch (IOException _) {
-        // Whoever has asked asks again.
+        // The peer will retry.
       }
     }
   }
 
-  /** False if the pod does not answer. */
+  /** Whether the pod reports this state; false if it does not respond. */
   static boolean is(BrokerAddress pod, String state) {
     try (Socket socket = new Socket()) {
       socket.connect(new InetSocketAddress(pod.host(), pod.port()), ANSWER_MS);

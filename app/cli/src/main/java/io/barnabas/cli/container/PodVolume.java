@@ -36,7 +36,10 @@ record PodVolume(BrokerConfig config) {
     return Path.of(config.storage().logDirs().getFirst());
   }
 
-  /** A replaced claim has the size of the StatefulSet's template, even if the others were grown. */
+  /**
+   * Checks that the broker's replicas fit on the volume. A replaced claim gets the size in the
+   * StatefulSet's template, even if the other claims were expanded.
+   */
   void requireRoom(Cluster cluster, BrokerAddress anyBroker) {
     long needed = bytesOf(cluster, anyBroker, config.nodeId());
     long free = directory().toFile().getUsableSpace();
@@ -47,10 +50,13 @@ record PodVolume(BrokerConfig config) {
     }
   }
 
-  /** Of a broker's replicas, as the others have them; 0 while no broker runs. */
+  /**
+   * Returns the total size of a broker's partitions as the other replicas report it, or 0 if no
+   * broker is running.
+   */
   private static long bytesOf(Cluster cluster, BrokerAddress anyBroker, int broker) {
     try (BrokerConnection first = cluster.newConnection(anyBroker)) {
-      // One attempt, so that a new cluster's brokers do not wait for each other.
+      // Try only once, so that a new cluster's brokers do not wait for each other.
       first.ask(new DescribeClusterRequest(), DescribeClusterResponse.class);
     } catch (ClientException _) {
       return 0;
@@ -73,7 +79,7 @@ record PodVolume(BrokerConfig config) {
     return own.stream().mapToLong(it -> sizes.getOrDefault(it, 0L)).sum();
   }
 
-  /** A new cluster must not take the place of one that can be restored. */
+  /** Refuses to create a new cluster if the bucket has a backup that could be restored instead. */
   void requireNoBackup() {
     if (!config.backup().isEnabled()) {
       return;
@@ -91,7 +97,10 @@ record PodVolume(BrokerConfig config) {
     }
   }
 
-  /** In the chart's words, what the brokers' listeners had when they last registered. */
+  /**
+   * Returns the security features of the brokers' last registered listeners, by the chart's names
+   * for them: "tls" and "logins".
+   */
   Set<String> protection() throws IOException {
     String clusterId = LogDirectories.metadata(directory()).getOrDefault("cluster.id", "");
     Set<String> words = new TreeSet<>();

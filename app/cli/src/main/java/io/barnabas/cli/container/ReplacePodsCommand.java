@@ -29,8 +29,9 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Kubernetes 1.35.0 to 1.35.3 replace no pod of a StatefulSet while one is not ready, not even that
- * one, so no upgrade or rollback can repair it. This deletes such a pod until it is stopped.
+ * Deletes broken pods that block a rollout, and runs until stopped. Kubernetes 1.35.0 to 1.35.3
+ * replace no pod of a StatefulSet while any pod is unready, so neither an upgrade nor a rollback
+ * can repair that pod.
  */
 @Internal
 @Command(
@@ -106,7 +107,10 @@ public final class ReplacePodsCommand implements Callable<Integer> {
     }
   }
 
-  /** A missing node if there is no such object. The kubelet replaces the token now and then. */
+  /**
+   * Returns a {@code MissingNode} if the object does not exist. Reads the token on every call,
+   * because the kubelet rotates it.
+   */
   private JsonNode send(SSLSocketFactory tls, String method, String path, @Nullable Object body)
       throws IOException {
     var http =

@@ -7,12 +7,12 @@ import java.util.Optional;
 /**
  * A StatefulSet and its pods, as Kubernetes describes them.
  *
- * @param pods in the order of their numbers; a missing node for a pod that does not exist
+ * @param pods ordered by ordinal, with a {@code MissingNode} for a pod that does not exist
  */
 record Rollout(JsonNode set, List<JsonNode> pods) {
   /**
-   * A pod that is not ready and lacks the newest template, if replacing it risks no other pod. A
-   * template that has broken one pod reaches no second one while any pod serves.
+   * Returns an unready pod with an outdated template, if replacing it endangers no other pod. While
+   * any pod is ready, a template that broke one pod is not applied to a second.
    */
   Optional<JsonNode> podToReplace() {
     if (set.at("/status/observedGeneration").asLong() < set.at("/metadata/generation").asLong()) {
@@ -25,7 +25,7 @@ record Rollout(JsonNode set, List<JsonNode> pods) {
     if (unready.size() < pods.size() && !unready.stream().allMatch(this::isOutdated)) {
       return Optional.empty();
     }
-    // Several nodes that run may only be waiting for their controller.
+    // Skip running pods: if several are unready, they may just be waiting for the controller.
     return unready.reversed().stream().filter(it -> isOutdated(it) && !isRunning(it)).findFirst();
   }
 
@@ -49,7 +49,7 @@ record Rollout(JsonNode set, List<JsonNode> pods) {
                         && it.path("status").asText().equals("True"));
   }
 
-  /** A sidecar does not count. */
+  /** Whether the Barnabas container is running; sidecars are ignored. */
   private static boolean isRunning(JsonNode pod) {
     return pod.at("/status/containerStatuses")
         .valueStream()

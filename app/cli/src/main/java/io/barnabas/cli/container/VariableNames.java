@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 /** Maps {@code KAFKA_*} and {@code KAFKA_CFG_*} to the names of settings. */
 final class VariableNames {
   /**
-   * For the JVM, for the images' own scripts, or what Kubernetes adds for a service named kafka.
+   * Variables that are not broker settings: JVM options, inputs to the images' scripts, and the
+   * variables that Kubernetes adds for a service named kafka.
    */
   private static final Pattern NO_SETTING =
       Pattern.compile(
@@ -33,7 +34,8 @@ final class VariableNames {
   private VariableNames() {}
 
   /**
-   * {@code KAFKA_CFG_} wins. A name that is no setting is passed on, and the broker warns of it.
+   * {@code KAFKA_CFG_} takes precedence over {@code KAFKA_}. Unknown names are passed through, and
+   * the broker warns about them.
    */
   static Map<String, String> settings(Map<String, String> variables) throws UserTextException {
     Map<String, String> settings = new TreeMap<>();
@@ -59,13 +61,19 @@ final class VariableNames {
         .replace("clientcnxnsocket", "clientCnxnSocket");
   }
 
-  /** The images paste values into a properties file, so people write them with its escapes. */
+  /**
+   * Decodes properties-file escapes. Users write them because the Kafka images paste values into a
+   * properties file.
+   */
   private static String unescaped(String name, String value) throws UserTextException {
     String line = value.replace("\r", "").replaceAll("(?<!\\\\)\n", "\\\\n");
     return UserProperties.parse("value=" + line, name).getOrDefault("value", "");
   }
 
-  /** Gives a listener such as SASL_SSL the underscore back that its variable's name has lost. */
+  /**
+   * Restores the underscore in a listener name such as SASL_SSL, which the name mapping turned into
+   * a dot.
+   */
   static String withListenerName(String setting, Collection<String> listeners) {
     return listeners.stream()
         .map(name -> LISTENER + name.toLowerCase(Locale.ROOT) + ".")

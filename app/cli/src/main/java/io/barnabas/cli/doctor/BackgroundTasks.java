@@ -42,7 +42,7 @@ record BackgroundTasks(Cluster cluster, ClusterFaults faults) {
     return log.currentVoters().stream().map(it -> it.replicaId()).sorted().toList();
   }
 
-  /** Asks through one broker after the other: some may be too old to pass the request on. */
+  /** Tries each broker in turn, because older brokers can't forward the request to the node. */
   private List<Finding> of(int node, List<Integer> brokers) {
     String unchecked = "The tasks of node " + node + " were not checked: ";
     Finding why = Finding.warning(unchecked + "it does not respond.");

@@ -8,7 +8,7 @@ import io.barnabas.console.figures.PartitionFaults.Affected;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Tells of a lost quorum, nodes that are down, and partitions that lack a leader or replicas. */
+/** Reports a lost quorum, nodes that are down, and offline or under-replicated partitions. */
 record ClusterFaults(HealthReading reading) {
   /** Longer than an election takes. */
   private static final int TIMEOUT_MS = 8_000;
@@ -17,7 +17,7 @@ record ClusterFaults(HealthReading reading) {
     return new ClusterFaults(HealthReading.of(cluster, TIMEOUT_MS));
   }
 
-  /** Whether the other checks can ask this broker without waiting for a timeout. */
+  /** Whether the broker is reachable, so that other checks can query it without timing out. */
   boolean responds(int broker) {
     return !reading.unreachable().contains(broker);
   }
@@ -26,7 +26,10 @@ record ClusterFaults(HealthReading reading) {
     return reading.health().brokersDown().contains(broker);
   }
 
-  /** Those that are down too: a setting is not wrong because a broker has failed. */
+  /**
+   * Counts all brokers, including those that are down, so that a broker failure does not make a
+   * setting look wrong.
+   */
   int brokers(Cluster cluster) {
     return (int) cluster.view().nodes().keySet().stream().filter(id -> !isDown(id)).count()
         + reading.health().brokersDown().size();

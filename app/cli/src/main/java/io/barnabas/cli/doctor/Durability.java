@@ -13,7 +13,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Gatherers;
 
-/** Names the brokers and topics whose settings can lose or refuse records. None is a fault. */
+/**
+ * Warns about brokers and topics whose settings can lose or reject records. These findings are
+ * never faults.
+ */
 final class Durability {
   private static final int EXAMPLES = 5;
   private static final int TOPICS_PER_REQUEST = 200;
@@ -69,7 +72,7 @@ final class Durability {
     return findings;
   }
 
-  /** Returns whether all of them back up. */
+  /** Returns whether backup is enabled on all the brokers. */
   private boolean checkBrokers(List<Integer> brokers) {
     boolean hasBackup = true;
     for (int id : brokers) {

@@ -7,7 +7,7 @@ import io.barnabas.console.cluster.Racks;
 import io.barnabas.console.figures.PartitionFaults.Affected;
 import java.util.List;
 
-/** Tells of partitions that the loss of one rack would hit harder than it has to. */
+/** Reports partitions whose replicas could be spread over more racks. */
 record RackSpread(Cluster cluster) {
   private static final int EXAMPLES = 5;
 

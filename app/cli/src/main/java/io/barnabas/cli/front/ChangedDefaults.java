@@ -11,13 +11,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** The defaults that have an effect here, and were different in a Kafka that can be taken over. */
+/**
+ * Settings that Barnabas uses, and whose defaults differ from those of a Kafka release that it can
+ * take over.
+ */
 final class ChangedDefaults {
   static final String TITLE =
       "Defaults that differ; set them in server.properties to keep Kafka's:";
 
   /**
-   * @param release the last of 0.11, 2.8, 3.9 and 4.4 with that default
+   * @param release the latest of Kafka 0.11, 2.8, 3.9 and 4.4 that had the old default
    */
   private record Change(String name, String before, String release) {}
 
@@ -42,12 +45,12 @@ final class ChangedDefaults {
 
   private ChangedDefaults() {}
 
-  /** For a KRaft node, whose file is not known. */
+  /** Lists the changed defaults for a KRaft node whose server.properties is not available. */
   static List<String> ofKraft() {
     return of(emptyFile());
   }
 
-  /** A cluster with the metadata of Kafka 4 has left the defaults of 3.9 behind. */
+  /** Omits the defaults of Kafka 3.9 if the metadata version is already 4.0 or later. */
   static List<String> ofKraft(ClusterImage image, @Nullable BrokerConfig file) {
     boolean isKafka4 = MetadataVersion.V4_0_IV0.isReachedBy(image);
     return lines(
@@ -60,7 +63,7 @@ final class ChangedDefaults {
         Map.of(), HostDefaults.of(Runtime.getRuntime().availableProcessors(), "data"));
   }
 
-  /** A line for each that the file leaves to its default. */
+  /** Returns one line for each changed default that the config does not override. */
   static List<String> of(BrokerConfig config) {
     return lines(
         config,

@@ -18,7 +18,8 @@ import java.util.stream.Stream;
 /** Gives one principal exactly the ACLs that the Helm chart's values list. */
 record DeclaredAcls(Cluster cluster, String principal) {
   /**
-   * Denials come first, so a refused one grants nothing. What stays allowed is never interrupted.
+   * Creates DENY ACLs first, so that no access is granted if one is rejected. Access that remains
+   * allowed is never interrupted.
    */
   void replaceWith(Iterable<JsonNode> declared) {
     List<AclCreation> wanted = new ArrayList<>();
@@ -28,7 +29,7 @@ record DeclaredAcls(Cluster cluster, String principal) {
     try {
       present = present(admin);
     } catch (ServerErrorException e) {
-      // An authorizer with rules of its own has no ACL to delete.
+      // An authorizer that does not use ACLs has none to delete.
       if (e.code() == ErrorCode.SECURITY_DISABLED && wanted.isEmpty()) {
         return;
       }

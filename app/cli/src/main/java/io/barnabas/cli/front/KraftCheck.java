@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Tells whether the nodes of a KRaft cluster can be replaced one by one. */
+/** Checks whether the nodes of a KRaft cluster can be replaced one by one. */
 record KraftCheck(PrintStream out) {
   private static final String NODE_BY_NODE =
       "Replace one node at a time: shut Kafka down cleanly, and run kafka-server-start.sh with its server.properties.";
@@ -54,7 +54,7 @@ record KraftCheck(PrintStream out) {
     return conclude(survey.image(), survey.obstacles(), isAlone);
   }
 
-  /** Checks what a stopped node knows of its cluster. */
+  /** Checks the cluster metadata in a stopped node's directories. */
   boolean run(TakeoverPlan plan) {
     out.printf(
         "Cluster %s, node %d. The cluster has other nodes, so this one stays in it.%n",
@@ -72,7 +72,7 @@ record KraftCheck(PrintStream out) {
     image
         .features()
         .forEach((name, level) -> KnownFeature.obstacle(name, level).ifPresent(obstacles::add));
-    // A single node is taken over, which gives it the newest levels.
+    // Taking over a single node upgrades it to the newest feature levels.
     if (!isAlone && !MetadataVersion.OLDEST.isReachedBy(image)) {
       obstacles.add(
           "metadata.version is below %s: raise it with Kafka's kafka-features.sh upgrade"

@@ -37,7 +37,7 @@ import java.util.TreeSet;
 import java.util.stream.Gatherers;
 import java.util.stream.Stream;
 
-/** Asks the running brokers of a KRaft cluster for what decides whether it can be migrated. */
+/** Queries the running brokers of a KRaft cluster for anything that affects its migration. */
 final class KraftSurvey {
   /** Longer than an election takes. */
   private static final int TIMEOUT_MS = 8_000;
@@ -57,9 +57,10 @@ final class KraftSurvey {
   private final ClusterImage image;
 
   /**
-   * Asks.
+   * Queries the cluster.
    *
-   * @throws ClientException if it is no KRaft cluster, or a broker does not tell its settings
+   * @throws ClientException if the cluster does not use KRaft, or a broker's configs can't be
+   *     described
    */
   KraftSurvey(Cluster cluster) {
     this.cluster = cluster;
@@ -90,7 +91,7 @@ final class KraftSurvey {
     return view;
   }
 
-  /** Has the feature levels and the configs that were set at run time, and nothing else. */
+  /** Returns a partial image with only the feature levels and the dynamic configs. */
   ClusterImage image() {
     return image;
   }
@@ -99,22 +100,25 @@ final class KraftSurvey {
     return voters;
   }
 
-  /** What stands in the way, apart from what the image shows. */
+  /** Returns the migration blockers, other than those that can be found in {@link #image}. */
   List<String> obstacles() {
     return Stream.concat(obstacles.stream(), lines(refusedSettings)).toList();
   }
 
-  /** What a Barnabas broker would warn of at its start. */
+  /** Returns the config warnings that a Barnabas broker would log at startup. */
   List<String> warnings() {
     return lines(settingWarnings).toList();
   }
 
-  /** What the operator has to see to, or to expect. */
+  /** Returns notes on what the operator must do or expect during the migration. */
   List<String> cautions() {
     return List.copyOf(cautions);
   }
 
-  /** Stopping one more node could take partitions or the quorum down. */
+  /**
+   * An unhealthy cluster blocks migration, because stopping another node could take partitions or
+   * the quorum offline.
+   */
   private void reviewHealth(HealthReading reading) {
     ClusterHealth health = reading.health();
     switch (health.quorum()) {
@@ -149,7 +153,7 @@ final class KraftSurvey {
         new ConfigAdmin(cluster).describe(io.barnabas.client.admin.ConfigResource.broker(id));
     for (ConfigEntry.Synonym set :
         entries.stream().flatMap(it -> it.synonyms().stream()).toList()) {
-      // A secret has no value here.
+      // The value of a sensitive config is null.
       String value = set.value();
       if (value != null) {
         switch (set.source()) {
@@ -186,7 +190,10 @@ final class KraftSurvey {
     }
   }
 
-  /** Brokers mostly have the same settings, so each text is told once, with all their ids. */
+  /**
+   * Groups broker ids by message. Brokers mostly share their settings, so each message is printed
+   * only once.
+   */
   private static void note(Map<String, Set<Integer>> notes, String text, int broker) {
     notes.computeIfAbsent(text, _ -> new TreeSet<>()).add(broker);
   }
@@ -202,7 +209,8 @@ final class KraftSurvey {
             new ApiVersionsRequest().clientSoftwareName("barnabas").clientSoftwareVersion("1"),
             ApiVersionsResponse.class);
     response.finalizedFeatures().stream()
-        // The quorum keeps its own level, and both kinds of voter set are served.
+        // The quorum stores kraft.version itself, and both static and dynamic quorums are
+        // supported.
         .filter(it -> !(it.name().equals("kraft.version") && it.maxVersionLevel() <= 1))
         .forEach(
             it ->

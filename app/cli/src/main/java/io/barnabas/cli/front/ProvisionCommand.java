@@ -25,8 +25,8 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * Applies the topics and users of the Helm chart's values, which its schema has checked. It deletes
- * no topic, and may be repeated.
+ * Applies the topics and users in the Helm chart's values, which the chart's schema has validated.
+ * Idempotent, and never deletes a topic.
  */
 @Command(
     name = "provision",
@@ -39,7 +39,7 @@ final class ProvisionCommand implements Callable<Integer> {
 
   @Mixin private final ConnectionOptions connection = new ConnectionOptions();
 
-  /** The brokers may still have the defaults from before an upgrade. */
+  /** Passed explicitly, because the brokers may still have the defaults from before an upgrade. */
   @Option(names = "--partitions", description = "For new topics that do not say.")
   private int defaultPartitions = DEFAULT;
 
@@ -70,7 +70,10 @@ final class ProvisionCommand implements Callable<Integer> {
     return isComplete ? 0 : 1;
   }
 
-  /** One refused entry must not hold up another, which may revoke a permission. */
+  /**
+   * Reports a failure instead of throwing, so that it does not block later entries, which may
+   * revoke permissions.
+   */
   private boolean attempt(String entry, Runnable change) {
     try {
       change.run();
@@ -102,8 +105,8 @@ final class ProvisionCommand implements Callable<Integer> {
                   configs));
       return;
     }
-    // More than declared is no error: a move adds replicas, and a rollback cannot remove
-    // partitions.
+    // Extra replicas or partitions are fine: a reassignment adds replicas, and a rollback cannot
+    // remove partitions.
     if (found.partitions().stream().anyMatch(it -> it.replicas().size() < replicas)) {
       throw new ClientException(
           "it has fewer than "

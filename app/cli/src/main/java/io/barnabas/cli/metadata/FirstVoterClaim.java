@@ -9,12 +9,18 @@ import java.nio.charset.StandardCharsets;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
-/** Lets one node of a restored cluster begin its dynamic quorum. Two would each lead their own. */
+/**
+ * Ensures that only one node of a restored cluster bootstraps the dynamic quorum. Two nodes would
+ * each lead a separate quorum.
+ */
 record FirstVoterClaim(ObjectStore store, String restoreId) {
   private static final String FOLDER = "first-voter/";
   private static final int MAX_BYTES = 64;
 
-  /** Completes with whether any node is the first voter; fails if another one is, as this wants. */
+  /**
+   * Claims the role of first voter if {@code wantsIt}, and completes with whether any node holds
+   * the claim. Fails if the stored claim contradicts {@code wantsIt}.
+   */
   CompletionStage<Boolean> settle(String voter, boolean wantsIt) {
     String key = FOLDER + restoreId;
     CompletionStage<?> claimed =

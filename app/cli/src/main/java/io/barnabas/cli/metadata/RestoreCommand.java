@@ -232,7 +232,10 @@ public final class RestoreCommand implements Runnable {
     return takesOver ? ClusterRestore.Mode.TAKE_OVER : ClusterRestore.Mode.RESTORE;
   }
 
-  /** A time in the wrong zone could choose a point after the accident. */
+  /**
+   * Parses --at. A time must include its zone, because a wrong zone could select a restore point
+   * after the accident.
+   */
   private RestorePoints.Choice choice(ShardStore store) {
     Optional<String> text = Optional.ofNullable(at).map(String::strip);
     if (text.filter(RestorePoint.Name::isId).isPresent()) {
@@ -312,7 +315,8 @@ public final class RestoreCommand implements Runnable {
     directories.format(unformatted(server, target.clusterId()), target.clusterId());
     boolean hasFirstVoter;
     try (Closeable _ = folder.lock()) {
-      // A claim is never given back, so it follows the steps that may refuse this node.
+      // The first-voter claim is permanent, so make it only after the steps that may reject this
+      // node.
       String voter = folder.logNamesVoters() ? server.nodeId() + " " + folder.directoryId() : "";
       String restoreId = target.clusterId() + "-" + BucketClaim.of(image).generation();
       hasFirstVoter =
@@ -381,8 +385,8 @@ public final class RestoreCommand implements Runnable {
   }
 
   /**
-   * Only what an earlier run of this restore has left is replaced, and what a start has left that
-   * was refused.
+   * Throws if the directories hold data. Only leftovers of an earlier run of this restore, or of a
+   * refused startup, may be overwritten.
    */
   private static void requireUnused(LogDirectories directories, MetadataFolder folder, String id)
       throws IOException {
@@ -409,7 +413,10 @@ public final class RestoreCommand implements Runnable {
     }
   }
 
-  /** With those that a refused start has given to another cluster. */
+  /**
+   * Returns the directories to format, including any that a refused startup formatted with another
+   * cluster id.
+   */
   private static List<Path> unformatted(BrokerConfig server, String clusterId) {
     Path metadata = Path.of(server.storage().metadataLogDir());
     return Stream.concat(

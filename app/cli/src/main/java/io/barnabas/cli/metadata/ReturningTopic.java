@@ -22,12 +22,15 @@ import java.util.stream.IntStream;
 record ReturningTopic(Cluster cluster, TopicRestore.Plan plan, Consumer<String> out) {
   private static final long MIN_WAIT_SECONDS = 120;
 
-  /** A slower download counts as failed. */
+  /** The minimum download rate. A slower download times out. */
   private static final long BYTES_PER_SECOND = 1 << 20;
 
   private static final long PAUSE_NS = 200_000_000;
 
-  /** A controller that does not know the tagged field draws a new id each time. */
+  /**
+   * Validates twice to detect an old controller, which ignores the tagged field and generates a new
+   * topic id each time.
+   */
   void validate() {
     Uuid id = create(plan.topic(), true);
     if (id.equals(Uuid.ZERO) || !id.equals(create(plan.topic(), true))) {

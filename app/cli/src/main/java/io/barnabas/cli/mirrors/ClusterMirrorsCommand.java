@@ -22,7 +22,10 @@ import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Spec;
 
-/** The command behind kafka-cluster-mirrors.sh. It has KIP-1279's names, but not its protocol. */
+/**
+ * The command behind kafka-cluster-mirrors.sh. It uses the names of KIP-1279, but not its wire
+ * protocol.
+ */
 @Command(
     name = "kafka-cluster-mirrors.sh",
     sortOptions = false,

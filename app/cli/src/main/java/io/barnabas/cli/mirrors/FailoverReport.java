@@ -9,13 +9,16 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a failover may have lost. Its table comes from the metadata, so it can be printed again. */
+/**
+ * Reports the records that a failover may have lost. The table is built from stored metadata, so it
+ * can be printed again later.
+ */
 final class FailoverReport {
   private FailoverReport() {}
 
   private record Row(String topic, int partition, MirrorPartition.End end) {
     long gap() {
-      // A source that ends before the copy has another log.
+      // Negative means unknown. If the source ends before the mirror, their logs have diverged.
       return end.sourceOffset() < 0 ? -1 : end.sourceOffset() - end.offset();
     }
   }

@@ -45,7 +45,8 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
       throw new UsageException(
           "--create needs the source's bootstrap.servers, in --mirror-config FILE or by --config");
     }
-    // After a wrong address or password, people correct the file and repeat the command.
+    // If the link exists but never reached its source, replace its settings: users fix a wrong
+    // address or password and rerun --create.
     admin.run(
         link,
         find()
@@ -155,7 +156,10 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
     awaitCopying(choice.filter());
   }
 
-  /** A pattern or an exclusion only narrows the link's selection. */
+  /**
+   * Keeps the topics that are named explicitly or that the link selects. Patterns and exclusions
+   * can only narrow the link's selection.
+   */
   private List<String> selected(LinkStatus status, TopicChoice choice, List<String> topics) {
     MirrorLink own = new MirrorLink(link, status.link().settings());
     List<String> selected =
@@ -171,7 +175,10 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
     return topics.stream().filter(it -> !mirrors.contains(it)).toList();
   }
 
-  /** Prints what lies between new cuts and the earlier ends, as far as those are known. */
+  /**
+   * Prints the truncated offset ranges, from each new truncation point to the previous end offset
+   * if that is known.
+   */
   private void printCuts(LinkStatus before, Map<TopicPartition, Long> ends) {
     Map<TopicPartition, MirrorPartition.Cut> old = cuts(before);
     List<String> lines = new ArrayList<>();
@@ -226,11 +233,14 @@ record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting wait
           return List.of();
         },
         KEPT);
-    // This changes nothing, but returns only when our broker has the topics that the sync created.
+    // This no-op returns only once our broker's metadata includes the topics that the sync created.
     admin.run(link, new MirrorCommand.Alter(Map.of(), List.of()));
   }
 
-  /** Only a fetch shows that the source's leaders are reachable, and let the link read. */
+  /**
+   * Waits for the first fetch, because only a fetch proves that the source's leaders are reachable
+   * and authorize the link.
+   */
   private void awaitCopying(NameFilter topics) {
     waiting.until(
         () -> {

@@ -57,7 +57,9 @@ final class LinkOptions {
       description = "What each broker may copy in a second; -1 for no limit.")
   private @Nullable Long throttle;
 
-  /** Placeholders and key stores are read here, from the operator's files and environment. */
+  /**
+   * Resolves placeholders and reads keystores locally, from the operator's files and environment.
+   */
   Map<String, String> settings() {
     refuse(configs.stream().anyMatch(it -> it.indexOf('=') < 1), "--config takes NAME=VALUE");
     Map<String, String> settings =
@@ -74,7 +76,10 @@ final class LinkOptions {
     }
   }
 
-  /** Quotes or a wrong separator make a valid pattern, which silently matches nothing. */
+  /**
+   * Rejects quotes and wrong separators, which would form a valid pattern that silently matches
+   * nothing.
+   */
   private static void checkList(String name, String value) {
     boolean isWrong =
         switch (name) {

@@ -5,7 +5,7 @@ import java.io.PrintStream;
 import java.util.List;
 import java.util.Locale;
 
-/** The tool's wording of figures and lists. Negative figures are unknown. */
+/** Formats numbers and lists for the tool's output. A negative number means unknown. */
 final class MirrorText {
   private static final int SHOWN_TOPICS = 10;
 
@@ -58,7 +58,10 @@ final class MirrorText {
     }
   }
 
-  /** The source's clients name its groups, and must not drive the operator's terminal. */
+  /**
+   * Replaces control characters. Group names come from the source's clients, and must not inject
+   * terminal escape sequences.
+   */
   static String plain(String text) {
     return text.replaceAll("\\p{Cc}", "?");
   }

@@ -21,14 +21,17 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The commands that make mirror topics writable. The brokers do the work, and this watches. */
+/**
+ * The commands that make mirror topics writable. The brokers do the work; this class waits and
+ * reports.
+ */
 record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waiting) {
   private static final String PENDING =
       "The cutover stays pending without this tool. --cutover waits for it again, and --cutover --cancel calls it off.";
   private static final String UNCHANGED = "This command changed nothing.";
 
   void cutOver(TopicChoice choice, boolean keepsSourceWritable) {
-    // Only the link's report names the topics that have no mirror.
+    // Wait for the link's report, which is the only list of source topics that are not mirrored.
     if (!choice.excluded().isEmpty()) {
       waiting.until(
           () ->
@@ -56,8 +59,8 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
           "records may be missing, for a failover promoted "
               + MirrorText.topics(failedOver)
               + ". --failover prints its report.";
-      // A topic that can't be cut over is failed over first, which must not fail the others'
-      // cutover.
+      // An operator may first fail over a topic that can't be cut over. That must not fail the
+      // cutover of the remaining topics.
       if (failedOver.size() == after.topics().size() || !wasPromoted.containsAll(failedOver)) {
         throw new ClientException(loss);
       }
@@ -76,7 +79,8 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
   }
 
   /**
-   * The broker that was asked may run 0.4.0 and know no lock, while the link's coordinator does.
+   * Disables locking of the source topics. A rejection can't be ignored: the contacted broker may
+   * run 0.4.0, which has no lock, while the link's coordinator is newer.
    */
   private void switchLockOff(LinkStatus status) {
     try {
@@ -94,7 +98,10 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     }
   }
 
-  /** All pending cutovers of a link finish together, so one that is stuck would hold this one. */
+  /**
+   * Cancels the pending cutovers of excluded topics. All pending cutovers of a link finish
+   * together, so a stuck topic would block the rest.
+   */
   private void releaseOthers(LinkStatus all, TopicChoice choice) {
     NameFilter chosen = choice.filter();
     Map<Boolean, List<String>> pending =
@@ -111,7 +118,10 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
         pending.getOrDefault(false, List.of()));
   }
 
-  /** Those of promoted topics hold no other back: the last comparison tells of them. */
+  /**
+   * Returns the permanent differences that block the cutover. Differences in already promoted
+   * topics don't block it; the final comparison reports them.
+   */
   private List<String> lasting(LinkStatus all, TopicChoice choice) {
     Set<String> promoted = Set.copyOf(all.names(TopicStatus::isPromoted));
     List<Difference> found =
@@ -119,7 +129,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     if (Verification.texts(found, false).isEmpty()) {
       return List.of();
     }
-    // The report may be from before the operator has mended them.
+    // Compare again, because the operator may have fixed the differences since the last report.
     return Verification.texts(
         new Verification(admin, link, out)
             .glance(choice)
@@ -198,7 +208,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
             ? PENDING
             : "The failover goes on. --failover waits for it again.");
     LinkStatus after = admin.status(link).only(asked::contains);
-    // The leaders no longer tell of their gaps.
+    // Leaders stop reporting gaps after promotion, so take the gaps from the earlier status.
     MirrorText.section(
         out,
         "Not copied",
@@ -210,7 +220,10 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     return after;
   }
 
-  /** Whether there was a topic to ask for. The link may create some while a cutover waits. */
+  /**
+   * Requests promotion of the topics not yet in {@code asked}, and returns whether there were any.
+   * The link may create topics while a cutover is pending.
+   */
   private boolean askForNew(Action action, LinkStatus status, Set<String> asked) {
     List<String> topics = status.names(it -> !it.isPromoted() && !asked.contains(it.name()));
     if (!topics.isEmpty()) {

@@ -46,7 +46,7 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
   }
 
   /**
-   * @param link empty for all
+   * @param link the link's name, or empty for all links
    */
   void describe(String link, TopicChoice choice, Form form) {
     if (link.isEmpty() && !choice.isAll()) {
@@ -149,7 +149,7 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
         .column("STATE", it -> it.of.state());
   }
 
-  /** A promoted partition has the offsets at which copying ended. */
+  /** For a promoted partition, the offsets are those at which mirroring stopped. */
   record PartitionRow(
       int partition,
       String state,

@@ -12,9 +12,9 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * The topics that a command is about, by names and patterns.
+ * The topics that a command applies to, as names and patterns.
  *
- * @param included none for all
+ * @param included empty for all topics
  */
 record TopicChoice(List<String> included, List<String> excluded) {
   boolean isAll() {
@@ -33,7 +33,7 @@ record TopicChoice(List<String> included, List<String> excluded) {
     }
   }
 
-  /** The link's schemas go with any topics, unless they are excluded. */
+  /** Returns a filter that also matches the schemas topic, unless that topic is excluded. */
   NameFilter withSchemas() {
     return included.isEmpty()
         ? filter()
@@ -49,7 +49,10 @@ record TopicChoice(List<String> included, List<String> excluded) {
         included.isEmpty() ? List.of(".*") : included, excluded, waits);
   }
 
-  /** A topic that has no mirror can be excluded too. */
+  /**
+   * Restricts the status to the chosen topics. An exclusion may also name a source topic that is
+   * not mirrored.
+   */
   LinkStatus of(LinkStatus link) {
     List<Difference> missing = link.differences();
     try {
@@ -68,7 +71,10 @@ record TopicChoice(List<String> included, List<String> excluded) {
     return link.only(filter());
   }
 
-  /** Never empty. Each entry must match: a mistyped exclusion would promote its topic for good. */
+  /**
+   * Returns the chosen topics, at least one. Every entry must match a topic, because a mistyped
+   * exclusion would promote that topic irreversibly.
+   */
   List<String> among(List<String> topics, List<String> others, String owner) {
     requireMatches(included, topics, owner);
     requireMatches(excluded, Stream.concat(topics.stream(), others.stream()).toList(), owner);

@@ -20,12 +20,12 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Has the brokers compare both clusters, and prints what they find. */
+/** Asks the brokers to compare the two clusters, and prints the result. */
 record Verification(MirrorAdmin admin, String link, PrintStream out) {
-  /** For a comparison of very many partitions. */
+  /** Long enough to compare a very large number of partitions. */
   private static final int ANSWER_TIMEOUT_MS = 540_000;
 
-  /** A link is often deleted when its source is gone. */
+  /** Short, because a link is often deleted after its source cluster is gone. */
   private static final int DELETION_TIMEOUT_MS = 15_000;
 
   private static final int SPANS_AT_ONCE = 5_000;
@@ -33,7 +33,7 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
   private static final String UNKNOWN = "The clusters could not be compared.";
 
   /**
-   * @param seconds for which a failed question is repeated
+   * @param seconds how long to retry a failed request
    */
   void verify(TopicChoice choice, boolean readsAll, int seconds) {
     LinkStatus status = admin.status(link);
@@ -57,7 +57,8 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
   }
 
   /**
-   * @param promoted are named, since the link may not select them
+   * @param promoted the newly promoted topics, listed explicitly because the link's filter may not
+   *     match them
    */
   void afterCutover(TopicChoice choice, List<String> promoted) {
     List<String> topics = new ArrayList<>(choice.comparison(true).topics());
@@ -77,7 +78,7 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
     printAgreement(found);
   }
 
-  /** Compares without waiting for the copy; empty if that fails. */
+  /** Compares without waiting for the mirror to catch up. Returns empty if the comparison fails. */
   Optional<List<Difference>> glance(TopicChoice choice) {
     try {
       return Optional.of(
@@ -89,7 +90,10 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
     }
   }
 
-  /** Afterwards nothing watches the source, so stranded records need the operator's consent. */
+  /**
+   * Requires --force if records are stranded at the source, because nothing monitors the source
+   * once the link is deleted.
+   */
   void beforeDeletion(boolean force) {
     LinkStatus status = admin.status(link);
     if (status.topics().isEmpty() || !status.topics().stream().allMatch(TopicStatus::isPromoted)) {
@@ -100,7 +104,8 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
       var all = new TopicChoice(List.of(), List.of()).comparison(false);
       List<Difference> now =
           admin.ask(link, all, MirrorAnswer.Compared.class, DELETION_TIMEOUT_MS).differences();
-      // Where a leader at the source is silent, what the link has seen before still counts.
+      // If a source leader does not respond, fall back on the differences that the link found
+      // earlier.
       Set<String> unsure =
           now.stream()
               .filter(it -> it.severity() == Severity.PASSING)
@@ -139,7 +144,7 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
     }
   }
 
-  /** Returns those that differ, each from its first such record. */
+  /** Returns the spans that differ, each starting at its first mismatched record. */
   private List<OffsetSpan> compareRecords(List<OffsetSpan> spans, int seconds) {
     Deque<OffsetSpan> open = new ArrayDeque<>(spans);
     List<OffsetSpan> differing = new ArrayList<>();

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 
-/** Polls the cluster until the command's deadline, and says what it waits for. */
+/** Polls the cluster until the command's deadline, and prints what it is waiting for. */
 final class Waiting {
   private static final long FIRST_PAUSE_MS = 50;
   private static final long MAX_PAUSE_MS = 500;
@@ -23,9 +23,9 @@ final class Waiting {
   }
 
   /**
-   * Returns when there is no reason left to wait. It rides through restarts of brokers.
+   * Polls until {@code reasons} returns an empty list. Tolerates broker restarts.
    *
-   * @param afterTimeout tells the operator how things stand then
+   * @param afterTimeout appended to the timeout error, to explain the resulting state
    */
   void until(Supplier<List<String>> reasons, String afterTimeout) {
     String said = "";
@@ -49,7 +49,7 @@ final class Waiting {
     }
   }
 
-  /** Asks until there is an answer. */
+  /** Retries a request until it succeeds or the deadline passes. */
   <T> T get(Supplier<T> question, String afterTimeout) {
     List<T> answer = new ArrayList<>(1);
     until(

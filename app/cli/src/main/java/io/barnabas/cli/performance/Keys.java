@@ -34,7 +34,7 @@ final class Keys {
         "--record-key-range goes together with --key-distribution range or random");
   }
 
-  /** The key of the record of this number, from 0. */
+  /** Returns the key for the given zero-based record number. */
   byte @Nullable [] next(long number, RandomGenerator random) {
     if (range == null) {
       return null;

@@ -20,17 +20,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Whose the written files are. Run as root, they must still be readable for the broker.
+ * The owners of the generated files. The broker must be able to read the files even if this tool
+ * runs as root.
  *
- * @param operator owns the settings, and gets the CA's key and the clients' files
- * @param service runs the broker
- * @param group of the settings
+ * @param operator the owner of the settings file, who gets the CA key and the client files
+ * @param service the user that runs the broker
+ * @param group the group of the settings file
  */
 record Ownership(UserPrincipal operator, UserPrincipal service, GroupPrincipal group) {
   private static final String ROOT = "root";
 
   /**
-   * @param named the broker's user; null for the owner of its data, or else of its settings
+   * @param named the broker's user; if null, the owner of the log directories, or else of the
+   *     settings file
    */
   static Ownership of(Path settings, List<Path> logDirs, @Nullable String named)
       throws IOException {
@@ -47,7 +49,9 @@ record Ownership(UserPrincipal operator, UserPrincipal service, GroupPrincipal g
     }
   }
 
-  /** A directory that the first start is still to make belongs to whoever owns its parent. */
+  /**
+   * For a log directory that does not exist yet, uses the owner of its nearest existing ancestor.
+   */
   private static Optional<UserPrincipal> ownerOf(List<Path> logDirs) throws IOException {
     for (Path logDir : logDirs) {
       Path existing = logDir.toAbsolutePath();
@@ -61,14 +65,14 @@ record Ownership(UserPrincipal operator, UserPrincipal service, GroupPrincipal g
     return Optional.empty();
   }
 
-  /** Where root owns everything, the group of the settings is how the broker reads. */
+  /** If root owns all files, the broker reads the key through the group of the settings file. */
   String keyPermissions() {
     return service.getName().equals(ROOT) && !group.getName().equals(ROOT)
         ? "rw-r-----"
         : "rw-------";
   }
 
-  /** Whole or not at all, for a broker may be reading it. */
+  /** Writes atomically, because a broker may be reading the file. */
   void write(Path file, byte[] content, UserPrincipal owner, String permissions)
       throws IOException {
     Path whole =

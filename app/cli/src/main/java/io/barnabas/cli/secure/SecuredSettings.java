@@ -17,15 +17,18 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out the settings that put TLS and SCRAM on every listener of a node. A single listener is
- * opened on all interfaces. Several keep their names and addresses.
+ * Computes the settings that enable TLS and SCRAM on every listener of a node. A single listener is
+ * bound to all interfaces; multiple listeners keep their names and addresses.
  *
- * @param host what clients are told where the file says nothing better
+ * @param host the host to advertise if the settings name no suitable one
  */
 record SecuredSettings(BrokerConfig config, String host) {
   private static final SecurityProtocol SECURED = SecurityProtocol.SASL_SSL;
 
-  /** Their certificates and their clients' trust would be lost. */
+  /**
+   * Throws if a listener already uses TLS: replacing its certificate would break the clients that
+   * trust it.
+   */
   void refuseExistingTls() {
     for (String name :
         Stream.concat(config.listeners().bound().stream().map(Listener::name), controllerNames())
@@ -39,7 +42,7 @@ record SecuredSettings(BrokerConfig config, String host) {
     }
   }
 
-  /** Where the administrator connects. */
+  /** Returns the address that the admin client connects to. */
   String address() {
     Listener first =
         Stream.concat(advertised(), config.listeners().advertisedControllers().stream())
@@ -89,7 +92,10 @@ record SecuredSettings(BrokerConfig config, String host) {
     return settings;
   }
 
-  /** Users who could log in before still can. */
+  /**
+   * Enables SCRAM on a listener and keeps its existing mechanisms, so that existing users can still
+   * authenticate.
+   */
   private void addLogin(Map<String, String> settings, String listener, String password) {
     String prefix = "listener.name." + listener.toLowerCase(Locale.ROOT) + ".";
     String enabled = "sasl.enabled.mechanisms";

@@ -9,7 +9,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** Cuts a file's bytes into lines. UTF-16 and UTF-32 become UTF-8; other bytes stay as they are. */
+/**
+ * Splits a file's bytes into lines. UTF-16 and UTF-32 are converted to UTF-8; other bytes are
+ * unchanged.
+ */
 final class LineFormat {
   static final int HEAD_BYTES = 64 << 10;
 
@@ -17,7 +20,10 @@ final class LineFormat {
   private final int unitBytes;
   private final ByteOrder order;
 
-  /** In a file that has line feeds, a lone carriage return is text, as of a progress bar. */
+  /**
+   * Whether a lone CR ends a line. In a file with line feeds it is just text, such as a progress
+   * bar's output.
+   */
   private final boolean endsAtReturn;
 
   /**
@@ -36,10 +42,10 @@ final class LineFormat {
   }
 
   /**
-   * The lines from the position on; leaves the position behind the last.
+   * Returns the lines from the buffer's position, and advances the position past the last line.
    *
-   * @param base the offset in the file of the buffer's first byte
-   * @param isAll whether the last line needs no ending
+   * @param base the file offset of the buffer's first byte
+   * @param isAll whether to include a final line that has no terminator
    */
   List<Lines.Line> split(ByteBuffer bytes, long base, boolean isAll, int maxLines) {
     List<Lines.Line> lines = new ArrayList<>();
@@ -63,7 +69,10 @@ final class LineFormat {
     return lines;
   }
 
-  /** Behind the byte order mark, or behind the ending of a line that was shipped without it. */
+  /**
+   * Returns the start of the first line. Skips a byte order mark, or the terminator of a line that
+   * was already shipped without it.
+   */
   private int firstLine(ByteBuffer bytes, long base) {
     long offset = base + bytes.position();
     if (offset == 0) {
@@ -107,7 +116,7 @@ final class LineFormat {
         unitBytes == 1 ? text : UTF_8.encode(encoding.charset().decode(text)), base + end + ending);
   }
 
-  /** The code unit there, -1 behind the end. */
+  /** Returns the code unit at a position, or -1 past the end. */
   private int unit(ByteBuffer bytes, int at) {
     if (at + unitBytes > bytes.limit()) {
       return -1;

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Tells a log's rotated files from other logs with names like {@code worker-2.log}. */
+/** Distinguishes a log's rotated files from unrelated logs with names like {@code worker-2.log}. */
 final class Siblings {
-  /** Fewer digits than a port has, and more than a process id. */
+  /** A rotation number is either shorter than a port number or longer than a process id. */
   private static final int SHORT_DIGITS = 3;
 
   private static final int LONG_DIGITS = 8;
@@ -29,9 +29,9 @@ final class Siblings {
   }
 
   /**
-   * The files that belong to the log. One with an ambiguous name does if it holds the place. Else
-   * it must be younger than the place, and have a number that rotation gives. A numbered archive
-   * does unless the log has just rotated to another kind of name.
+   * Returns the files that belong to the log. A file with an ambiguous name belongs if it contains
+   * the saved position, or is newer than that position and has a plausible rotation number. A
+   * numbered archive is ambiguous only if the log has just rotated to another naming scheme.
    */
   List<Generation> own(List<Generation> candidates, Place place) throws IOException {
     Optional<Generation> holder = holder(candidates, place);
@@ -55,14 +55,17 @@ final class Siblings {
     return own;
   }
 
-  /** One too long for a port or a process id, or one like that of the log's last rotation. */
+  /**
+   * Whether a number plausibly comes from rotation: it is too long for a port or process id, or
+   * about as long as the last rotation's number.
+   */
   private static boolean isOfRotation(String number, Optional<String> last) {
     int maxDigits = last.map(it -> Math.max(SHORT_DIGITS, it.length() + 1)).orElse(0);
     return number.matches("\\d+")
         && (number.length() <= maxDigits || number.length() >= LONG_DIGITS);
   }
 
-  /** Warns, once each, of files that may have unshipped lines and can't be read. */
+  /** Warns once about each unreadable file that may contain unshipped lines. */
   void reportUnreadable(Place place) throws IOException {
     List<Path> known = unreadable;
     unreadable = Generation.unreadableSince(log, place.modifiedMs());
@@ -72,7 +75,7 @@ final class Siblings {
         .forEach(warnings);
   }
 
-  /** A place at a file's start has the time of an earlier file, which says nothing. */
+  /** Ignores a saved position at offset 0, because its timestamp belongs to an earlier file. */
   private boolean isClearlyRotatedSince(Generation file, Place place) {
     return place.offset() > 0
         && file.modifiedMs() >= place.modifiedMs()
@@ -83,7 +86,10 @@ final class Siblings {
     return file.createdMs() >= place.modifiedMs();
   }
 
-  /** Logs of one program may begin alike, so the inode and a clear name count first. */
+  /**
+   * Finds the file that contains the saved position. A program's logs may start with the same
+   * lines, so a matching inode and an unambiguous name take priority.
+   */
   private Optional<Generation> holder(List<Generation> candidates, Place place) throws IOException {
     List<Generation> recent =
         candidates.stream().filter(file -> file.modifiedMs() >= place.modifiedMs()).toList();

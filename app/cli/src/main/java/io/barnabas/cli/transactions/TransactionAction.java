@@ -6,7 +6,7 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ParentCommand;
 
-/** An action of kafka-transactions.sh, on the cluster that the options before it name. */
+/** A subcommand of kafka-transactions.sh, which connects with the parent command's options. */
 abstract class TransactionAction implements Runnable {
   @ParentCommand private @Nullable TransactionsCommand tool;
 

@@ -18,13 +18,10 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Verifies the backup of the metadata in a bucket, then one partition after the other. It only
- * reads.
- */
+/** Verifies the metadata backup in a bucket, then each partition. Read-only. */
 record BucketVerification(ObjectStore store, BackupConfig backup, Report report) {
   /**
-   * @param topic null for all
+   * @param topic null for all topics
    */
   void run(@Nullable String topic) {
     try {
@@ -41,7 +38,7 @@ record BucketVerification(ObjectStore store, BackupConfig backup, Report report)
     }
   }
 
-  /** Returns false for a topic that no restore point has. */
+  /** Returns false if the topic is in no restore point. */
   private boolean verifyBackup(@Nullable String topic) {
     try (DiskThreads disks = new DiskThreads(new NioVolume(), 1);
         ThreadShard shard = new ThreadShard(0, disks)) {
@@ -77,7 +74,8 @@ record BucketVerification(ObjectStore store, BackupConfig backup, Report report)
       if (names.length == 4) {
         String folder = RemotePartition.TOPICS + names[1] + "/";
         String partition = folder + names[2] + "/";
-        // A stray key may sort behind the tilde.
+        // The tilde skips past this partition's keys. Don't move back if a stray key sorts after
+        // it.
         if (after.compareTo(partition + "~") < 0) {
           after = partition + "~";
           if (topic == null || folder.length() == sample.length()) {

@@ -50,7 +50,7 @@ final class FolderVerification {
   }
 
   /**
-   * @param topic null for all
+   * @param topic null for all topics
    */
   void run(@Nullable String topic, boolean salvages) throws IOException {
     if (EarlierCopy.isIn(volume, directory.path())) {
@@ -87,7 +87,10 @@ final class FolderVerification {
     }
   }
 
-  /** A folder under another name, or one that the journal can make anew, is not missing. */
+  /**
+   * Returns the checkpointed partitions that have no directory, except those that were renamed or
+   * that the journal can recreate.
+   */
   private List<TopicPartition> missing(@Nullable String topic, JournalInspection.Content journal) {
     Set<TopicPartition> present = new HashSet<>();
     directory.partitionFolders().stream()

@@ -26,8 +26,8 @@ import java.util.NavigableSet;
 import java.util.Optional;
 
 /**
- * Goes through a stored log in the order of its offsets, past corrupt batches too. What the
- * segments lack is taken from the journal. Changes nothing. For one use.
+ * Scans a stored log in offset order, continuing past corrupt batches. Batches missing from the
+ * segments are read from the journal. Read-only and single-use.
  */
 final class LogWalk {
   private static final int STEP_BYTES = 8 << 20;
@@ -38,14 +38,17 @@ final class LogWalk {
   private LeaderEpochs epochs = new LeaderEpochs();
   private long nextOffset;
 
-  /** Hears of a log's parts. */
+  /** Receives the segments, intact ranges and lost ranges of a log. */
   interface Visitor {
     default void onSegment(long baseOffset) throws IOException {}
 
-    /** Whole batches are between two positions of a file. */
+    /** Called for a byte range of a file that holds intact batches. */
     void onIntact(VolumeFile file, long start, long end) throws IOException;
 
-    /** No file has the offsets from one up to, and without, another. */
+    /**
+     * Called for offsets that are in no file, from {@code from} (inclusive) to {@code to}
+     * (exclusive).
+     */
     void onLost(long from, long to) throws IOException;
 
     default void onCorruption(String finding) {}
@@ -77,7 +80,10 @@ final class LogWalk {
     fillTo(Math.max(log.durableOffset(), log.journaled().endOffset()));
   }
 
-  /** Before the last batch, if a broker would not believe that one's offset. */
+  /**
+   * Returns the offset limit for the last segment, which excludes the last batch if a broker would
+   * reject that batch's offset as corrupt.
+   */
   private long endOfLast(SegmentPaths paths, List<String> names) throws IOException {
     NavigableSet<Long> ends = MissingSegments.bases(names, SegmentPaths.PRODUCER_SNAPSHOT);
     ends.addAll(List.of(log.start().recoveryPoint(), log.journaled().recoveryPoint()));
@@ -124,7 +130,7 @@ final class LogWalk {
     }
   }
 
-  /** Returns where to go on. */
+  /** Verifies the next chunk, and returns the position at which to continue. */
   private long step(SegmentCheck check, VolumeFile file, long position) throws IOException {
     SegmentCheck.Result result = check.run(file, position, position + STEP_BYTES, nextOffset);
     visitor.onIntact(file, position, result.position());
@@ -136,7 +142,8 @@ final class LogWalk {
     if (log.start().cleanShutdown()
         || nextOffset < RecoveredLog.syncedOffset(log.journaled().appends())
         || nextOffset < Math.max(log.start().recoveryPoint(), log.journaled().recoveryPoint())) {
-      visitor.onCorruption(String.valueOf(corruption.getMessage())); // else a crash has torn it
+      // Only synced data counts as corrupt; anything later is a torn write from a crash.
+      visitor.onCorruption(String.valueOf(corruption.getMessage()));
     }
     if (corruption instanceof DamagedSegmentException) {
       return isTornWrite(check) ? file.size() : skip(check, file, result.position());
@@ -146,8 +153,8 @@ final class LogWalk {
   }
 
   /**
-   * A power cut may keep any blocks of a write that bypassed the journal. Whole batches among them
-   * were not acknowledged, and a broker truncates them.
+   * After a power loss, any subset of the blocks of a write that bypassed the journal may survive.
+   * Intact batches in those blocks were never acknowledged, and a broker truncates them.
    */
   private boolean isTornWrite(SegmentCheck check) {
     RecoveredLog journaled = log.journaled();
@@ -158,7 +165,7 @@ final class LogWalk {
         && nextOffset >= Math.max(log.durableOffset(), journaled.endOffset());
   }
 
-  /** Goes to the next whole batch. */
+  /** Returns the position of the next intact batch. */
   private long skip(SegmentCheck check, VolumeFile file, long position) throws IOException {
     long next =
         new LostBatches(file, file.size()).firstBehind(position, nextOffset).orElse(file.size());

@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /**
- * Makes lost abort markers anew from the transaction indexes. Without its marker, a transaction
- * would end as its producer's next one does.
+ * Recreates lost abort markers from the transaction indexes. Without its marker, a transaction
+ * would share the outcome of the producer's next transaction.
  */
 final class LostMarkers {
   private final Volume volume;
@@ -37,7 +37,7 @@ final class LostMarkers {
     this.output = output;
   }
 
-  /** Follows the transactions of the intact batches between two positions. */
+  /** Tracks open transactions through the intact batches in a byte range. */
   void onIntact(VolumeFile file, long start, long end) throws IOException {
     BatchScanner scanner = BatchScanner.streaming(file, start, end);
     for (RecordBatch batch = scanner.next(); batch != null; batch = scanner.next()) {
@@ -51,7 +51,10 @@ final class LostMarkers {
     }
   }
 
-  /** The abort markers among lost offsets, in order. Names the transactions that stay open. */
+  /**
+   * Returns the abort markers for a range of lost offsets, in order, and prints the transactions
+   * that remain open.
+   */
   List<ByteBuffer> within(long from, long to) throws IOException {
     List<ByteBuffer> markers = new ArrayList<>();
     for (AbortedTransaction aborted : abortedWithin(from, to)) {
@@ -69,7 +72,7 @@ final class LostMarkers {
     return markers;
   }
 
-  /** With the lowest coordinator epoch, which fences no later marker. */
+  /** Uses the lowest coordinator epoch, so that no later marker is fenced. */
   private ByteBuffer marker(AbortedTransaction aborted, Open open) {
     ByteBuffer marker =
         new EndTransactionMarker(false, 0)

@@ -14,8 +14,8 @@ import java.util.Set;
 import java.util.stream.Gatherers;
 
 /**
- * Reads all that a partition's catalog names, then lists what it does not. Its leader may go on
- * meanwhile. It keeps one name for each segment in memory.
+ * Reads every object in a partition's catalog, then lists unreferenced objects. The leader may keep
+ * uploading meanwhile. Holds one name per segment in memory.
  */
 final class RemoteLogWalk {
   private static final int PARALLEL_BLOCKS = 8;
@@ -32,7 +32,10 @@ final class RemoteLogWalk {
     this.report = report;
   }
 
-  /** Restore points name objects that the catalog has dropped, so those are no orphans. */
+  /**
+   * Reports no orphans if restore points exist, because they reference objects that the catalog has
+   * dropped.
+   */
   void run(boolean hasPoints) {
     knowsAllSegments = !hasPoints;
     try {
@@ -114,7 +117,8 @@ final class RemoteLogWalk {
         }
       }
     } while (page.size() == ObjectStore.MAX_LISTED);
-    // An upload has the number after a catalog's.
+    // An upload's number is its catalog's number plus one, so a higher number implies a missing
+    // catalog.
     if (pending > 0 && highest > await(partition.latest()).number() + 1) {
       report.problem(
           partition.prefix()
@@ -130,7 +134,10 @@ final class RemoteLogWalk {
     return name.substring(0, name.lastIndexOf('-') + 1);
   }
 
-  /** A store that is away says nothing about its objects. */
+  /**
+   * Rethrows unless the object is missing or corrupt. An unreachable store is no evidence of data
+   * loss.
+   */
   private static void requireLoss(ObjectStoreException e) {
     if (e.reason() != ObjectStoreException.Reason.MISSING
         && e.reason() != ObjectStoreException.Reason.CORRUPT) {

@@ -18,7 +18,7 @@ final class Report {
   }
 
   /**
-   * @param done how far the log is verified, of {@code total}
+   * @param done the verified part of the log, out of {@code total}
    */
   void progress(String log, long moreBytes, long done, long total) {
     bytes += moreBytes;

@@ -27,9 +27,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes the readable batches of a log into a new folder, which takes the old one's place. An empty
- * batch stands for lost offsets, so none is given out twice. The broker rebuilds indexes and
- * producer state.
+ * Copies a log's readable batches into a new directory, which replaces the old one. Empty batches
+ * cover the lost offsets, so that no offset is reused. The broker rebuilds indexes and producer
+ * state.
  */
 final class Salvage implements LogWalk.Visitor, Closeable {
   private final Volume volume;
@@ -44,8 +44,8 @@ final class Salvage implements LogWalk.Visitor, Closeable {
   }
 
   /**
-   * Returns where the old files are. The new folder is named as in a move, which a start completes
-   * or undoes.
+   * Salvages the log and returns the location of the old files. The copy is named like a future
+   * replica, so broker startup completes or undoes an interrupted swap.
    */
   static Path run(Volume volume, StoredLog log, Consumer<String> output) throws IOException {
     LogIdentity identity = log.identity();
@@ -82,7 +82,7 @@ final class Salvage implements LogWalk.Visitor, Closeable {
     return old.folder();
   }
 
-  /** Files of root's would lock the broker's user out. */
+  /** Preserves the original owner, because the broker's user could not use files owned by root. */
   private static void keepOwner(Path original, Path copy) throws IOException {
     UserPrincipal owner = Files.getOwner(original);
     try (Stream<Path> paths = Files.walk(copy)) {

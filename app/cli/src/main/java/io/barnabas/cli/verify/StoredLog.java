@@ -5,9 +5,9 @@ import io.barnabas.log.StartPoint;
 import io.barnabas.log.journal.RecoveredLog;
 
 /**
- * A partition's log in the data folder of a stopped broker.
+ * A partition's log in the log directory of a stopped broker.
  *
- * @param durableOffset it is known to have had all offsets below
+ * @param durableOffset the log is known to have contained all offsets below this one
  */
 record StoredLog(
     LogIdentity identity, StartPoint start, long durableOffset, RecoveredLog journaled) {}

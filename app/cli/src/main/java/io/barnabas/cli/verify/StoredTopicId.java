@@ -14,11 +14,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * The topic id of a partition's folder, by which its journal entries are found. A crash may take
- * the file that has it; then the journal tells it, if it knows one topic of that name.
+ * The topic id of a partition directory, used to find its journal entries. If a crash lost
+ * partition.metadata, the id comes from the journal, provided that the journal has only one topic
+ * of that name.
  *
- * @param id zero where nothing tells
- * @param corruption what is wrong with the file, if a broker does not put that right
+ * @param id zero if unknown
+ * @param corruption what is wrong with partition.metadata, unless a broker would repair it
  */
 record StoredTopicId(Uuid id, Optional<String> corruption) {
 

@@ -20,11 +20,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Reads every replica of a topic through. A broker that meets corruption on the way begins its
- * repair.
+ * Reads every replica of a topic from start to end. A broker that finds corruption during the read
+ * starts repairing the replica.
  */
 record TopicVerification(Cluster cluster, String topic, Report report) {
-  /** The last in which topics have names; followers answer it (KIP-392). */
+  /**
+   * The last Fetch version that identifies topics by name. It supports fetching from followers
+   * (KIP-392).
+   */
   private static final short FETCH_VERSION = 12;
 
   private static final int FETCH_BYTES = 4 << 20;

@@ -36,8 +36,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine.Command;
 
 /**
- * The JDK sends no password for a tunnel unless it was told to at its start, so each call is a
- * process. It resolves no name, and its proxy passes nothing on.
+ * Each call runs in its own process, because the JDK sends proxy passwords for tunnels only if
+ * configured to at startup. The test does no DNS lookups, and its proxy forwards nothing.
  */
 @Tag("slow")
 class ProxyLoginTest {

@@ -16,7 +16,7 @@ class PodStateTest {
       try (var _ = new ServerSocket(port)) {
         return port;
       } catch (BindException _) {
-        // The next one may be free.
+        // Try the next port.
       }
     }
   }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tools that ask a controller, while no broker runs. */
+/** Tests tools that connect to a controller while no broker is running. */
 class BootstrapControllerTest {
   private static BrokerProcess controller;
   private static String address;

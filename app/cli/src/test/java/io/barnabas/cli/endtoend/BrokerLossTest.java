@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BrokerLossTest {
   @TempDir Path folder;
 
-  /** Each has a file of its own, so that none inherits an alert. */
+  /** Numbers the history files, so that no Watch inherits an earlier one's alerts. */
   private int watches;
 
   @Test
@@ -77,7 +77,7 @@ class BrokerLossTest {
               "--create --topic t --replica-assignment 1:2 --config unclean.leader.election.enable=true");
         }
         assertThat(alerts(witness)).doesNotContain("UNCLEAN_ELECTION");
-        // It stopped first, so it is out of sync.
+        // Broker 2 stopped first, so it is out of sync.
         try (TestBroker _ = controller.broker(2)) {
           while (!alerts(witness).contains("UNCLEAN_ELECTION")) {
             witness.run(TopicsCommand::new, "--describe");

@@ -48,7 +48,7 @@ class ClusterMirrorsTest {
     source.close();
   }
 
-  /** Both streams, with single spaces between columns. */
+  /** Returns stdout and stderr, with single spaces between columns. */
   private static String run(TestBroker broker, int exitCode, String arguments) {
     ToolRun run = broker.run(ClusterMirrorsCommand::new, arguments);
     assertThat(run.exitCode()).as("%s: %s", arguments, run).isEqualTo(exitCode);
@@ -70,7 +70,7 @@ class ClusterMirrorsTest {
   private static void awaitDescribed(String link, String part) {
     String seen = "";
     for (int i = 0; i < 600 && !seen.contains(part); i++) {
-      LockSupport.parkNanos(50_000_000); // the pace of polling
+      LockSupport.parkNanos(50_000_000); // poll interval
       seen =
           destination
               .run(ClusterMirrorsCommand::new, "--describe --partitions --mirror " + link)
@@ -86,7 +86,7 @@ class ClusterMirrorsTest {
     assertThat(run.exitCode()).as(run.err()).isZero();
   }
 
-  /** Closing the client aborts it. */
+  /** Opens a transaction on the source. Closing the returned client aborts it. */
   private static Barnabas openTransaction(String topic) {
     Barnabas client = Barnabas.connect(source.server());
     Producer<String, String> producer =

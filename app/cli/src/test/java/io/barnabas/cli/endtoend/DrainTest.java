@@ -25,7 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class DrainTest {
   @TempDir Path folder;
 
-  /** The balancer takes no step, so the broker keeps its replica. */
+  /** The balancer starts no reassignment in this test, so the broker keeps its replica. */
   @Test
   @Tag("long")
   @Timeout(180)

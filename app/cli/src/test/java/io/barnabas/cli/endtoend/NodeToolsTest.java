@@ -28,7 +28,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools that list, move between and forget nodes, on a cluster of two. */
+/**
+ * Tests the tools that list nodes, reassign replicas and unregister nodes, on a two-node cluster.
+ */
 @Timeout(180)
 @Tag("slow")
 class NodeToolsTest {
@@ -98,7 +100,7 @@ class NodeToolsTest {
   private void theControllerJoins(Path settings) {
     String add = "-C CONTROLLER --command-config " + settings + " add-controller";
     while (run(MetadataQuorumCommand::create, add).exitCode() != 0 && !Thread.interrupted()) {
-      Thread.onSpinWait(); // until it has caught up
+      Thread.onSpinWait(); // until the new controller has caught up
     }
   }
 
@@ -127,7 +129,7 @@ class NodeToolsTest {
         .contains("Controller 2 is not registered");
   }
 
-  /** A node hears of a change a moment after the controller has made it. */
+  /** Polls, because a node learns of a change shortly after the controller commits it. */
   private String endpointsOnce(String arguments, Predicate<String> isCurrent) {
     return Stream.generate(() -> out(KafkaClusterCommand::create, "list-endpoints " + arguments))
         .filter(isCurrent)

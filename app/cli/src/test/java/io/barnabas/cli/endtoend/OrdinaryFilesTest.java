@@ -22,7 +22,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Gives the tools files as people save them. */
+/** Tests the tools with input files in the encodings and formats that users commonly save. */
 class OrdinaryFilesTest {
   private static final Path SAMPLES = Path.of("src/test/resources/ordinary-files");
   @TempDir static Path folder;

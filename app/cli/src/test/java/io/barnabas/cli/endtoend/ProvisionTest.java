@@ -41,7 +41,7 @@ class ProvisionTest {
     }
   }
 
-  /** Any variable that is set will do for the password. */
+  /** Uses PATH as the password variable, since any non-empty variable works. */
   private void provision(TestBroker broker, String user, String acls) throws IOException {
     String json =
         "{'topics': [], 'users': [{'name': '%s', 'passwordVariable': 'PATH', 'acls': [%s]}]}"

@@ -58,7 +58,7 @@ class RestoredQuorumTest {
       }
     }
     assertThat(restore(2, RESTORE).out()).contains("No node is the first voter yet");
-    // A run that fails, here because the node was started, leaves the choice open.
+    // A failed run (here, because the node is running) does not claim the role of first voter.
     try (Closeable _ = new NioVolume().lock(folder.resolve("node2/.lock"))) {
       assertThat(restore(2, RESTORE + " --standalone").err()).contains("a node runs");
     }
@@ -77,12 +77,13 @@ class RestoredQuorumTest {
     assertThat(restore(1, RESTORE).exitCode()).isOne();
     assertThat(restore(3, RESTORE).out()).contains("ready to join").doesNotContain("No node");
 
-    // The others may have formed a quorum with it by now.
+    // A wiped first voter must not bootstrap again: the others may already have formed a quorum
+    // with it.
     new NioVolume().deleteRecursively(folder.resolve("node1"));
     assertThat(restore(1, RESTORE + " --standalone").err()).contains("while it has directory id");
     assertThat(restore(1, RESTORE).out()).contains("ready to join");
 
-    // A cluster id that comes back belongs to a new restore.
+    // Reusing an earlier cluster id counts as a new restore.
     for (String id : List.of("RestoredRestoredRestoQ", "RestoredRestoredRestoA")) {
       new NioVolume().deleteRecursively(folder.resolve("node3"));
       String options = RESTORE.replace("RestoredRestoredRestoA", id) + " --standalone";

@@ -27,7 +27,7 @@ final class TestController implements AutoCloseable {
     process = BrokerProcess.start(BrokerConfig.parse(settings, defaults));
   }
 
-  /** Starts it, on the folder that it had before. */
+  /** Starts a broker, reusing its directory from any earlier run. */
   TestBroker broker(int id) {
     return TestBroker.start(folder.resolve("" + id), node(id, "broker"));
   }

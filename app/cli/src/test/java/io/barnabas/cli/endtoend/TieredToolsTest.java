@@ -160,7 +160,7 @@ class TieredToolsTest {
     return barnabas("verify", "--bucket", file.toString()).out();
   }
 
-  /** With the settings that were verified last. */
+  /** Runs a restore with the settings file of the last verification. */
   private ToolRun restore(String options) {
     return barnabas(
         ("restore -c " + bucket.resolve("server.properties") + " " + options).split(" "));

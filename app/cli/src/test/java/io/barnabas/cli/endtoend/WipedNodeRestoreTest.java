@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The operator of a single node that has lost its disk does what the refused start says. */
+/**
+ * A single node loses its disk and refuses to start; the test follows the instructions in its error
+ * message.
+ */
 @Timeout(120)
 @Tag("slow")
 class WipedNodeRestoreTest {

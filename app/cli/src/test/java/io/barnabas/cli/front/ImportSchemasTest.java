@@ -19,7 +19,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The check of another registry's topic, in a running cluster. */
+/** Tests {@code import-kafka --check --schemas} on a topic written by another schema registry. */
 class ImportSchemasTest {
   private TestBroker broker;
   private Cluster cluster;

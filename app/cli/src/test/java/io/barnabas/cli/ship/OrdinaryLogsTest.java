@@ -25,7 +25,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Logs as programs write them, each shipped as by runs of {@code ship --once}. */
+/** Ships realistic application logs, simulating repeated runs of {@code ship --once}. */
 class OrdinaryLogsTest {
   @TempDir Path folder;
   private Optional<Place> saved = Optional.empty();

@@ -34,7 +34,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Verifies and salvages folders as crashes and damage leave them. */
+/** Verifies and salvages log directories after crashes and corruption. */
 class OddFoldersTest {
   private static final Uuid ID = new Uuid(1, 2);
   private static final long PRODUCER = 7;
@@ -190,7 +190,7 @@ class OddFoldersTest {
     assertThat(salvage().out()).contains("transaction of producer 7 from offset 0");
   }
 
-  /** A power cut may keep any blocks of a write that was not synced. */
+  /** After a power loss, any subset of an unsynced write's blocks may survive. */
   @Test
   void aTornWriteBehindTheSyncMarkIsNoLoss() throws IOException {
     write(first.log(), batch(0), corrupt(batch(1)), batch(2));

@@ -25,7 +25,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Tells the controller's balancer which brokers to empty, and waits for it. */
+/** Asks the controller's balancer to drain brokers, and waits until they are empty. */
 @Internal
 @Command(
     name = "drain",
@@ -101,7 +101,10 @@ public final class DrainCommand implements Callable<Integer> {
     return 0;
   }
 
-  /** Only a broker that is still draining stays empty. The one that is asked may lag. */
+  /**
+   * Checks that the brokers are still marked as draining, since only then do they stay empty.
+   * Retries, because the responding broker's metadata may be stale.
+   */
   private static void requireDraining(Cluster cluster, Set<Integer> ids)
       throws InterruptedException {
     for (int looks = 10;
@@ -128,7 +131,10 @@ public final class DrainCommand implements Callable<Integer> {
     return wanted;
   }
 
-  /** Whoever scales down by --keep stops the others unseen, which could cost the quorum. */
+  /**
+   * Rejects draining a voter. A caller of --keep stops all other nodes without checking them, which
+   * could lose the quorum.
+   */
   private static void requireNoVoter(Cluster cluster, Set<Integer> leaving) {
     List<Integer> voters =
         Voters.ofControllers(cluster).all().stream().filter(leaving::contains).toList();
@@ -140,7 +146,7 @@ public final class DrainCommand implements Callable<Integer> {
     }
   }
 
-  /** Appending leaves alone a drain that somebody else has just begun. */
+  /** Uses APPEND for --broker, so that a drain started concurrently is not overwritten. */
   private void store(Cluster cluster, Set<Integer> wanted) {
     var ids = ClusterState.DRAINING.format().writer();
     ConfigChange change =
