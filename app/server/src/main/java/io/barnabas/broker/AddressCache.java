@@ -3,8 +3,8 @@ package io.barnabas.broker;
 import java.security.Security;
 
 /**
- * Shortens the JVM's DNS cache, which keeps an address for 30 s and a failure for 10 s: a restarted
- * pod has a new address. What the operator has set stays.
+ * Shortens the JVM's DNS cache TTLs (30 s for an address, 10 s for a failure), because a restarted
+ * pod has a new address. Values that the operator has set are kept.
  */
 final class AddressCache {
   private static final String SECURITY = "networkaddress.cache.";
@@ -12,16 +12,16 @@ final class AddressCache {
 
   private AddressCache() {}
 
-  /** The JVM reads these once, at its first lookup. */
+  /** Must run before the first DNS lookup, which is when the JVM reads these properties. */
   static void shorten() {
     if (isUnset("ttl")) {
       Security.setProperty(SECURITY + "ttl", "1");
       if (isUnset("stale.ttl")) {
-        // An outage of the name server is bridged for as long as by the default.
+        // During a DNS outage, keep using stale addresses for as long as the default TTL would.
         Security.setProperty(SECURITY + "stale.ttl", "30");
       }
     }
-    // The JDK's own java.security sets this one, and so hides the system property.
+    // The JDK's own java.security sets negative.ttl, which overrides the system property.
     if ("10".equals(Security.getProperty(SECURITY + "negative.ttl"))) {
       Security.setProperty(
           SECURITY + "negative.ttl", System.getProperty(SYSTEM + "negative.ttl", "1"));

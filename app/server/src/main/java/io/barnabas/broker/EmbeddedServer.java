@@ -17,19 +17,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
 /**
- * Runs a node of the test kit, in the tests' JVM or in a child of it. The kit calls across class
- * loaders, and so in the JDK's types.
+ * Runs a test kit node, in the test JVM or in a child process. The API uses only JDK types, because
+ * the kit calls it across class loaders.
  */
 @Internal
 public final class EmbeddedServer {
-  /** Spares the start a look-up of the machine's name, which can take seconds on macOS. */
+  /** Avoids a host name lookup at startup, which can take seconds on macOS. */
   private static final String HOST = "127.0.0.1";
 
   private EmbeddedServer() {}
 
   /**
-   * Runs the node of a properties file until the standard input ends. It does so when the parent
-   * dies, too, and needs no signal, which Windows lacks.
+   * Runs a node from a properties file until standard input closes. That also happens if the parent
+   * process dies, and works on Windows, which has no signals.
    */
   public static void main(String[] arguments) {
     BrokerLogging logging = BrokerLogging.install();
@@ -53,16 +53,16 @@ public final class EmbeddedServer {
     try {
       System.in.transferTo(OutputStream.nullOutputStream());
     } catch (IOException broken) {
-      // An end as well.
+      // Treat a read error as end of input.
     }
     stop.complete(null);
   }
 
   /**
-   * Runs a node until {@code stop} completes, even if it still waits for its quorum then. Returns
-   * when its threads, ports and files are closed.
+   * Runs a node until {@code stop} completes, which also aborts a wait for the quorum. Returns once
+   * the node's threads, ports and files are closed.
    *
-   * @param lines gets the warnings and the ready line, in the words of {@link Main}
+   * @param lines receives the warnings and the ready message, worded as in {@link Main}
    */
   public static void run(
       Map<String, String> settings, Consumer<String> lines, CompletableFuture<?> stop) {

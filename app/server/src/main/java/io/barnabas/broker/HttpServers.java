@@ -16,7 +16,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The schema registry, the HTTP proxy and the metrics port of a node, as far as they are on. */
+/** A node's schema registry, HTTP proxy and metrics servers, each if enabled. */
 final class HttpServers {
   private final Optional<HttpFront> registryFront;
   private final Optional<HttpFront> proxyFront;
@@ -24,13 +24,14 @@ final class HttpServers {
   private final Optional<MetricsPort> metrics;
   private volatile Optional<Registry> registry = Optional.empty();
 
-  /** Closes what was started behind the fronts. */
+  /** Close actions for the services started behind each {@code HttpFront}. */
   private final List<Runnable> closers = new CopyOnWriteArrayList<>();
 
   /**
-   * Takes the ports.
+   * Binds the ports.
    *
-   * @throws io.barnabas.metadata.config.InvalidConfigException if one can't be had, or its TLS
+   * @throws io.barnabas.metadata.config.InvalidConfigException if a port is unavailable or its TLS
+   *     settings are invalid
    */
   HttpServers(BrokerConfig config, Consumer<String> warnings) {
     List<HttpFront> taken = new ArrayList<>();
@@ -42,7 +43,8 @@ final class HttpServers {
       proxyFront.ifPresent(taken::add);
       metrics = config.metrics().map(it -> new MetricsPort(it, config));
     } catch (RuntimeException e) {
-      taken.forEach(HttpFront::close); // the tests' JVM lives on
+      // Release the ports, because a test JVM keeps running after the failure.
+      taken.forEach(HttpFront::close);
       throw e;
     }
     fronts()
@@ -82,7 +84,10 @@ final class HttpServers {
     metrics.ifPresent(it -> it.start(probes, console));
   }
 
-  /** Why clients should not be sent to the registry or the proxy now. Anybody may read it. */
+  /**
+   * Returns why the registry or the proxy is not ready for clients. The text is visible without
+   * authentication.
+   */
   Optional<String> whyNotReady() {
     return fronts()
         .flatMap(it -> it.whyNotReady().stream())
@@ -94,7 +99,7 @@ final class HttpServers {
                     .map(_ -> "the schema registry has not loaded its schemas"));
   }
 
-  /** A line for each, for the operator. */
+  /** Returns one line per server with its URL, for the operator. */
   List<String> addresses() {
     List<String> lines = new ArrayList<>();
     registryFront.ifPresent(it -> lines.add("The schema registry is at " + it.url()));

@@ -16,28 +16,29 @@ import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
- * The folder that an archive was unpacked into.
+ * The directory that a release archive was unpacked into.
  *
- * @param kafkaData the log directory of an Apache Kafka whose settings name none
+ * @param kafkaData Apache Kafka's default log directory
  */
 record Installation(Path home, Path kafkaData) {
   Installation(Path home) {
     this(home, Path.of("/tmp/kafka-logs"));
   }
 
-  /** The log directory of a broker whose settings name none. */
+  /** Returns the default log directory. */
   Path data() {
     return home.resolve("data").normalize();
   }
 
   /**
-   * A release that is unpacked beside the old one would begin empty, with the same address. So
-   * would a broker with the settings of a Kafka that relies on its own default.
+   * Prevents an accidental start with no data at the old broker's address. That could happen to a
+   * release unpacked beside the previous one, or with Kafka settings that rely on Kafka's default
+   * log directory.
    *
-   * @return a warning instead, if the operator has chosen the default directory before and has
-   *     deleted it since
-   * @throws InvalidConfigException if the default directory is new, and a neighbour has used its
-   *     own
+   * @return a warning instead of an exception, if the operator chose the default directory earlier
+   *     and has since deleted it
+   * @throws InvalidConfigException if the default directory does not exist and another installation
+   *     has data
    */
   Optional<String> requireNoDataLeftBehind(BrokerConfig config) {
     List<Path> others = dataLeftBehind(config);
@@ -73,7 +74,10 @@ record Installation(Path home, Path kafkaData) {
     return others;
   }
 
-  /** An empty file that outlasts the default directory. */
+  /**
+   * A marker file recording that the operator chose the default directory. It survives that
+   * directory's deletion.
+   */
   private Path choice() {
     return home.resolve(".own-data");
   }
@@ -82,7 +86,7 @@ record Installation(Path home, Path kafkaData) {
     try {
       Files.write(choice(), new byte[0]);
     } catch (IOException e) {
-      // A read-only installation refuses once more after its data is deleted.
+      // Harmless: a read-only installation just refuses to start again if its data is deleted.
     }
   }
 
@@ -96,7 +100,10 @@ record Installation(Path home, Path kafkaData) {
     }
   }
 
-  /** Checkouts and renamed copies are meant to be brokers of their own. */
+  /**
+   * Source checkouts and renamed copies don't count, because they are meant to be independent
+   * brokers.
+   */
   private static boolean isRelease(Path folder) {
     Path name = folder.toAbsolutePath().normalize().getFileName();
     return name != null && name.toString().matches("barnabas-\\d+\\.\\d+\\.\\d+(-SNAPSHOT)?");
@@ -115,7 +122,7 @@ record Installation(Path home, Path kafkaData) {
         }
       }
     } catch (IOException | DirectoryIteratorException e) {
-      // A broker needs no permission to list the folder above its own.
+      // The broker is not required to have permission to list its parent directory.
     }
     return found;
   }

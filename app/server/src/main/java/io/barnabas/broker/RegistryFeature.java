@@ -38,9 +38,9 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives a node its schema registry: for the registry's port, and for topics with schema validation.
- * The registry is a client of the running broker, so the server adds this feature, and not the
- * assembly. Nothing is loaded before its first use.
+ * Provides a node's schema registry, for the registry API and for topics with schema validation.
+ * The server adds this feature instead of the assembly, because the registry is a client of the
+ * running broker. The registry loads on first use.
  */
 final class RegistryFeature implements NodeFeature, NodeFeature.Factory, FeatureMetrics {
   private final CompletableFuture<BrokerProcess> process = new CompletableFuture<>();
@@ -89,8 +89,8 @@ final class RegistryFeature implements NodeFeature, NodeFeature.Factory, Feature
   }
 
   /**
-   * A node without the registry's port must not create {@code _schemas}, which a mirror or a
-   * restore may be about to bring.
+   * Returns the registry only if it is enabled or {@code _schemas} exists. Otherwise starting it
+   * would create that topic, which mirroring or a restore may be about to create.
    */
   private Optional<Registry> existingRegistry() {
     process.join();
@@ -182,7 +182,7 @@ final class RegistryFeature implements NodeFeature, NodeFeature.Factory, Feature
     return used == null ? FeatureMetrics.NONE.read() : used;
   }
 
-  /** Blocks, so the server calls it, before it stops the broker. */
+  /** Closing blocks, so the server calls this itself before it stops the broker. */
   synchronized void closeRegistry() {
     isClosed = true;
     if (registry != null) {

@@ -39,7 +39,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes in this process. Two stop, and the console of the last one tells of it. */
+/**
+ * Stops two of three in-process nodes, and checks that the remaining node's console raises alerts.
+ */
 @Timeout(400)
 @Tag("long")
 class QuorumAlertTest {
@@ -99,7 +101,10 @@ class QuorumAlertTest {
     }
   }
 
-  /** One with a lone replica on each broker, and one that needs all three. */
+  /**
+   * Creates an unreplicated topic with a partition on each broker, and a topic that needs all three
+   * brokers.
+   */
   private static void createTopics(Cluster client) {
     CreatableTopic lonely =
         new CreatableTopic().name("lonely").numPartitions(3).replicationFactor((short) 1);
@@ -130,7 +135,7 @@ class QuorumAlertTest {
     }
   }
 
-  /** At once: none is ready before a majority runs. */
+  /** Starts the nodes concurrently, because none is ready until a majority is running. */
   private static List<BrokerProcess> start(List<BrokerConfig> configs) {
     List<CompletableFuture<BrokerProcess>> starting =
         configs.stream()
@@ -188,16 +193,16 @@ class QuorumAlertTest {
     return CommandLine.parse(arguments).config(HostDefaults.of(1, data.toString()));
   }
 
-  /** Below those that the system gives to outgoing connections. */
+  /** Returns free ports below the ephemeral range. */
   private static List<Integer> freePorts() {
     List<Integer> ports = new ArrayList<>();
-    // Processes that test side by side begin apart.
+    // Parallel test processes start at different ports.
     int first = 22_000 + (int) (ProcessHandle.current().pid() % 1_000) * 8;
     for (int port = first; ports.size() < 6; port++) {
       try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.ofLiteral("127.0.0.1"))) {
         ports.add(port);
       } catch (IOException _) {
-        // Taken.
+        // The port is in use.
       }
     }
     return ports;

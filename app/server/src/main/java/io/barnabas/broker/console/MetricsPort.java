@@ -26,9 +26,10 @@ public final class MetricsPort implements AutoCloseable {
       implements Endpoint {}
 
   /**
-   * Takes the port, and answers for a node that is starting.
+   * Binds the port, and responds to probes as a starting node.
    *
-   * @throws InvalidConfigException if it can't be had: a node must not run unwatched
+   * @throws InvalidConfigException if the port is unavailable, because a node must not run
+   *     unmonitored
    */
   public MetricsPort(ConsoleAddress address, BrokerConfig config) {
     logDir = Path.of(config.storage().logDirs().getFirst());

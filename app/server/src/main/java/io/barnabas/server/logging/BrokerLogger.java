@@ -10,7 +10,7 @@ import org.slf4j.event.Level;
 import org.slf4j.helpers.LegacyAbstractLogger;
 import org.slf4j.helpers.MessageFormatter;
 
-/** Passes on what its level admits. */
+/** An SLF4J logger that forwards events at or above its level. */
 final class BrokerLogger extends LegacyAbstractLogger {
   private static final long serialVersionUID = 1L;
 

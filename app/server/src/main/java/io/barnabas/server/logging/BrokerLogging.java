@@ -18,8 +18,8 @@ import org.slf4j.spi.MDCAdapter;
 import org.slf4j.spi.SLF4JServiceProvider;
 
 /**
- * SLF4J's provider in a broker's process. It is no registered service: only {@link #install}
- * selects it, so tools and applications on the same class path keep their logger.
+ * The SLF4J provider of a broker process. It is selected by {@link #install} rather than registered
+ * as a service, so tools and applications on the same class path keep their own logger.
  */
 public final class BrokerLogging
     implements SLF4JServiceProvider, ILoggerFactory, LogLevels.Owner, DroppedLines {
@@ -39,14 +39,15 @@ public final class BrokerLogging
     levels.set("software.amazon", LogLevel.WARN);
     // The Raft library logs each step of an election in lines of a thousand characters.
     levels.set("org.apache.kafka", LogLevel.WARN);
-    // Loggers exist from their first use on, and an operator may want to raise these before.
+    // Loggers are created on first use. Register these now, so that an operator can set their
+    // levels earlier.
     levels.register("kafka.request.logger");
     levels.register("state.change.logger");
   }
 
   /**
-   * Takes over the logging of this process. Where a Java agent has initialized SLF4J before, the
-   * result gets no events: see {@link #isInstalled}.
+   * Installs this provider for the process. If a Java agent has already initialized SLF4J, the
+   * returned instance receives no events: see {@link #isInstalled}.
    */
   public static BrokerLogging install() {
     System.setProperty("slf4j.provider", BrokerLogging.class.getName());
@@ -77,12 +78,12 @@ public final class BrokerLogging
     return options.warnings();
   }
 
-  /** Keeps in server.log what the process has printed on the terminal itself. */
+  /** Copies to server.log a message that the process printed directly to the terminal. */
   public void keep(LogLevel level, String message) {
     output.keep(level, message);
   }
 
-  /** Writes what is queued, before the process ends. */
+  /** Flushes the queued lines before the process exits. */
   public void close() {
     output.close();
   }

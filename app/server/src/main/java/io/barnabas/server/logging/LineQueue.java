@@ -8,9 +8,8 @@ import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes lines on a thread of its own, so that a slow or full disk stops no shard. Lines that find
- * the queue full, or can't be written, are dropped; their number is logged once writing works
- * again.
+ * Writes log lines on a dedicated thread, so that a slow or full disk never blocks a shard. Lines
+ * are dropped if the queue is full or a write fails; their count is logged once writing recovers.
  */
 final class LineQueue {
   static final int MAX_BYTES = 2 << 20;
@@ -24,10 +23,10 @@ final class LineQueue {
   private boolean isClosed;
   private final AtomicLong dropped = new AtomicLong();
 
-  /** How many dropped lines the file has told of. Used by the writer's thread alone. */
+  /** The number of dropped lines already reported in the log. Confined to the writer thread. */
   private long reported;
 
-  /** Used by the writer's thread alone. */
+  /** Confined to the writer thread. */
   interface Destination {
     /** False if the line may not have been written. */
     boolean write(byte[] line);
@@ -106,7 +105,7 @@ final class LineQueue {
     return dropped.get();
   }
 
-  /** Waits for what is queued, but not for a disk that hangs. */
+  /** Waits for queued lines to be written, with a timeout in case the disk hangs. */
   void close() {
     synchronized (this) {
       isClosed = true;

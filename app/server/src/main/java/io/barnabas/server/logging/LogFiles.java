@@ -13,16 +13,16 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /**
- * The log files of one process. Brokers that share a directory never share a file: the second has
- * server-2.log and audit-2.log, and so on.
+ * The log files of one process. Brokers that share a directory never share a file: the second
+ * broker uses server-2.log and audit-2.log, and so on.
  *
- * @param lock held for as long as the files are this process's
+ * @param lock held while this process owns the files
  */
 record LogFiles(LineQueue server, LineQueue audit, FileChannel lock) {
   private static final int MAX_PROCESSES = 1_000;
 
   /**
-   * @throws InvalidConfigException if they can't be written
+   * @throws InvalidConfigException if the log files can't be written
    */
   static LogFiles open(Path directory, LoggingConfig config, LogFormat format) {
     try {
@@ -49,7 +49,7 @@ record LogFiles(LineQueue server, LineQueue audit, FileChannel lock) {
 
   private static LineQueue queue(Path file, LoggingConfig config, LogFormat format)
       throws IOException {
-    // A full disk must not keep a broker from starting; wrong permissions are found here.
+    // Check permissions without writing, because a full disk must not prevent startup.
     if (Files.exists(file) && (Files.isDirectory(file) || !Files.isWritable(file))) {
       throw new IOException(file + " is not writable");
     }

@@ -12,9 +12,9 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.stream.Stream;
 
-/** What the start script and the JVM's options say about logging. */
+/** Logging options from the start script and the JVM's system properties. */
 record LogOptions(Properties system, Map<String, String> environment) {
-  /** Released versions took their levels from these properties. */
+  /** Still honored, because earlier releases read their log levels from these properties. */
   private static final String LEVEL_PROPERTY = "tinylog.level";
 
   Optional<Path> directory() {
@@ -32,9 +32,9 @@ record LogOptions(Properties system, Map<String, String> environment) {
   }
 
   /**
-   * The levels by logger: those of {@code logging.level} over those of system properties.
+   * Returns the level of each logger. {@code logging.level} overrides system properties.
    *
-   * @throws InvalidConfigException if one is unknown
+   * @throws InvalidConfigException if a level is unknown
    */
   Map<String, LogLevel> levels(List<String> configured) {
     Map<String, LogLevel> levels = new LinkedHashMap<>();
@@ -66,7 +66,7 @@ record LogOptions(Properties system, Map<String, String> environment) {
                         .formatted(source, text, logger)));
   }
 
-  /** One for each logging option that has no effect on a broker. */
+  /** Returns a warning for each logging option that has no effect on a broker. */
   List<String> warnings() {
     Stream<String> properties =
         system.stringPropertyNames().stream()

@@ -13,12 +13,12 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** Sends events to the terminal, and to server.log or audit.log. Any thread. */
+/** Sends events to the terminal, and to server.log or audit.log. Thread-safe. */
 final class LogOutput implements AutoCloseable {
   private final LogFormat format;
   private final @Nullable LogFiles files;
 
-  /** A daemon's terminal is a file that nobody rolls. */
+  /** Limits terminal output, because a daemon's stdout is a file that is never rolled. */
   private final AtomicLong terminalBytesLeft;
 
   private final PrintStream out;
@@ -69,7 +69,7 @@ final class LogOutput implements AutoCloseable {
     }
   }
 
-  /** To server.log alone, whatever the levels are. */
+  /** Writes only to server.log, regardless of log levels. */
   void keep(LogLevel level, String message) {
     if (files != null) {
       files.server().add(notice(format, level, message));
@@ -80,7 +80,7 @@ final class LogOutput implements AutoCloseable {
     return files == null ? 0 : files.server().droppedLines() + files.audit().droppedLines();
   }
 
-  /** A line of the process itself. */
+  /** Formats a message that comes from the process itself rather than from a logger. */
   static byte[] notice(LogFormat format, LogLevel level, String message) {
     String thread = Thread.currentThread().getName();
     return format

@@ -34,7 +34,9 @@ final class RollingFile implements LineQueue.Destination {
     this.maxFiles = maxFiles;
   }
 
-  /** Logback reads the path as a pattern, in which these two characters cannot be escaped. */
+  /**
+   * Logback treats the path as a pattern, in which percent signs and backslashes cannot be escaped.
+   */
   static boolean canRollIn(Path directory) {
     return directory.toString().chars().noneMatch(c -> c == '%' || c == '\\');
   }
@@ -80,7 +82,7 @@ final class RollingFile implements LineQueue.Destination {
     return opened;
   }
 
-  /** Logback throws nothing; it reports to its context. */
+  /** Logback reports errors to its context instead of throwing. */
   private void noteStatus(Status status) {
     if (status.getLevel() == Status.ERROR && failure == null) {
       failure =
@@ -96,7 +98,10 @@ final class RollingFile implements LineQueue.Destination {
     }
   }
 
-  /** Logback's own policy lets a file outgrow its limit between two looks. */
+  /**
+   * Checks the size before every line. Logback's own policy checks periodically, so a file can
+   * exceed its limit.
+   */
   private static final class BySize extends TriggeringPolicyBase<byte[]> {
     private final long maxBytes;
 

@@ -57,7 +57,7 @@ class DeadLetterResendTest {
     return new DeadLetterResend(cluster, "g", cluster.topic("dlq.jobs")).sendTo(Set.of("jobs"));
   }
 
-  /** Kafka's has no topic id. */
+  /** Sends a dead letter in Kafka's format, which has no topic id. */
   private static void sendKafkasLetter(Cluster cluster, long timestampMs) {
     send(cluster, "dlq.jobs", timestampMs, null, HEADERS);
   }

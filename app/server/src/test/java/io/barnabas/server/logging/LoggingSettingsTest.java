@@ -35,7 +35,7 @@ class LoggingSettingsTest {
     BrokerConfig config =
         BrokerConfig.parse(
             PropertiesText.parse(lines.replace(' ', '\n'), List.of()), new HostDefaults(1, "data"));
-    // In several runs, because the queue drops what comes too fast.
+    // Write in several runs, because the queue drops lines that arrive too fast.
     for (int run = 0; run < 5; run++) {
       try (LogOutput output = LogOutput.open(config.logging(), Optional.of(folder), false)) {
         IntStream.range(0, 100).forEach(_ -> output.keep(LogLevel.INFO, "x".repeat(5_000)));
