@@ -3,8 +3,8 @@ package io.barnabas.client;
 import java.nio.ByteBuffer;
 
 /**
- * Deals with deletions, which Kafka calls tombstones: messages that have a key and no value. Give
- * it to {@link Barnabas#consume} or {@link Barnabas#queue}, which skip them otherwise.
+ * Handles deletions, which Kafka calls tombstones: messages that have a key and no value. Pass an
+ * instance to {@link Barnabas#consume} or {@link Barnabas#queue}, which otherwise skip tombstones.
  *
  * <pre>{@code
  * var latest = new java.util.concurrent.ConcurrentHashMap<String, Order>();
@@ -22,9 +22,10 @@ public final class Deletions<K> {
   }
 
   /**
-   * Has a handler called with the key of each deletion.
+   * Calls the handler with the key of each tombstone.
    *
-   * @param keyType what keys are read as: the class that {@link Barnabas#send} was given
+   * @param keyType the class to deserialize keys as, which is the key class passed to {@link
+   *     Barnabas#send}
    */
   public static <K> Deletions<K> of(Class<K> keyType, Handler<? super K> handler) {
     return new Deletions<>(keyType, handler);

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 
 /**
  * Writes and reads the JSON of {@link Barnabas#send} and {@link Barnabas#consume}. Implement it for
- * a library other than Jackson 2. Any thread.
+ * a library other than Jackson 2. Implementations must be thread-safe.
  *
  * <pre>{@code
  * JsonCodec codec = JsonCodec.of(new com.fasterxml.jackson.databind.ObjectMapper());
@@ -16,7 +16,7 @@ public interface JsonCodec {
 
   <T> Deserializer<T> reader(Class<T> type);
 
-  /** By your own mapper, which is not changed. */
+  /** Returns a codec that uses your own mapper, without modifying it. */
   static JsonCodec of(ObjectMapper mapper) {
     return new JsonCodec() {
       @Override

@@ -5,10 +5,10 @@ import java.nio.ByteBuffer;
 import java.util.Optional;
 import java.util.function.Function;
 
-/** Reads a message, and takes its id from it. */
+/** Deserializes a message and extracts its id. */
 record MessageId<T>(Class<T> type, Function<? super T, ?> id, Formats formats)
     implements Function<ConsumerRecord<ByteBuffer, ByteBuffer>, Optional<byte[]>> {
-  /** Has ids read in the formats that the handler's messages are read in. */
+  /** Makes the id function deserialize messages with the same formats as the handler. */
   static Handling.Once in(Formats formats, Handling.Once once) {
     return once.idOf() instanceof MessageId<?> typed
         ? new Handling.Once(typed.with(formats), once.remembered())

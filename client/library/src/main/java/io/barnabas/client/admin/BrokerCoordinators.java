@@ -6,12 +6,13 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.Message;
 import java.util.function.Function;
 
-/** All coordinators of one broker, which answer a listing together. */
+/** Sends list requests, such as ListGroups, that cover all coordinators of one broker. */
 record BrokerCoordinators(Cluster cluster, int broker) {
   /**
-   * Waits while some of them are loading, but not for a broker that is away to begin with.
+   * Sends the request, and retries while a coordinator is loading. Does not retry if the broker is
+   * unreachable on the first attempt.
    *
-   * @throws ServerErrorException if the broker refuses
+   * @throws ServerErrorException if the response has an error
    */
   <R extends Message> R ask(Message request, Class<R> type, Function<R, Short> error) {
     Function<R, R> checked =

@@ -29,8 +29,8 @@ import java.util.Map;
 import java.util.function.Function;
 
 /**
- * Reads the groups that one broker coordinates, many in one request. A group that its batch does
- * not yield is asked for alone, which retries, follows a coordinator that has moved, and throws.
+ * Reads the groups that one broker coordinates, in batches. A group missing from a batch response
+ * is requested individually; that path retries, follows a moved coordinator, and throws on errors.
  *
  * <p>Internal: applications have no use for it.
  */
@@ -39,7 +39,7 @@ public record BrokerGroups(Cluster cluster, int broker) {
   private static final int GROUPS_IN_REQUEST = 50;
   private static final short FIRST_FETCH_OF_SEVERAL = 8;
 
-  /** From version 10 on topics go by id. */
+  /** OffsetFetch identifies topics by id from version 10 on. */
   private static final short FETCH_CEILING = 9;
 
   public List<ListedGroup> list(ListGroupsRequest request) {
@@ -52,7 +52,7 @@ public record BrokerGroups(Cluster cluster, int broker) {
             .toList();
   }
 
-  /** By id. A group that has gone since it was listed is left out. */
+  /** Returns descriptions by group id, omitting groups that were deleted after being listed. */
   public Map<String, GroupDescription> describe(List<ListedGroup> groups) {
     Map<String, List<String>> byType = new HashMap<>();
     groups.forEach(
@@ -87,7 +87,7 @@ public record BrokerGroups(Cluster cluster, int broker) {
       try {
         found.putAll(several.apply(batch));
       } catch (ClientException perhapsTooLarge) {
-        // Each is asked for below.
+        // Fall back to one request per group, below.
       }
       for (String id : batch) {
         try {

@@ -20,12 +20,15 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
 
-/** Describes a streams group (KIP-1071): a member has the input partitions of its active tasks. */
+/**
+ * Describes a streams group (KIP-1071). A member's assignment is shown as the input partitions of
+ * its active tasks.
+ */
 record StreamsGroupDescriber(Cluster cluster) {
   /**
    * Describes a group.
    *
-   * @throws ServerErrorException GROUP_ID_NOT_FOUND if there is none
+   * @throws ServerErrorException GROUP_ID_NOT_FOUND if the group does not exist
    */
   GroupDescription describe(String id) {
     Coordinator coordinator = cluster.coordinator(Coordinator.Kind.GROUP, id);
@@ -87,7 +90,10 @@ record StreamsGroupDescriber(Cluster cluster) {
         null);
   }
 
-  /** Merged inputs may differ in size; there are as many tasks as the largest has partitions. */
+  /**
+   * Skips partitions that a topic lacks: merged input topics may differ in partition count, and the
+   * largest determines the number of tasks.
+   */
   private static Stream<TopicPartition> partitionsOf(
       TaskIds tasks, Map<String, List<TopicView>> inputs) {
     return inputs.getOrDefault(tasks.subtopologyId(), List.of()).stream()

@@ -13,8 +13,8 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has a consumer's thread wait for the client's. Within a limit, a wait ends at a deadline or a
- * wake-up. For that thread, but for the wake-up.
+ * Blocks a consumer's thread on work done by the client's I/O thread. Inside {@link #within}, a
+ * deadline or a wakeup ends the wait. Confined to the consumer's thread, except for {@code wakeUp}.
  *
  * <p>Internal: applications have no use for it.
  */
@@ -29,7 +29,7 @@ public final class BlockingCalls {
     this.loop = loop;
   }
 
-  /** Makes calls to the consumer that together wait at most so long, and heed a wake-up. */
+  /** Runs consumer calls under one shared timeout, and lets a wakeup interrupt them. */
   public <R> R within(Duration timeout, Supplier<R> calls) {
     OptionalLong outer = deadlineNs;
     deadlineNs = OptionalLong.of(after(timeout));
@@ -40,7 +40,7 @@ public final class BlockingCalls {
     }
   }
 
-  /** Has the client's thread do some work, and waits for the result. */
+  /** Runs work on the client's I/O thread and waits for the result. */
   public <R> R call(Supplier<? extends CompletionStage<R>> work) {
     loop.requireOtherThread();
     CompletableFuture<R> result = loop.begin(work);
@@ -71,7 +71,10 @@ public final class BlockingCalls {
     }
   }
 
-  /** The reader's next step. An interrupt ends the wait, but a step that is on its way is kept. */
+  /**
+   * Waits for the reader's next step. An interrupt ends the wait without losing a step that is
+   * already being delivered.
+   */
   Step nextStep(Reader reader, long endNs) {
     loop.requireOtherThread();
     CompletableFuture<Step> step =
@@ -107,12 +110,15 @@ public final class BlockingCalls {
     }
   }
 
-  /** From now on all waits end by this time, and none earlier. */
+  /** Sets the close deadline, which replaces the timeouts and wakeups of all later calls. */
   void closeBy(long timeNs) {
     closedByNs = OptionalLong.of(timeNs);
   }
 
-  /** People write "for ever" as more than nanoseconds can count. */
+  /**
+   * Returns a deadline. Clamps the duration, because users' values for "forever" overflow
+   * nanoseconds.
+   */
   static long after(Duration time) {
     return System.nanoTime()
         + Math.clamp(TimeUnit.NANOSECONDS.convert(time), 0, Long.MAX_VALUE / 4);

@@ -20,16 +20,22 @@ import java.util.List;
 import java.util.Map;
 import java.util.SequencedSet;
 
-/** Builds the fetch requests to one broker, and matches its responses to places. One shard. */
+/**
+ * Builds fetch requests for one broker, and matches the responses to each partition's {@link
+ * Place}. Confined to one shard.
+ */
 final class BrokerFetches {
-  /** So few are not worth one of the broker's sessions, which outlasts a short-lived consumer. */
+  /**
+   * With this few partitions, a fetch session is not worth a slot on the broker, where it would
+   * outlive a short-lived consumer.
+   */
   private static final int MAX_SESSIONLESS_PARTITIONS = 16;
 
   private final ClientFetchSession session = new ClientFetchSession();
   private final Map<TopicPartition, Place> places = new LinkedHashMap<>();
   private final SequencedSet<TopicPartition> changed = new LinkedHashSet<>();
 
-  /** The session as of the last request. */
+  /** The partitions in the fetch session as of the last request. */
   private final Map<TopicPartition, Asked> asked = new HashMap<>();
 
   private final Map<Uuid, String> topicNames = new HashMap<>();
@@ -37,13 +43,13 @@ final class BrokerFetches {
   private record Asked(Place place, int jumps, Uuid topicId) {}
 
   /**
-   * What was answered for one place.
+   * The response data for one partition.
    *
-   * @param jumps as they were when the question was asked
+   * @param jumps the value of {@code place.jumps()} when the request was sent
    */
   record Part(Place place, int jumps, PartitionData data) {}
 
-  /** Adds a place, or notes that it has changed. */
+  /** Adds a partition, or marks its fetch position as changed. */
   void put(Place place) {
     places.put(place.partition(), place);
     changed.add(place.partition());
@@ -81,7 +87,9 @@ final class BrokerFetches {
         : request.sessionEpoch(-1);
   }
 
-  /** Topics go by name and by id, as versions want the one or the other. */
+  /**
+   * Records both the topic name and the topic id, because the Fetch version decides which is sent.
+   */
   private void update(TopicPartition partition, Topics topics, ConsumerConfig config) {
     Place place = places.get(partition);
     TopicView topic = topics.known(partition.topic());
@@ -90,7 +98,7 @@ final class BrokerFetches {
     if (before != null && (before.place() != place || !before.topicId().equals(id))) {
       session.forget(before.topicId(), partition.topic(), partition.partition());
       if (place != null) {
-        session.replace(); // or the broker would not repeat the end offset
+        session.replace(); // In the old session, the broker would not send the end offset again.
       }
     }
     if (place != null) {
@@ -110,7 +118,7 @@ final class BrokerFetches {
         .partitionMaxBytes(config.fetching().maxPartitionBytes());
   }
 
-  /** The request has failed as a whole. */
+  /** Starts a new fetch session after a request-level failure. */
   void onFailure() {
     session.replace();
   }

@@ -21,15 +21,15 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Commits and fetches one consumer's offsets. A commit is retried under a newer generation only
- * while the member has held its partitions throughout. One shard.
+ * Commits and fetches one consumer's offsets. A commit is retried in a newer generation only if the
+ * member has owned the partitions without interruption. Confined to one shard.
  */
 final class Commits {
   private final Brokers brokers;
   private final Retries retries;
   private final Map<TopicPartition, CommittedOffset> newest = new HashMap<>();
 
-  /** The number of the assignment that brought each partition. */
+  /** For each partition, the sequence number of the assignment that added it. */
   private final Map<TopicPartition, Long> heldSince = new HashMap<>();
 
   private long assignments;
@@ -120,7 +120,10 @@ final class Commits {
             });
   }
 
-  /** A retried commit carries the offsets of later ones, or it would take those back. */
+  /**
+   * Substitutes the offsets of any later commits, so that a retried commit does not overwrite them
+   * with older offsets.
+   */
   private Map<TopicPartition, CommittedOffset> newestOf(
       Map<TopicPartition, CommittedOffset> offsets) {
     Map<TopicPartition, CommittedOffset> current = new TreeMap<>(offsets);

@@ -10,7 +10,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a consumer is made of.
+ * The components of a consumer.
  *
  * @param group null without a {@code group.id}
  */
@@ -19,7 +19,8 @@ record ConsumerParts(
   private static final String POLL_INTERVAL = "max.poll.interval.ms";
 
   /**
-   * Unless the settings limit the poll interval, a slow member stays until its group waits for it.
+   * Unless {@code max.poll.interval.ms} is set, a slow member stays in the group until it delays a
+   * rebalance.
    */
   static ConsumerParts of(Cluster cluster, ClientProperties settings) {
     int handoverMs =
@@ -33,7 +34,7 @@ record ConsumerParts(
   }
 
   /**
-   * @param assignors empty for those that the settings name
+   * @param assignors if empty, the assignors named in the settings are used
    */
   static ConsumerParts of(
       Cluster cluster, ClientProperties settings, Reader.Mode mode, List<Assignor> assignors) {

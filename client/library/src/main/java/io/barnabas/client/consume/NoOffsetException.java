@@ -8,7 +8,8 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * Partitions have no offset to go on at, and {@code auto.offset.reset} is {@code none}.
+ * Thrown when partitions have no valid offset to resume from and {@code auto.offset.reset} is
+ * {@code none}.
  *
  * <pre>{@code
  * try {
@@ -38,7 +39,7 @@ public final class NoOffsetException extends ClientException {
     return partitions;
   }
 
-  /** The offset that the log lacks; empty if the group has committed none. */
+  /** Returns the offset that is out of range, or empty if the group has no committed offset. */
   public OptionalLong outOfRange() {
     return outOfRange;
   }

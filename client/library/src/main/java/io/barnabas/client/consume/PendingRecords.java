@@ -8,8 +8,8 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.FetchResponse.PartitionData;
 
 /**
- * While remote storage is slow, a broker responds to a fetch with neither records nor an error, as
- * Kafka does. That is no end and no gap.
+ * Detects fetch responses that have neither records nor an error because remote storage is slow.
+ * Kafka sends these too. They don't indicate the log's end or a gap.
  *
  * <p>Internal: applications have no use for it.
  */
@@ -24,7 +24,7 @@ public final class PendingRecords {
         && (data.records() == null || data.records().sizeBytes() == 0);
   }
 
-  /** It is retriable. */
+  /** Returns a retriable timeout error for records that did not arrive. */
   public static ClientException failure(TopicPartition partition, long offset) {
     return ServerErrorException.of(
         ErrorCode.REQUEST_TIMED_OUT.code(),

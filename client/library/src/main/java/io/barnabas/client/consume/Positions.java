@@ -23,8 +23,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Looks up where the reading of partitions goes on. A result, good or bad, is dropped if the
- * partition has been sought or unassigned since it was asked for. One shard.
+ * Looks up the fetch positions of partitions. A result or failure is discarded if a seek or
+ * unassignment happened during the lookup. Confined to one shard.
  */
 final class Positions {
   private final Fetcher fetcher;
@@ -37,7 +37,10 @@ final class Positions {
   private final Map<TopicPartition, CommittedOffset> found = new HashMap<>();
   private final Map<TopicPartition, ClientException> failures = new TreeMap<>();
 
-  /** Partitions that are looked up together. One that is missing must not hold up the others. */
+  /**
+   * Groups the partitions that are looked up together. Missing topics are looked up separately, so
+   * that they don't block the rest.
+   */
   private record Query(Origin origin, Optional<String> missingTopic) {}
 
   /**
@@ -64,14 +67,17 @@ final class Positions {
     return !found.isEmpty() || !failures.isEmpty();
   }
 
-  /** The positions that the user has not heard of. */
+  /** Returns and clears the positions not yet reported to the caller. */
   Map<TopicPartition, CommittedOffset> takeFound() {
     var taken = PartitionCopies.of(found);
     found.clear();
     return taken;
   }
 
-  /** A failure that the user has not heard of; its partitions are looked up again afterwards. */
+  /**
+   * Returns and clears the first unreported failure. The affected partitions are then looked up
+   * again.
+   */
   @Nullable ClientException takeFailure() {
     ClientException first = failures.values().stream().findFirst().orElse(null);
     failures.values().removeIf(one -> one.equals(first));
@@ -83,7 +89,7 @@ final class Positions {
     partitions.forEach(this::dropNews);
   }
 
-  /** Makes the position unknown, unless the group has taken the partition away meanwhile. */
+  /** Resets the position to unknown, unless the partition has been revoked in the meantime. */
   void forget(TopicPartition partition, Origin next) {
     Place place = fetcher.places().get(partition);
     if (place != null) {
@@ -97,7 +103,10 @@ final class Positions {
     failures.remove(partition);
   }
 
-  /** Where reading begins; a failure goes to the caller, and not to the next poll as well. */
+  /**
+   * Resolves the partitions' start positions. A failure is reported to this caller only, and not
+   * again by the next poll.
+   */
   CompletionStage<Map<TopicPartition, CommittedOffset>> of(Map<TopicPartition, Origin> partitions) {
     partitions.keySet().forEach(failures::remove);
     lookUpUnknown();
@@ -108,7 +117,10 @@ final class Positions {
         .thenApply(ignored -> all);
   }
 
-  /** A partition whose revocation the user has yet to hear of has no place, but needs an answer. */
+  /**
+   * Also resolves a partition that the fetcher has dropped, because the application may not have
+   * seen the revocation yet.
+   */
   private CompletionStage<Map<TopicPartition, CommittedOffset>> of(
       TopicPartition partition, Origin origin) {
     Place place = fetcher.places().get(partition);
@@ -218,7 +230,7 @@ final class Positions {
                     (partition, offset) -> into.put(partition, CommittedOffset.at(offset))));
   }
 
-  /** The offsets at these places; changes nothing. */
+  /** Resolves start positions to offsets, without seeking. */
   CompletionStage<Map<TopicPartition, Long>> find(Map<TopicPartition, StartPosition> places) {
     return awaitMetadata(places.keySet()).thenCompose(ignored -> starts.find(places));
   }

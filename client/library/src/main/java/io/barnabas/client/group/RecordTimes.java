@@ -35,8 +35,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Finds the timestamp of the first record in ranges of offsets. It fetches as little as holds one
- * batch, for many partitions at once.
+ * Finds the timestamp of the first record in each offset range. Fetches many partitions per
+ * request, with just enough bytes for one batch each.
  *
  * <p>Internal: applications have no use for it.
  */
@@ -53,7 +53,7 @@ public final class RecordTimes {
   private final ClusterView view;
 
   /**
-   * @param view has the topics that will be asked for
+   * @param view must contain the topics that will be queried
    */
   public RecordTimes(Cluster cluster, ClusterView view) {
     this.cluster = cluster;
@@ -61,10 +61,15 @@ public final class RecordTimes {
     view.allTopics().forEach(topic -> topicNames.put(topic.id(), topic.name()));
   }
 
-  /** Offsets that are in the log: from the first up to, but without, the end. */
+  /**
+   * A range of offsets within the log, from {@code from} (inclusive) to {@code end} (exclusive).
+   */
   public record Range(TopicPartition partition, long from, long end) {}
 
-  /** Of each range; {@link RecordBatch#NO_TIMESTAMP} if it has only transaction markers. */
+  /**
+   * Returns each range's first timestamp, or {@link RecordBatch#NO_TIMESTAMP} if the range has only
+   * transaction markers.
+   */
   public Map<Range, Outcome<Long>> of(Collection<Range> ranges) {
     Map<Range, Outcome<Long>> found = new HashMap<>();
     Map<TopicPartition, Cursor> open = new TreeMap<>();
@@ -139,7 +144,7 @@ public final class RecordTimes {
     return outcomes;
   }
 
-  /** Goes through the ranges of one partition, the lowest first. */
+  /** Scans the ranges of one partition in offset order. */
   private static final class Cursor {
     private final Deque<Range> ranges = new ArrayDeque<>();
     private final Map<Range, Outcome<Long>> found;
@@ -190,7 +195,8 @@ public final class RecordTimes {
       if (offset >= data.highWatermark()) {
         found.put(ranges.remove(), new Outcome.Answered<>(RecordBatch.NO_TIMESTAMP));
       } else if (maxBytes == RESPONSE_BYTES) {
-        // At the largest size it was asked alone, and so would have got a batch of any size.
+        // At the maximum size this partition was alone in the request, so the broker would have
+        // returned a batch of any size.
         throw PendingRecords.failure(ranges.getFirst().partition(), offset);
       } else {
         maxBytes *= GROWTH;

@@ -9,12 +9,12 @@ public interface HandlerLoop {
   /** Returns after {@link #stop} or an interrupt. */
   void run(String topic);
 
-  /** Any thread. */
+  /** May be called from any thread. */
   void stop();
 
-  /** Waits as long as the messages in hand may take. */
+  /** Waits for the loop to end, up to the time allowed for in-flight messages. */
   void awaitEnd();
 
-  /** Whether the caller is one of the handlers, which must not wait for the end. */
+  /** Whether the calling thread is running a handler, and so must not call {@link #awaitEnd}. */
   boolean isHandlerThread();
 }

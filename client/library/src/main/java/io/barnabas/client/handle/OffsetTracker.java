@@ -6,8 +6,8 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Knows which of a partition's messages are done, from its assignment to its revocation. Any
- * thread.
+ * Tracks which of a partition's messages have been handled, from assignment to revocation.
+ * Thread-safe.
  */
 final class OffsetTracker {
   private final NavigableSet<Long> open;
@@ -17,11 +17,14 @@ final class OffsetTracker {
   private int running;
   private volatile boolean isRevoked;
 
-  /** What is to become of a message that was read. */
+  /** What to do with a fetched message. */
   enum Admission {
     HANDLE,
     DONE_BEFORE,
-    /** A commit could not describe one more open message: it has to be read again later. */
+    /**
+     * The commit metadata has no room for another unfinished message, so this message must be
+     * fetched again later.
+     */
     NO_ROOM
   }
 
@@ -34,11 +37,13 @@ final class OffsetTracker {
 
   synchronized Admission admit(long offset) {
     if (offset < nextToRead) {
-      // The log was truncated, and these offsets mean other messages now.
+      // The log was truncated, so these offsets now hold different messages.
       open.tailSet(offset).clear();
       end = offset;
     } else if (nextToRead < end) {
-      open.subSet(nextToRead, offset).clear(); // inherited, and compacted or deleted since
+      // These offsets were unfinished in the inherited commit, and have since been compacted or
+      // deleted.
+      open.subSet(nextToRead, offset).clear();
     }
     if (offset >= end) {
       if (!open.isEmpty()
@@ -53,7 +58,10 @@ final class OffsetTracker {
     return open.contains(offset) ? Admission.HANDLE : Admission.DONE_BEFORE;
   }
 
-  /** All messages below the position have been admitted; markers and the like are in between. */
+  /**
+   * Advances past offsets without messages, such as transaction markers. All messages below the
+   * position must have been admitted.
+   */
   synchronized void reached(long position) {
     if (open.isEmpty() && position >= end) {
       end = position;
@@ -62,7 +70,7 @@ final class OffsetTracker {
     }
   }
 
-  /** Whether it is worth reading on at an offset that found no room. */
+  /** Whether enough room is free to resume fetching at an offset that got {@code NO_ROOM}. */
   synchronized boolean hasRoomAgain(long offset) {
     return open.isEmpty()
         || OpenOffsets.bits(open.size() + 1, offset + 1 - open.first())
@@ -84,12 +92,15 @@ final class OffsetTracker {
     }
   }
 
-  /** Empty until reading has begun. */
+  /** Returns the offset to commit, or empty if nothing has been read yet. */
   synchronized Optional<CommittedOffset> committable() {
     return hasRead ? Optional.of(new OpenOffsets(open, end).encode()) : Optional.empty();
   }
 
-  /** No more handlers start, also if the partition comes back: it is read anew then. */
+  /**
+   * Prevents further handlers from starting. If the partition is assigned again, its messages are
+   * fetched again.
+   */
   synchronized void revoke() {
     isRevoked = true;
   }

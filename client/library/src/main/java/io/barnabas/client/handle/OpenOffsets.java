@@ -10,21 +10,26 @@ import java.util.TreeSet;
 import org.slf4j.LoggerFactory;
 
 /**
- * Says which of a partition's messages below {@code end} are not done, in a committed offset and
- * its metadata.
+ * The unfinished messages of a partition below {@code end}, encoded as a committed offset and its
+ * metadata.
  *
- * <p>The metadata holds the first offset, the end, and the gaps between open offsets in a Rice
- * code. The bound on its size only falls as messages finish. So what fits when a message begins
- * fits at every later commit.
+ * <p>The metadata holds the first offset, the end, and the Rice-coded gaps between open offsets.
+ * The upper bound on its size only shrinks as messages finish, so if the metadata fits when a
+ * message starts, it fits in every later commit.
  */
 record OpenOffsets(NavigableSet<Long> open, long end) {
-  /** With header and prefix, in Base64, within the default {@code offset.metadata.max.bytes}. */
+  /**
+   * Chosen so that the Base64 text, with header and prefix, fits the default {@code
+   * offset.metadata.max.bytes}.
+   */
   static final int MAX_BITS = 24_000;
 
   private static final String PREFIX = "barnabas-open:1:";
   private static final int HEADER_BYTES = 2 * Long.BYTES + Short.BYTES + 1;
 
-  /** The most that so many open offsets within a span take. */
+  /**
+   * Returns the maximum number of bits needed for {@code count} open offsets within {@code span}.
+   */
   static long bits(int count, long span) {
     return bits(count, span, lowBits(count, span));
   }
@@ -59,7 +64,10 @@ record OpenOffsets(NavigableSet<Long> open, long end) {
         first, -1, PREFIX + Base64.getEncoder().encodeToString(bytes.array()));
   }
 
-  /** Each gap: its low bits, then as many zeros as the rest counts, then a one. */
+  /**
+   * Encodes each gap as its low bits, followed by its high bits in unary: that many zeros, then a
+   * one.
+   */
   private BitSet gaps(int lowBits) {
     BitSet code = new BitSet();
     int at = 0;
@@ -77,7 +85,8 @@ record OpenOffsets(NavigableSet<Long> open, long end) {
   }
 
   /**
-   * Metadata of somebody else, or of an offset that a tool has moved since, marks nothing as done.
+   * Ignores metadata that another client wrote, or whose offset a tool has since changed. No later
+   * message then counts as done.
    */
   static OpenOffsets decode(CommittedOffset committed) {
     try {

@@ -12,8 +12,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Converts partitions to and from the lists of topics that messages have. Topics are written in the
- * order of their names, and partitions in the order they come in.
+ * Converts between partitions and the per-topic lists in protocol messages. Topics are sorted by
+ * name, and partitions keep their input order.
  *
  * <p>Internal: applications have no use for it.
  */
@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ByTopic {
   private ByTopic() {}
 
-  /** Makes each topic of its name and its partitions' indexes. */
+  /** Builds one entry per topic from its name and partition indexes. */
   public static <T> List<T> indexes(
       Collection<TopicPartition> partitions, BiFunction<String, List<Integer>, T> topic) {
     Map<String, List<Integer>> byName = new TreeMap<>();
@@ -29,7 +29,7 @@ public final class ByTopic {
     return topics(byName, topic);
   }
 
-  /** Makes each partition of its value, and each topic of its name and those partitions. */
+  /** Builds one entry per partition from its value, and groups these into one entry per topic. */
   public static <V extends @Nullable Object, P, T> List<T> values(
       Map<TopicPartition, V> values,
       BiFunction<TopicPartition, V, P> partition,
@@ -43,7 +43,7 @@ public final class ByTopic {
     return byName.computeIfAbsent(partition.topic(), ignored -> new ArrayList<>());
   }
 
-  /** Makes each topic of partitions that are grouped already. */
+  /** Builds one entry per topic from partitions that are already grouped. */
   public static <P, T> List<T> topics(
       Map<String, List<P>> byName, BiFunction<String, List<P>, T> topic) {
     List<T> topics = new ArrayList<>(byName.size());
@@ -51,7 +51,7 @@ public final class ByTopic {
     return topics;
   }
 
-  /** The partitions of a message's topics. */
+  /** Flattens a message's topic entries into partitions. */
   public static <T> List<TopicPartition> partitions(
       List<T> topics, Function<T, String> name, Function<T, List<Integer>> indexes) {
     return topics.stream()

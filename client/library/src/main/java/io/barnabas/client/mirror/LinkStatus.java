@@ -17,12 +17,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What all brokers know of one link.
+ * The status of one mirror link, combined from all brokers.
  *
  * <p>Internal: applications have no use for it.
  *
- * @param report empty until its coordinator has worked with the present settings
- * @param failures of the brokers that did not report
+ * @param report empty until the link's coordinator has run with the current settings
+ * @param failures the errors of the brokers that did not report
  */
 public record LinkStatus(
     LinkDescription link,
@@ -30,7 +30,10 @@ public record LinkStatus(
     List<TopicStatus> topics,
     List<String> failures) {
 
-  /** Joins the links and topics of one broker with the progress and reports of all. */
+  /**
+   * Combines the link and topic metadata from one broker with the progress and reports from all
+   * brokers.
+   */
   public static List<LinkStatus> of(
       MirrorDescription stored, Collection<MirrorDescription> responses, List<String> failures) {
     Map<String, List<MirrorProgress>> progress =
@@ -70,7 +73,7 @@ public record LinkStatus(
     return link.settings().getOrDefault(LinkSettings.BOOTSTRAP_SERVERS, "");
   }
 
-  /** In offsets; -1 if that of any partition is unknown. */
+  /** Returns the total lag in offsets, or -1 if any partition's lag is unknown. */
   public long lag() {
     return topics.stream().anyMatch(it -> it.lag() < 0)
         ? -1
@@ -81,7 +84,7 @@ public record LinkStatus(
     return topics.stream().flatMap(it -> it.progress().stream());
   }
 
-  /** Those of the link as a whole. */
+  /** Returns the problems that affect the whole link. */
   public List<String> linkProblems() {
     String own =
         report.map(LinkReport::problem).orElse("the link's coordinator has not reported yet");
@@ -97,7 +100,7 @@ public record LinkStatus(
         .toList();
   }
 
-  /** What the link has found and will not mend. */
+  /** Returns the differences between the clusters that mirroring will not reconcile. */
   public List<Difference> differences() {
     return report.map(LinkReport::differences).orElse(List.of());
   }

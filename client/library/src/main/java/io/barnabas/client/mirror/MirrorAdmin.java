@@ -35,7 +35,7 @@ import java.util.function.Supplier;
  * <p>Internal: applications have no use for it.
  */
 public final class MirrorAdmin {
-  /** A broker that hangs must not hide the others' progress. */
+  /** Short, so that one hung broker does not hold up the progress reports of the others. */
   private static final int BROKER_TIMEOUT_MS = 5_000;
 
   private final Cluster cluster;
@@ -45,7 +45,7 @@ public final class MirrorAdmin {
     this.cluster = cluster;
   }
 
-  /** Retries through elections: every command may be repeated. */
+  /** Runs a command, retrying across controller elections. All commands are idempotent. */
   public void run(String link, MirrorCommand command) {
     cluster.refresh();
     cluster.repeat(
@@ -61,14 +61,15 @@ public final class MirrorAdmin {
       MirrorWire.check(response);
     } catch (RefusedException e) {
       if (e.error() == ErrorCode.INVALID_UPDATE_VERSION) {
-        // The next attempt plans with the changed topic.
+        // The topic changed concurrently. Throw a retriable error, so that the next attempt uses
+        // its new state.
         throw new ClientException(ClientException.Kind.TIMEOUT, String.valueOf(e.getMessage()), e);
       }
       throw ServerErrorException.of(e.error().code(), e.getMessage());
     }
   }
 
-  /** Asks once, and another broker than the last time. */
+  /** Sends a query without retrying. Successive calls rotate through the brokers. */
   public <A extends MirrorAnswer> A ask(
       String link, MirrorQuestion question, Class<A> type, int timeoutMs) {
     cluster.refresh();
@@ -124,7 +125,7 @@ public final class MirrorAdmin {
           .filter(it -> !it.hasLeader())
           .forEach(it -> reasons.add(topic.name() + "-" + it.index() + " has no leader"));
     }
-    // Not only the leaders: any broker may be elected next.
+    // Check all brokers, because any of them may be the next leader.
     askAll(view, MirrorWire.describe(link, Part.TOPICS, Part.PROGRESS), reasons)
         .forEach(
             (broker, seen) -> {

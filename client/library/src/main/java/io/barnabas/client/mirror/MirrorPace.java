@@ -6,7 +6,8 @@ import java.util.Deque;
 import java.util.Objects;
 
 /**
- * Estimates a link's speed and time left from the samples of the last half minute. One thread.
+ * Estimates a link's throughput and remaining time from the last 30 seconds of samples. Not
+ * thread-safe.
  *
  * <p>Internal: applications have no use for it.
  */
@@ -16,15 +17,16 @@ public final class MirrorPace {
 
   private final Deque<Sample> samples = new ArrayDeque<>();
 
-  /** Each is -1 if unknown; the time left also while the lag does not shrink. */
+  /** Each value is -1 if unknown. The remaining time is unknown while the lag is not shrinking. */
   public record Estimate(long bytesPerSecond, long leftMs) {}
 
   /**
-   * @param leaders a hash of the partitions and their epochs: each leader counts bytes from zero
+   * @param leaders a hash of the partitions and leader epochs, to detect a new leader, whose byte
+   *     count restarts at zero
    */
   private record Sample(long atMs, long lag, long bytes, int leaders) {}
 
-  /** Takes a sample, at a time of a monotonic clock. */
+  /** Adds a sample. {@code nowMs} must come from a monotonic clock. */
   public Estimate add(LinkStatus status, long nowMs) {
     Sample now =
         new Sample(

@@ -12,15 +12,18 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * A topic that is or was a mirror.
+ * The status of a current or former mirror topic.
  *
  * <p>Internal: applications have no use for it.
  *
- * @param progress of the partitions whose leaders reported, in order; none once it is promoted
+ * @param progress the leaders' reports in partition order; empty once the topic is promoted
  */
 public record TopicStatus(MirrorTopicDescription stored, List<MirrorProgress> progress) {
 
-  /** A deposed leader may still report, even of the log before a cut. */
+  /**
+   * Keeps each partition's report with the highest leader epoch. A deposed leader may still report,
+   * possibly on a log that has since been truncated.
+   */
   static TopicStatus of(MirrorTopicDescription stored, List<MirrorProgress> reported) {
     Map<Integer, MirrorProgress> newest = new TreeMap<>();
     for (MirrorProgress it : reported) {
@@ -54,28 +57,31 @@ public record TopicStatus(MirrorTopicDescription stored, List<MirrorProgress> pr
     return isPromoted() ? 0 : stored.partitions().size() - progress.size();
   }
 
-  /** In offsets; -1 if that of any partition is unknown. */
+  /** Returns the total lag in offsets, or -1 if any partition's lag is unknown. */
   public long lag() {
     return unreported() > 0 || !progress.stream().allMatch(TopicStatus::knowsLag)
         ? -1
         : progress.stream().mapToLong(MirrorProgress::lag).sum();
   }
 
-  /** A leader that does not fetch knows only where the source once ended. */
+  /** The lag is unknown while a leader is not fetching, because its source end offset is stale. */
   public static boolean knowsLag(MirrorProgress partition) {
     return partition.lag() >= 0
         && partition.phase() != Phase.PAUSED
         && partition.problem().isEmpty();
   }
 
-  /** Since the copy last had everything; -1 if unknown. */
+  /** Returns the time since the mirror was last caught up, or -1 if unknown. */
   public long lagMs() {
     return unreported() > 0
         ? -1
         : progress.stream().mapToLong(MirrorProgress::lagMs).max().orElse(-1);
   }
 
-  /** Of the source's offsets, rounded down; -1 if unknown. */
+  /**
+   * Returns the percentage of the source's offsets that has been copied, rounded down, or -1 if
+   * unknown.
+   */
   public int copiedPercent() {
     long lag = lag();
     if (lag <= 0) {
@@ -86,14 +92,17 @@ public record TopicStatus(MirrorTopicDescription stored, List<MirrorProgress> pr
     return (int) (100 * copied / (copied + lag));
   }
 
-  /** A line for each partition in which the source has deleted what was not copied yet. */
+  /**
+   * Returns one line for each partition in which the source deleted records before they were
+   * copied.
+   */
   public Stream<String> gaps() {
     return progress.stream()
         .filter(it -> it.gaps().offsets() > 0)
         .map(it -> "partition %s-%d: %s".formatted(name(), it.partition(), it.gaps().text()));
   }
 
-  /** One line for all partitions that have the same. */
+  /** Returns one line per distinct problem, grouping the affected partitions. */
   public List<String> problems() {
     Map<String, List<Integer>> byCause = new LinkedHashMap<>();
     for (MirrorProgress it : progress) {

@@ -5,7 +5,7 @@ import java.util.ArrayDeque;
 import java.util.Iterator;
 import java.util.Queue;
 
-/** Bytes that wait to be written, in the buffers they came in. */
+/** Bytes waiting to be written, kept in their original buffers. */
 final class ByteQueue {
   private final Queue<ByteBuffer> buffers = new ArrayDeque<>();
 

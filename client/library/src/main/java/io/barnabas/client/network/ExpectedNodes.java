@@ -7,13 +7,16 @@ import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Knows whom each address has to lead to, by the latest metadata. One shard. */
+/**
+ * Tracks which node is expected at each address, according to the latest metadata. Confined to one
+ * shard.
+ */
 final class ExpectedNodes {
   private volatile boolean isChecking = true;
   private @Nullable String clusterId;
   private Collection<Node> nodes = List.of();
 
-  /** Any thread. */
+  /** May be called from any thread. */
   void stopChecking() {
     isChecking = false;
   }
@@ -23,7 +26,10 @@ final class ExpectedNodes {
     nodes = view.nodes().values();
   }
 
-  /** Null where any node will do. A bootstrap address may lead to any broker of the cluster. */
+  /**
+   * Returns the node expected at an address, or null to skip the check. A bootstrap address may
+   * lead to any broker of the cluster.
+   */
   @Nullable NodeIdentity at(BrokerAddress address) {
     if (!isChecking || clusterId == null) {
       return null;

@@ -6,11 +6,14 @@ import java.util.ArrayDeque;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** Cuts a stream into length-prefixed frames, each in a heap buffer of its own. */
+/** Splits a stream into length-prefixed frames, each in its own heap buffer. */
 final class FrameDecoder {
   private static final int MAX_FRAME_BYTES = 1 << 30;
 
-  /** A length alone is trusted with this much memory; the rest is allocated as the bytes come. */
+  /**
+   * The most memory allocated on the basis of a length prefix alone. Larger frames grow as their
+   * bytes arrive.
+   */
   private static final int FIRST_ALLOCATION_BYTES = 16 << 20;
 
   /** The first three bytes of a TLS alert. */

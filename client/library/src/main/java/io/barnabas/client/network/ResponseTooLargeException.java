@@ -16,7 +16,7 @@ public final class ResponseTooLargeException extends IOException {
     super("a response of " + bytes + " bytes is too large: the memory here allows " + maxBytes);
   }
 
-  /** Whether a failure is one of these, or was caused by one. */
+  /** Whether this exception type is in the failure's cause chain. */
   @Internal
   public static boolean isBehind(@Nullable Throwable failure) {
     return failure != null

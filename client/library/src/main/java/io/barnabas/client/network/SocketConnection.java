@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Queue;
 import org.jspecify.annotations.Nullable;
 
-/** One non-blocking connection to a broker. One shard. */
+/** A non-blocking connection to a broker. Confined to one shard. */
 final class SocketConnection implements OutboundConnection {
-  /** So that one fast broker can't keep the shard to itself. */
+  /** Keeps one fast connection from starving the rest of the shard. */
   private static final int READS_PER_TURN = 16;
 
   private static final int NEXT_ADDRESS_AFTER_MS = 3_000;
@@ -38,7 +38,8 @@ final class SocketConnection implements OutboundConnection {
   private boolean isClosed;
 
   /**
-   * @param transfer shared by the shard's connections; it holds nothing while a handler runs
+   * @param transfer a buffer shared by the shard's connections, which holds no pending data while a
+   *     handler runs
    */
   SocketConnection(
       SelectorShard shard, ByteBuffer transfer, AnswerHandler handler, int maxResponseBytes) {
@@ -57,7 +58,10 @@ final class SocketConnection implements OutboundConnection {
     }
   }
 
-  /** The failure of the preferred address says the most. */
+  /**
+   * Tries the next address. If all fail, reports the first failure, since the preferred address is
+   * the most relevant.
+   */
   private void retry(IOException failure) {
     firstFailure = firstFailure == null ? failure : firstFailure;
     if (untried.isEmpty()) {
@@ -136,7 +140,7 @@ final class SocketConnection implements OutboundConnection {
     }
   }
 
-  /** What is sent in one turn of the shard leaves in one write. */
+  /** Frames sent in the same turn of the shard are coalesced into one write. */
   @Override
   public void send(Outbound frame) {
     if (isClosed) {
@@ -196,7 +200,7 @@ final class SocketConnection implements OutboundConnection {
         socket.close();
       }
     } catch (IOException e) {
-      // Nothing more is wanted of it.
+      // The socket is being discarded anyway.
     }
   }
 }

@@ -74,7 +74,9 @@ final class SocketTransport implements TlsCapableTransport {
     return connection;
   }
 
-  /** Blocks for DNS and key files, and returns what the shard does next. */
+  /**
+   * Does the blocking DNS lookup and key loading, and returns the next step to run on the shard.
+   */
   private Runnable prepare(SocketConnection connection, InetSocketAddress address) {
     try {
       InetAddress[] hosts =
@@ -92,7 +94,10 @@ final class SocketTransport implements TlsCapableTransport {
     }
   }
 
-  /** Gives new connections the certificates that are in the files now. */
+  /**
+   * Creates TLS engines, reloading the certificate files so that new connections use the current
+   * ones.
+   */
   private static final class Engines {
     private final Supplier<TlsSettings> settings;
     private JdkTls loaded;

@@ -37,7 +37,9 @@ final class TlsCodec {
     return engine.isInboundDone();
   }
 
-  /** Takes the requests once the handshake is over, and returns all that is to be written. */
+  /**
+   * Encrypts the queued requests if the handshake is complete, and returns all bytes to be written.
+   */
   ByteQueue encrypt(ByteQueue requests) throws IOException {
     while (advanceHandshake() && !requests.isEmpty()) {
       SSLEngineResult wrapped = wrap(requests.peekInto(plaintext));
@@ -66,7 +68,7 @@ final class TlsCodec {
     }
   }
 
-  /** Does this side's part; false if the handshake waits for the other side. */
+  /** Runs the local handshake steps. Returns false if the handshake is waiting for the peer. */
   private boolean advanceHandshake() throws SSLException {
     while (true) {
       Runnable task = engine.getDelegatedTask();

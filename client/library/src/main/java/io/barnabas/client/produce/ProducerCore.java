@@ -8,9 +8,11 @@ import io.barnabas.environment.task.Stages;
 import java.util.concurrent.CompletableFuture;
 import org.slf4j.LoggerFactory;
 
-/** What a producer and all that were derived from it share, and how that ends. Any thread. */
+/**
+ * The state and shutdown logic shared by a producer and the producers derived from it. Thread-safe.
+ */
 final class ProducerCore {
-  /** A closing client waits for a producer as long as brokers acknowledge something this often. */
+  /** A closing client stops waiting for a producer after this long without an acknowledgement. */
   private static final long STALLED_AFTER_MS = 5_000;
 
   final ClientLoop loop;
@@ -46,7 +48,10 @@ final class ProducerCore {
     }
   }
 
-  /** In a callback it can't wait, so the rest is sent after it returns. */
+  /**
+   * When called from a callback, this can't block, so the remaining records are sent after it
+   * returns.
+   */
   void close(long timeoutMs) {
     if (isClosed) {
       return;
@@ -74,7 +79,10 @@ final class ProducerCore {
     abandon();
   }
 
-  /** An open transaction would hold up all readers of its partitions until it times out. */
+  /**
+   * Flushes, then aborts any open transaction, which would otherwise block consumers of its
+   * partitions until it times out.
+   */
   private synchronized void drain() {
     if (!isClosed) {
       isClosed = true;
@@ -97,7 +105,10 @@ final class ProducerCore {
     loop.tell(() -> life.complete(null));
   }
 
-  /** On the loop, or after its end. Nobody is left waiting for a record. */
+  /**
+   * Fails all outstanding sends, so that no caller waits forever. Runs on the client loop, or after
+   * the loop has stopped.
+   */
   private void end() {
     isClosed = true;
     long failedBefore = batches.metrics().failedRecords();

@@ -3,18 +3,18 @@ package io.barnabas.client.produce;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * What a producer has done since it was opened.
+ * A producer's metrics since it was opened.
  *
  * <pre>{@code
  * long failed = producer.metrics().failedRecords();
  * }</pre>
  *
  * @param sentRecords acknowledged by a broker
- * @param failedRecords accepted by {@code send}, and given up later
+ * @param failedRecords accepted by {@code send}, but never acknowledged
  * @param retriedRecords counted once for each retry
- * @param splitBatches refused as too large, and sent in halves
+ * @param splitBatches rejected as too large, and resent in halves
  * @param requests produce requests
- * @param sentBytes of the batches in those requests
+ * @param sentBytes the size of the batches in those requests
  * @param bufferedBytes how much of {@code buffer.memory} is in use now
  */
 public record ProducerMetrics(

@@ -10,8 +10,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /**
- * Runs a producer's transactional calls one after the other. A call goes on when its caller is
- * interrupted, and an abort that overtook a commit would drop a part of its records. One shard.
+ * Serializes a producer's transactional calls. A call keeps running if its caller is interrupted,
+ * and an abort that overtook such a commit would drop some of its records. Confined to one shard.
  */
 final class TransactionSteps {
   private final Sender sender;
@@ -45,7 +45,7 @@ final class TransactionSteps {
   }
 
   /**
-   * @param seemsOpen whether the caller has heard of no end of the transaction
+   * @param seemsOpen whether the caller believes that the transaction is still open
    */
   CompletionStage<Void> abort(boolean seemsOpen) {
     return inTurn(

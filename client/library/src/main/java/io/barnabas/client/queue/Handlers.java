@@ -11,7 +11,7 @@ import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Runs a handler for each record on a virtual thread, so many at a time. Any thread. */
+/** Runs a handler for each record on a virtual thread, with bounded concurrency. Thread-safe. */
 final class Handlers {
   private static final Logger LOG = LoggerFactory.getLogger(Handlers.class);
 
@@ -35,10 +35,10 @@ final class Handlers {
   }
 
   /**
-   * Returns at once.
+   * Schedules the handler without blocking.
    *
-   * @param isWanted asked when the record's turn has come
-   * @param onEnd hears whether the handler has returned normally
+   * @param isWanted checked just before the handler would run
+   * @param onEnd receives whether the handler returned normally
    */
   void start(
       ConsumerRecord<ByteBuffer, ByteBuffer> record,

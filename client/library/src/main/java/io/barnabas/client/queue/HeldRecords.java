@@ -12,17 +12,22 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
-/** The records of one share session: those being handled, and those to acknowledge. Any thread. */
+/**
+ * The records of one share session that are being handled or await acknowledgement. Thread-safe.
+ */
 final class HeldRecords {
   static final byte GAP = 0;
   static final byte ACCEPT = 1;
   static final byte RELEASE = 2;
   private static final byte RENEW = 4;
 
-  /** A topic that was created anew has another id. */
+  /** Includes the topic id, to distinguish a recreated topic. */
   record Partition(Uuid topicId, TopicPartition name) {}
 
-  /** A record whose lock has expired may be delivered again while it is being handled. */
+  /**
+   * Includes the delivery count, because a record whose lock expired may be redelivered while it is
+   * still being handled.
+   */
   record Delivery(Partition partition, long offset, int count) {}
 
   private final Set<Delivery> running = new HashSet<>();
@@ -69,7 +74,10 @@ final class HeldRecords {
     return batchesOf(all);
   }
 
-  /** One lost lock has all of a partition refused, which would take later records along. */
+  /**
+   * Stops renewing a partition's current locks. One expired lock fails the whole partition's
+   * renewal, which would also affect records acquired later.
+   */
   synchronized void stopRenewing(Partition partition) {
     renewable.removeIf(it -> it.partition().equals(partition));
   }

@@ -27,8 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A member of a share group: it sends heartbeats, and keeps a session with each leader of its
- * partitions. Outages are waited out.
+ * A share group member, which sends heartbeats and keeps a share session with each leader of its
+ * partitions. It keeps retrying during outages.
  *
  * <p>Internal: applications have no use for it.
  */
@@ -142,7 +142,10 @@ public final class QueueLoop implements HandlerLoop {
     sessions.forEach((leader, it) -> it.session().want(byLeader.getOrDefault(leader, Set.of())));
   }
 
-  /** A topic that is not there may be yet to come, or the broker may be behind. */
+  /**
+   * A missing topic is a retriable error: it may be created later, or the broker's metadata may be
+   * stale.
+   */
   private static TopicView topicIn(ClusterView view, String name) {
     TopicView topic = view.topic(name);
     if (topic == null || topic.error() == ErrorCode.UNKNOWN_TOPIC_OR_PARTITION) {

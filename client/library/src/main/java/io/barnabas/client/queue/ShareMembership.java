@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
-/** Keeps a member in its share group. One thread. */
+/** Keeps a member in its share group. Not thread-safe. */
 final class ShareMembership {
   private static final int JOINING = 0;
   private static final int LEAVING = -1;
@@ -54,7 +54,7 @@ final class ShareMembership {
     return System.nanoTime() - dueNs >= 0;
   }
 
-  /** It always names its topic, so that every response has the assignment. */
+  /** Always sends the subscription, so that every response includes the assignment. */
   void heartbeat(String topic) {
     try {
       ShareGroupHeartbeatResponse response =

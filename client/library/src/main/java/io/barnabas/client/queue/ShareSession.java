@@ -30,8 +30,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Fetches from one broker no more than the handlers can take, renews their locks and acknowledges.
- * The session ends with its connection, which releases what is still held.
+ * A share session with one broker: fetches only as many records as the handlers can take, renews
+ * locks, and acknowledges. Closing the connection ends the session and releases the remaining
+ * records.
  */
 final class ShareSession {
   private static final Logger LOG = LoggerFactory.getLogger(ShareSession.class);
@@ -39,7 +40,9 @@ final class ShareSession {
   private static final int MAX_BYTES = 8 << 20;
   private static final int IDLE_WAIT_MS = 500;
 
-  /** An acknowledgement waits for the fetch before it. */
+  /**
+   * A short fetch wait while handlers run, because acknowledgements queue behind the pending fetch.
+   */
   private static final int BUSY_WAIT_MS = 50;
 
   private final BrokerConnection broker;
@@ -60,18 +63,20 @@ final class ShareSession {
     this.handlers = handlers;
   }
 
-  /** Any thread. */
+  /** May be called from any thread. */
   void want(Set<Partition> led) {
     wanted = led;
     isMisdirected = false;
   }
 
-  /** Whether a partition has failed since the last {@link #want}. Any thread. */
+  /** Whether a partition has failed since the last {@link #want}. May be called from any thread. */
   boolean isMisdirected() {
     return isMisdirected;
   }
 
-  /** Running handlers are still awaited. Any thread. */
+  /**
+   * Stops fetching; the session still waits for running handlers. May be called from any thread.
+   */
   void stop() {
     isStopped = true;
   }
@@ -106,7 +111,10 @@ final class ShareSession {
     return !isStopped && !isMisdirected && !wanted.isEmpty() && held.running() < handlers.atOnce();
   }
 
-  /** Gives the partitions that have refused. With {@code isRenewAck}, nothing is fetched. */
+  /**
+   * Sends acknowledgements, and returns the partitions that rejected them. {@code isRenewAck} keeps
+   * the request from fetching.
+   */
   private Set<Partition> send(Map<Partition, List<AcknowledgementBatch>> acks) {
     return acks.isEmpty()
         ? Set.of()
@@ -199,7 +207,9 @@ final class ShareSession {
     isMisdirected = true;
   }
 
-  /** A batch may hold records that were not acquired, and lack some that were. */
+  /**
+   * A batch may contain records that were not acquired, and an acquired offset may have no record.
+   */
   private void deliver(Partition partition, PartitionData data) {
     Outbound batches = data.records();
     if (batches == null || data.acquiredRecords().isEmpty()) {

@@ -17,13 +17,13 @@ import org.jspecify.annotations.Nullable;
  * <p>Internal: applications have no use for it.
  */
 public interface WireAssignor extends Assignor {
-  /** What this member adds to its subscription. */
+  /** Returns the user data for this member's subscription. */
   @Nullable ByteBuffer userData(Set<String> topics);
 
   /** The encoded assignments by member id. */
   Map<String, ByteBuffer> assignEncoded(ClusterView cluster, List<JoinGroupResponseMember> members);
 
-  /** This member has got its assignment. */
+  /** Called when this member receives its assignment. */
   void onAssignment(ByteBuffer assignment, Committer member);
 
   @Override
