@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * The groups that an identity provider reports for a user. ACLs name them as {@code Group:NAME}.
  *
- * @param isComplete false if the provider left groups out; every group's denials apply then
+ * @param isComplete false if the provider omitted groups, in which case the DENY ACLs of all groups
+ *     apply
  */
 @Internal
 public record UserGroups(Set<Principal> principals, boolean isComplete) {
@@ -63,8 +64,8 @@ public record UserGroups(Set<Principal> principals, boolean isComplete) {
   }
 
   /**
-   * Whether a denial for one of these groups covers a resource that an ACL allows to the user
-   * alone. Reads all ACLs.
+   * Whether a DENY ACL for one of these groups overlaps a resource that the user is allowed
+   * regardless of groups. Reads all ACLs.
    */
   public boolean restrict(Principal user, Acls acls) {
     List<ResourcePattern> denied =

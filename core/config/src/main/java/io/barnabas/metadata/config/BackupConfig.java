@@ -9,7 +9,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The settings of the online backup. No record, for its text must not show the key. */
+/**
+ * The settings of the online backup. Not a Java record, because {@code toString} must not reveal
+ * the key.
+ */
 @Internal
 public final class BackupConfig {
   private static final String KEY = "remote.backup.key";
@@ -41,12 +44,17 @@ public final class BackupConfig {
     return values.intOf("remote.backup.max.lag.ms");
   }
 
-  /** How often work is looked for, on a broker that would otherwise look so often. */
+  /**
+   * Returns the remote storage task interval, shortened if needed to meet the backup's maximum lag.
+   */
   public long checkIntervalMs(long taskIntervalMs) {
     return isEnabled() ? Math.min(taskIntervalMs, maxLagMs() / 10) : taskIntervalMs;
   }
 
-  /** Between the cuts of two restore points. The rest of the lag is left to the upload. */
+  /**
+   * Returns the interval between restore points. The rest of the maximum lag is reserved for the
+   * upload.
+   */
   public long pointIntervalMs() {
     return maxLagMs() * 2 / 5;
   }
@@ -56,7 +64,10 @@ public final class BackupConfig {
     return values.longOf("remote.backup.retention.ms");
   }
 
-  /** How long records stay in packs, and new points keep what the cleaner has removed. */
+  /**
+   * How long records stay in pack objects before being merged, and how long new restore points
+   * still include records that compaction removed.
+   */
   public long mergePeriodMs() {
     return Math.min(windowMs(), DAY_MS);
   }
@@ -65,7 +76,10 @@ public final class BackupConfig {
     return values.longOf("remote.deleted.topic.retention.ms");
   }
 
-  /** Tells brokers with another key or window apart, and nothing of the key. */
+  /**
+   * Returns a hash for detecting brokers with a different key or retention window. It does not
+   * reveal the key.
+   */
   public int digest() {
     try {
       return ByteBuffer.wrap(MessageDigest.getInstance("SHA-256").digest(key())).getInt()
@@ -85,7 +99,7 @@ public final class BackupConfig {
     return Base64.getDecoder().decode(text);
   }
 
-  /** What a topic without its own configs keeps. A restore must not change that. */
+  /** Returns the retention settings of topics without overrides, which a restore must preserve. */
   public Map<String, String> retentionDefaults() {
     TopicConfig topic = TopicConfig.resolve(layers, Map.of());
     return new TreeMap<>(

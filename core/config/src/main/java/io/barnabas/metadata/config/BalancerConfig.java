@@ -17,7 +17,10 @@ public record BalancerConfig(boolean isEnabled, int intervalMs, int maxMoves) {
         values.intOf("balancer.max.concurrent.moves"));
   }
 
-  /** The lists are the cluster's state, so every controller has to see the same. */
+  /**
+   * Rejects the balancer's broker lists in per-node settings. They are cluster state, and all
+   * controllers must see the same values.
+   */
   static void checkOfOneNode(Map<String, String> settings) {
     for (String name : List.of(DRAIN, KNOWN)) {
       if (!settings.getOrDefault(name, "").isBlank()) {

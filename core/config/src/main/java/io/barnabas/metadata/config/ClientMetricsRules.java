@@ -25,10 +25,10 @@ public final class ClientMetricsRules {
   private ClientMetricsRules() {}
 
   /**
-   * Checks all that will be set for a subscription.
+   * Validates a subscription's complete config.
    *
-   * @return what is wrong, where Kafka calls it an invalid request
-   * @throws InvalidConfigException where Kafka calls it an invalid config
+   * @return an error message, for problems that Kafka reports as INVALID_REQUEST
+   * @throws InvalidConfigException for problems that Kafka reports as INVALID_CONFIG
    */
   public static Optional<String> check(Map<String, String> values) {
     ConfigTable table = ConfigTable.CLIENT_METRICS;
@@ -64,7 +64,7 @@ public final class ClientMetricsRules {
     }
   }
 
-  /** All configs of a subscription, given what is set for it. */
+  /** Describes all configs of a subscription, given its explicitly set values. */
   public static List<ConfigEntry> describe(Map<String, String> values) {
     return ConfigTable.CLIENT_METRICS.keys().stream()
         .map(

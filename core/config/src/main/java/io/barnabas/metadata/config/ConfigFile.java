@@ -10,18 +10,18 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** A broker's properties file, with what the command line sets above it. */
+/** A broker's properties file, plus command-line overrides. */
 public record ConfigFile(Path path, List<String> overrides) {
   /**
-   * Reads and checks it.
+   * Reads and validates the file.
    *
-   * @throws InvalidConfigException with the file and, where one setting is at fault, its line
+   * @throws InvalidConfigException naming the file and, if a single setting is at fault, its line
    */
   public BrokerConfig read(HostDefaults host) {
     return read(host, _ -> {});
   }
 
-  /** Reads it with one more check, whose complaint gets its line too. */
+  /** Reads the file with an additional check, whose errors also get a line number. */
   @Internal
   public BrokerConfig read(HostDefaults host, Consumer<BrokerConfig> check) {
     Map<String, String> properties =
@@ -37,7 +37,10 @@ public record ConfigFile(Path path, List<String> overrides) {
     }
   }
 
-  /** Messages begin with the setting's name, or have Kafka's "for configuration NAME:". */
+  /**
+   * Finds the line that an error message refers to. Messages start with the setting's name, or
+   * contain Kafka's "for configuration NAME:".
+   */
   private String placeOf(String message) {
     Set<String> overridden = PropertiesText.parse("", overrides).keySet();
     return entries().reversed().stream()

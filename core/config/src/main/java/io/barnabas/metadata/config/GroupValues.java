@@ -5,12 +5,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * The settings that count for one group: its own within the broker's bounds, else the broker's. The
- * broker's name for {@code share.x} is {@code group.share.x}, and its bounds are {@code
- * group.share.min.x} and {@code group.share.max.x}.
+ * The effective settings of one group: its overrides, clamped to the broker's bounds, or else the
+ * broker's defaults. For {@code share.x}, the default is {@code group.share.x} and the bounds are
+ * {@code group.share.min.x} and {@code group.share.max.x}.
  */
 public final class GroupValues {
-  /** The types of groups whose members live by heartbeats alone. */
+  /** The group types whose membership protocol consists only of heartbeats. */
   static final List<String> TYPES = List.of("consumer", "share", "streams");
 
   private final ConfigValues broker;
@@ -33,7 +33,10 @@ public final class GroupValues {
     return ((List<?>) valueOf(name)).stream().map(String::valueOf).toList();
   }
 
-  /** An inherited value that is not valid here must not stop the group. */
+  /**
+   * Falls back to the broker's default if a stored override is invalid here, so that the group
+   * keeps working.
+   */
   private Object valueOf(String name) {
     String text = own.get(name);
     ConfigKey key = ConfigTable.GROUP.find(name);

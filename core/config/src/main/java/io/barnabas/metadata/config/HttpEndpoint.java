@@ -6,18 +6,19 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Where the schema registry or the HTTP proxy listens, and whom it lets in.
+ * The address and authentication of the schema registry or the HTTP proxy.
  *
- * @param prefix of its settings, such as {@code http}
- * @param port 0 for any free one
- * @param listener whose clients it takes: it authenticates them in the same way
+ * @param prefix the prefix of its settings, such as {@code http}
+ * @param port 0 picks a free port
+ * @param listener the Kafka listener whose authentication rules apply
  */
 public record HttpEndpoint(
     String prefix, String host, int port, Listener listener, boolean hasTls) {
   private static final String CLIENT_AUTH = "ssl.client.auth";
 
   /**
-   * @throws InvalidConfigException where it would let in more than its listener, or nobody
+   * @throws InvalidConfigException if the endpoint would admit more clients than its listener does,
+   *     or none at all
    */
   static HttpEndpoint read(String prefix, BrokerConfig config, ConfigValues values) {
     if (!config.cluster().isBroker()) {
@@ -44,7 +45,10 @@ public record HttpEndpoint(
     return new HttpEndpoint(prefix, host, values.intOf(prefix + ".port"), listener, hasTls);
   }
 
-  /** An open listener beside a secured one is usually for the nodes, and must not set the rules. */
+  /**
+   * Prefers a listener that authenticates. An unauthenticated listener beside it is usually for
+   * inter-node traffic, and must not determine HTTP access.
+   */
   private static Listener listener(String prefix, BrokerConfig config) {
     List<Listener> bound = config.listeners().bound();
     String name = config.layers().text(prefix + ".listener.name");
@@ -81,7 +85,7 @@ public record HttpEndpoint(
     return clientAuth(config, listener).equalsIgnoreCase("required");
   }
 
-  /** A SASL_SSL listener reads only its own (KIP-684). */
+  /** A SASL_SSL listener uses only the listener-prefixed {@code ssl.client.auth} (KIP-684). */
   static String clientAuth(BrokerConfig config, Listener listener) {
     String text =
         switch (listener.protocol()) {
@@ -97,14 +101,14 @@ public record HttpEndpoint(
     return needsCertificate(current, listener);
   }
 
-  /** One of the {@code ssl.*} settings, null where there is none. */
+  /** Returns an {@code ssl.*} setting, or null if it is unset. */
   public @Nullable String tlsSetting(BrokerConfig current, String name) {
     return name.equals(CLIENT_AUTH)
         ? clientAuth(current, listener)
         : current.textOf(listener.name(), name);
   }
 
-  /** What the operator should know if other machines reach it. */
+  /** Returns a security warning to show if the endpoint is reachable from other machines. */
   public Optional<String> exposure(BrokerConfig config) {
     if (listener.protocol().hasLogin() && !hasTls) {
       return Optional.of(

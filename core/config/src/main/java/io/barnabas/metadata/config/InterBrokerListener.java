@@ -3,16 +3,14 @@ package io.barnabas.metadata.config;
 import java.util.List;
 import java.util.Optional;
 
-/**
- * Checks that a broker of a cluster has the listener by which the others are to reach it. A lone
- * node needs none.
- */
+/** Checks that a broker has its inter-broker listener. A standalone node needs none. */
 record InterBrokerListener(BrokerConfig config) {
   private static final String NAME = "inter.broker.listener.name";
   private static final String PROTOCOL = "security.inter.broker.protocol";
 
   /**
-   * @throws InvalidConfigException where the file asks for what replication would not use
+   * @throws InvalidConfigException if the configured listener is missing, or is less secure than
+   *     the configured protocol
    */
   void check() {
     if (!isInCluster()) {
@@ -30,7 +28,9 @@ record InterBrokerListener(BrokerConfig config) {
     }
   }
 
-  /** A cluster of one broker works without it, so the default is only warned of. */
+  /**
+   * A missing default listener is only a warning, because a one-broker cluster works without it.
+   */
   Optional<String> warning() {
     return isInCluster() && find().isEmpty()
         ? Optional.of(

@@ -24,7 +24,7 @@ public record ObjectStoreConfig(
   /** A folder, by its absolute path. */
   public record Folder(Path root) implements Location {}
 
-  /** A bucket that the S3 protocol reaches. */
+  /** An S3-compatible bucket. */
   public record S3(
       String bucket,
       String prefix,
@@ -35,12 +35,14 @@ public record ObjectStoreConfig(
       boolean isAlibaba)
       implements Location {}
 
-  /** A container. Without the account's key or a SAS, the process's identity is used. */
+  /** An Azure container. Without an account key or a SAS token, the process's identity is used. */
   public record Azure(
       String container, String prefix, URI endpoint, Optional<Keys> key, Optional<Secret> sas)
       implements Location {}
 
-  /** A bucket of Google's. Without a key in JSON or its file, the process's identity is used. */
+  /**
+   * A Google Cloud Storage bucket. Without a JSON key or key file, the process's identity is used.
+   */
   public record Google(
       String bucket, String prefix, URI endpoint, Optional<Secret> key, Optional<String> keyFile)
       implements Location {}
@@ -52,7 +54,7 @@ public record ObjectStoreConfig(
   /** The CAs that are trusted in place of the JDK's. */
   public record Truststore(String location, String type, Optional<Secret> password) {}
 
-  /** Text that must reach no log. */
+  /** Text that must never be logged. */
   public record Secret(String text) {
     @Override
     public String toString() {

@@ -17,7 +17,10 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.Optional;
 
-/** Reads and checks the object store's settings. Errors quote no value, which may hold a secret. */
+/**
+ * Reads and validates the object store's settings. Errors never quote values, because they may
+ * contain secrets.
+ */
 record ObjectStoreSettings(ConfigValues values) {
   private static final String STORE_URL = "remote.storage.url";
   private static final String VERSIONS = "remote.storage.delete.versions";

@@ -11,8 +11,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Which plugins a node's properties file names, and what they are told of it. Kafka's built-in
- * classes are none.
+ * The plugins named in a node's properties file, and the settings passed to them. Kafka's built-in
+ * classes don't count as plugins.
  */
 @Internal
 public record PluginSettings(BrokerConfig config) {
@@ -22,7 +22,8 @@ public record PluginSettings(BrokerConfig config) {
   static final String JMX_REPORTER = "org.apache.kafka.common.metrics.JmxReporter";
 
   /**
-   * Kafka reads a callback handler only with a listener and a mechanism before it, in lower case.
+   * The settings that load a plugin. Kafka reads a callback handler only with a lower-case listener
+   * and mechanism prefix.
    */
   private static final String LOADED =
       """
@@ -32,8 +33,8 @@ public record PluginSettings(BrokerConfig config) {
       """;
 
   /**
-   * Whether a line of the file has a plugin loaded. Kafka's validator of unsigned tokens stays
-   * refused.
+   * Whether a setting loads a plugin. Kafka's validator for unsigned tokens is excluded, so that it
+   * is still rejected.
    */
   static boolean isPlugin(String name, String value) {
     return name.equals(AUTHORIZER)
@@ -48,7 +49,7 @@ public record PluginSettings(BrokerConfig config) {
     return !reporters().isEmpty() || !classesIn(file()).isEmpty();
   }
 
-  /** The lines whose class a start needs. */
+  /** Returns the settings that name a plugin class required at startup. */
   public static Map<String, String> classesIn(Map<String, String> lines) {
     Map<String, String> classes = new TreeMap<>();
     lines.forEach(
@@ -83,14 +84,17 @@ public record PluginSettings(BrokerConfig config) {
     return listOf(file(), REPORTERS).stream().filter(it -> !it.equals(JMX_REPORTER)).toList();
   }
 
-  /** Those at which this node listens. */
+  /** Returns the listeners that this node binds. */
   public List<Listener> bound() {
     return Stream.concat(
             config.listeners().bound().stream(), config.listeners().controllers().stream())
         .toList();
   }
 
-  /** Those at which this node listens, and the controllers', at which a broker only logs in. */
+  /**
+   * Returns the bound listeners, plus the controller listener if this node only connects to it as a
+   * client.
+   */
   public List<Listener> listeners() {
     Optional<Listener> remote =
         config
@@ -101,7 +105,7 @@ public record PluginSettings(BrokerConfig config) {
     return Stream.concat(bound().stream(), remote.stream()).toList();
   }
 
-  /** The one between brokers, else the first. */
+  /** Returns the inter-broker listener, or else the first listener. */
   public Listener mainListener() {
     return bound().stream()
         .filter(it -> it.name().equalsIgnoreCase(config.interBrokerListener()))
@@ -109,7 +113,7 @@ public record PluginSettings(BrokerConfig config) {
         .orElse(bound().getFirst());
   }
 
-  /** Those that are served before the authorizer is ready. */
+  /** Returns the listeners that accept requests before the authorizer is ready. */
   public List<String> earlyListeners() {
     String setting =
         config.sets("early.start.listeners")
@@ -128,7 +132,7 @@ public record PluginSettings(BrokerConfig config) {
         : List.of();
   }
 
-  /** The file's lines, and the node's id under both of its names. */
+  /** Returns the file's settings, plus {@code node.id} and {@code broker.id}. */
   public Map<String, String> originals() {
     Map<String, String> originals = new HashMap<>(file());
     originals.put("node.id", Integer.toString(config.nodeId()));
@@ -136,7 +140,7 @@ public record PluginSettings(BrokerConfig config) {
     return originals;
   }
 
-  /** The settings that have a value, as numbers, lists and so on. */
+  /** Returns the settings that have a value, parsed to their types. */
   public Map<String, Object> typedValues() {
     Map<String, String> originals = originals();
     Map<String, Object> values = new HashMap<>();
@@ -149,7 +153,10 @@ public record PluginSettings(BrokerConfig config) {
     return values;
   }
 
-  /** The lines that may concern a listener's security. Without providers, which have run. */
+  /**
+   * Returns the settings that may affect a listener's security. Config providers are omitted
+   * because they are already resolved.
+   */
   public Map<String, String> securityOf(String listener) {
     Map<String, String> lines = new HashMap<>(file());
     lines
@@ -161,14 +168,14 @@ public record PluginSettings(BrokerConfig config) {
     return lines;
   }
 
-  /** A list among lines that have not been parsed yet. */
+  /** Parses a list setting from raw properties. */
   public static List<String> listOf(Map<String, String> lines, String name) {
     return ConfigTable.BROKER.require(name).elementsOf(lines.get(name)).stream()
         .filter(it -> !it.isEmpty())
         .toList();
   }
 
-  /** A number among lines that have not been parsed yet. */
+  /** Parses an integer setting from raw properties. */
   public static int numberOf(Map<String, String> lines, String name) {
     ConfigKey key = ConfigTable.BROKER.require(name);
     return (Integer) key.parse(lines.getOrDefault(name, String.valueOf(key.defaultValue())));

@@ -2,7 +2,7 @@ package io.barnabas.metadata.config;
 
 import io.barnabas.environment.Internal;
 
-/** A broker's settings for the work on remote storage. */
+/** A broker's settings for remote storage tasks and reads. */
 @Internal
 public record RemoteLogConfig(
     long taskIntervalMs,

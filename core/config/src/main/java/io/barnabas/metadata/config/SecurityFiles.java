@@ -7,8 +7,9 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 
 /**
- * Finds the stores of {@code barnabas secure}. They lie beside the settings and are copied with
- * them, while the settings may name them relative to the installation, or in an earlier one.
+ * Locates the keystore and truststore written by {@code barnabas secure}. They are kept and copied
+ * with the settings file, but the configured paths may be relative, or point into an earlier
+ * installation.
  */
 @Internal
 public final class SecurityFiles {
@@ -19,7 +20,9 @@ public final class SecurityFiles {
 
   private SecurityFiles() {}
 
-  /** A file's settings, with the stores beside it in place of those that were left behind. */
+  /**
+   * Returns the settings with stale store paths replaced by the stores next to the settings file.
+   */
   public static Map<String, String> follow(Path file, Map<String, String> settings) {
     Map<String, String> followed = new LinkedHashMap<>(settings);
     STORES.forEach(
@@ -35,7 +38,10 @@ public final class SecurityFiles {
     return followed;
   }
 
-  /** A store outside every installation is the operator's choice, as long as it is there. */
+  /**
+   * An existing store outside any installation is not stale, because the operator chose that
+   * location.
+   */
   private static boolean isLeftBehind(Path named, Path beside) {
     return !named.isAbsolute()
         || !Files.exists(named)

@@ -3,7 +3,7 @@ package io.barnabas.metadata.config;
 import java.util.List;
 import java.util.Map;
 
-/** What share partitions and the share coordinators go by. */
+/** The broker's settings for share partitions and share coordinators. */
 public final class ShareConfig {
   private final ConfigValues values;
 
@@ -11,7 +11,7 @@ public final class ShareConfig {
     this.values = values;
   }
 
-  /** What counts for a group, given what is set for it. */
+  /** Returns a group's effective settings, given its overrides. */
   public ShareGroupConfig ofGroup(Map<String, String> overrides) {
     return new ShareGroupConfig(values, overrides);
   }

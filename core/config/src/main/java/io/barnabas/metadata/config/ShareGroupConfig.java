@@ -6,9 +6,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 
-/**
- * How one share group's records are delivered. An inherited value that is not valid is left out.
- */
+/** The delivery settings of one share group. Stored overrides that are invalid here are ignored. */
 public final class ShareGroupConfig {
   private static final String RESET = "share.auto.offset.reset";
   private static final String BY_DURATION = "by_duration:";
@@ -48,7 +46,7 @@ public final class ShareGroupConfig {
     return own.stringOf(RESET).equals("earliest");
   }
 
-  /** How far back the group starts; empty unless it goes by a duration. */
+  /** Returns the duration of a {@code by_duration} offset reset, or empty for other strategies. */
   public OptionalLong startsBeforeMs() {
     String text = own.stringOf(RESET);
     if (!text.startsWith(BY_DURATION)) {
@@ -68,7 +66,7 @@ public final class ShareGroupConfig {
     return own.longOf(BACKOFF);
   }
 
-  /** Never below the first back-off. */
+  /** Returns at least {@link #backoffMs}. */
   public long maxBackoffMs() {
     return Math.max(backoffMs(), own.longOf(MAX_BACKOFF));
   }
@@ -85,7 +83,7 @@ public final class ShareGroupConfig {
     return own.booleanOf("share.head.of.line.bypass.enable");
   }
 
-  /** Empty where there is none. */
+  /** Returns an empty string if the group has no dead-letter topic. */
   public String deadLetterTopic() {
     return own.stringOf(DEAD_LETTER_TOPIC).strip();
   }
@@ -94,7 +92,7 @@ public final class ShareGroupConfig {
     return own.booleanOf("errors.deadletterqueue.copy.record.enable");
   }
 
-  /** Checks what the table can't say. */
+  /** Checks the rules that {@link ConfigTable} can't express. */
   void check() {
     String reset = own.stringOf(RESET);
     if (!reset.equals("latest") && !startsAtEarliest() && startsBeforeMs().isEmpty()) {

@@ -3,23 +3,26 @@ package io.barnabas.metadata.config;
 import java.util.Locale;
 
 /**
- * What a setting does here.
+ * How Barnabas supports a setting.
  *
- * @param reason why it has no effect; of one that works, a note or nothing
+ * @param reason why the setting has no effect, or an optional note if it works
  */
 public record Support(State state, String reason) {
   /** A setting at its default value is accepted silently in every state. */
   public enum State {
-    /** It means what it means in Kafka. */
+    /** The setting behaves as in Kafka. */
     WORKS,
-    /** It tunes something that is built differently here. Accepted, and noted in the log. */
+    /**
+     * The setting tunes a mechanism that Barnabas implements differently. It is accepted, with a
+     * note in the log.
+     */
     NOT_NEEDED,
-    /** A warning at the start, an error at run time. */
+    /** The setting causes a warning at startup, and an error if it is set dynamically. */
     UNSUPPORTED,
-    /** Unsupported, and unsafe to ignore: it stops the start too. */
+    /** The setting is unsupported and unsafe to ignore, so it also fails startup. */
     REFUSED;
 
-    /** As the tables spell it. */
+    /** Returns the state's name as written in the config tables. */
     public String label() {
       return name().toLowerCase(Locale.ROOT).replace('_', ' ');
     }

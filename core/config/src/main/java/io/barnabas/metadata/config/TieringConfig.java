@@ -3,7 +3,7 @@ package io.barnabas.metadata.config;
 import io.barnabas.environment.Internal;
 import java.util.List;
 
-/** A topic's settings for tiered storage, with derived limits filled in. A limit of -1 is none. */
+/** A topic's settings for tiered storage, with derived limits filled in. -1 means no limit. */
 @Internal
 public record TieringConfig(
     boolean isEnabled,
@@ -20,7 +20,8 @@ public record TieringConfig(
     long lagBytes = values.longOf("remote.copy.lag.bytes");
     return new TieringConfig(
         values.booleanOf("remote.storage.enable"),
-        // A broker's default may make a tiered topic compacted. What is remote stays readable.
+        // A broker default can make a tiered topic compacted. Copying then stops, but remote data
+        // stays readable.
         values.booleanOf("remote.log.copy.disable") || isCompacted(values),
         values.booleanOf("remote.log.delete.on.disable"),
         localMs,

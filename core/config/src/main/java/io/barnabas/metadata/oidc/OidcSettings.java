@@ -62,8 +62,8 @@ public record OidcSettings(
           "Single sign-on needs ACLs, or every user of the identity provider would be an administrator. Set authorizer.class.name=org.apache.kafka.metadata.authorizer.StandardAuthorizer");
     }
     String issuer = own.apply("issuer").replace("/.well-known/openid-configuration", "");
-    // A person has the same name and groups in the console as in a client with this issuer's
-    // tokens.
+    // Default to the claims of the listener with this issuer, so that a user has the same name and
+    // groups in the console and in Kafka clients.
     String listener =
         config.listeners().bound().stream()
             .map(Listener::name)
@@ -91,13 +91,13 @@ public record OidcSettings(
         .strip();
   }
 
-  /** Whether a name means the same person in a listener's tokens. */
+  /** Whether a listener's OAuth tokens identify users by the same issuer and claim. */
   public boolean namesUsersAs(BrokerConfig config, String listener) {
     return isIssuer(setting(config, listener, "expected.issuer"))
         && userClaim.equals(setting(config, listener, "sub.claim.name"));
   }
 
-  /** Ignores a trailing slash, and the options behind a {@code #}. */
+  /** Compares issuers, ignoring a trailing slash and any options after {@code #}. */
   public boolean isIssuer(String other) {
     return isSame(issuer, other);
   }

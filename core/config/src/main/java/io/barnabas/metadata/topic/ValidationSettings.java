@@ -6,9 +6,10 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topic's schema validation.
+ * A topic's schema validation settings.
  *
- * @param keys null if keys are not validated; likewise the values
+ * @param keys null if keys are not validated
+ * @param values null if values are not validated
  */
 @Internal
 public record ValidationSettings(
@@ -23,7 +24,7 @@ public record ValidationSettings(
     TOPIC_RECORD
   }
 
-  /** From a topic's own configs; empty if validation is off. */
+  /** Parses a topic's config overrides. Returns empty if validation is off. */
   public static Optional<ValidationSettings> of(Map<String, String> configs) {
     return Optional.of(
             new ValidationSettings(

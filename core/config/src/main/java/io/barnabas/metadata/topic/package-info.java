@@ -1,6 +1,4 @@
-/**
- * Topic settings that turn a feature on, as the controller, the feature and the console read them.
- */
+/** Topic settings that enable a feature, shared by the controller, the feature and the console. */
 @NullMarked
 package io.barnabas.metadata.topic;
 

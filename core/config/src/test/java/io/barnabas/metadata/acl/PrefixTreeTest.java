@@ -10,7 +10,10 @@ class PrefixTreeTest {
   private static final int DEPTH = 4_000;
   private static final int STACK_BYTES = 192 << 10;
 
-  /** Added longest first they are cheap to accept, and a snapshot has them in any order. */
+  /**
+   * A very deep tree is cheap to create by adding the longest name first, and a snapshot may replay
+   * the names in any order.
+   */
   @Test
   void namesThatAllBeginWithEachOtherDoNotOverflowTheStack() throws Exception {
     var task = new FutureTask<>(PrefixTreeTest::changeTheDeepest);
@@ -18,7 +21,10 @@ class PrefixTreeTest {
     assertThat(task.get()).containsExactly(true, true, false);
   }
 
-  /** Whether it is found by its name and by a search, and again after its removal. */
+  /**
+   * Returns whether the deepest name is found by lookup, by search, and by search after its
+   * removal.
+   */
   private static List<Boolean> changeTheDeepest() {
     PrefixTree<Integer> tree = PrefixTree.empty();
     for (int length = DEPTH; length > 0; length--) {

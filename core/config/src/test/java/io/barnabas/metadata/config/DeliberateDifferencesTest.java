@@ -40,7 +40,10 @@ class DeliberateDifferencesTest {
         .hasSameElementsAs(differing);
   }
 
-  /** These have Kafka's value in DescribeConfigs, and another one in effect. */
+  /**
+   * DescribeConfigs shows Kafka's default for these settings, but a different value applies unless
+   * they are set.
+   */
   @Test
   void defaultsThatHoldOnlyWhenSetAreInTheTable() throws IOException {
     assertThat(namesIn(rows())).containsAll(documented("Unless set"));

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** Finds the settings that a test gives a value. */
+/** Finds the settings that a test sets. */
 final class SettingUses {
   /** A comment, a character, a text block or a string. */
   private static final Pattern TOKEN =
@@ -19,7 +19,7 @@ final class SettingUses {
       Pattern.compile(
           "(?:(?<![\\w.\\\\-])|(?<=\\\\n))([a-z][\\w.-]*+)(?:=(?=([^\\s\"\\\\]*))|\\s*[|,]|(?<=\"[\\w.-]{1,200})\"(?:,\\s*\"([^\"]*)\")?)");
 
-  /** The start of an assertion about a text, and its strings so far. */
+  /** Matches the start of a string assertion and any preceding string arguments. */
   private static final Pattern EXPECTATION =
       Pattern.compile(
           "\\b(contains|doesNot|hasMessage|hasStackTrace|isEqualTo|startsWith)\\w*\\((\\s*\"[^\"]*\",)*\\s*$");
@@ -27,7 +27,7 @@ final class SettingUses {
   private static final Pattern LISTENER_PREFIX =
       Pattern.compile("^listener\\.name\\.[^.]+\\.((plain|gssapi|oauthbearer|scram-sha-\\d+)\\.)?");
 
-  /** How far around a string its assertion or its value is looked for. */
+  /** How many characters around a string literal are searched for its assertion or value. */
   private static final int NEAR_CHARS = 200;
 
   private SettingUses() {}
@@ -39,7 +39,10 @@ final class SettingUses {
     }
   }
 
-  /** The file's path begins at the checkout. Tests of configuration itself show no effect. */
+  /**
+   * The path is relative to the repository root. Tests of config parsing are skipped, because they
+   * don't show a setting's effect.
+   */
   static List<Use> in(Path file, String text) {
     String name = file.getFileName().toString();
     if (file.startsWith("core/config") || (file.startsWith("core") && name.contains("Config"))) {
@@ -75,7 +78,7 @@ final class SettingUses {
     return EXPECTATION.matcher(source).region(statementStart, stringStart).find();
   }
 
-  /** The names are between the two indexes; a value may follow in the next string. */
+  /** Finds setting names between two indexes. A value may follow in the next string literal. */
   private static List<Use> between(String text, int from, int to) {
     List<Use> uses = new ArrayList<>();
     Matcher setting = SETTING.matcher(text).region(from, Math.min(text.length(), to + NEAR_CHARS));

@@ -15,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** No setting is ignored silently, and no listener is opened unasked. */
+/** Checks that no setting is silently ignored, and that only configured listeners are opened. */
 class SupportTest {
   private static BrokerConfig parse(String... lines) {
     return BrokerConfig.parse(

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /**
- * A setting may be marked "works" only if a test runs something with it set to another value than
- * its default. That the test then asserts the effect is for a reviewer.
+ * A setting may be marked "works" only if some test runs with a non-default value for it. Reviewers
+ * must check that the test also asserts the effect.
  */
 class TestedSettingsTest {
   private static final Path ROOT = Path.of("../..");
@@ -72,7 +72,7 @@ class TestedSettingsTest {
     return SettingUses.in(Path.of(file), source).stream().anyMatch(use -> use.changes(key));
   }
 
-  /** The simulator is a test too, and so are the scripts that Kafka has answered. */
+  /** Includes the simulator, and the conformance scripts with Kafka's recorded responses. */
   private static List<Path> testFiles() throws IOException {
     List<Path> folders = new ArrayList<>();
     folders.add(ROOT.resolve("proof/simulator/src/main/java"));
