@@ -5,10 +5,13 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 
-/** A {@link Requester#seesTopic} that has to ask somebody else. Unasked, it shows nothing. */
+/**
+ * A {@link Requester#seesTopic} whose authorization is asynchronous. The synchronous {@link #test}
+ * denies every topic.
+ */
 @Internal
 public interface DeferredSight extends Predicate<String> {
-  /** Completes on the coordinator's shard with the topics that may be seen. */
+  /** Completes on the coordinator's shard with the authorized topics. */
   CompletionStage<Set<String>> among(Set<String> topics);
 
   @Override

@@ -7,9 +7,9 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** The groups of one type on a coordinator. To be used on the coordinator's shard. */
+/** The groups of one type on a coordinator. Confined to the coordinator's shard. */
 public interface GroupProtocol {
-  /** Takes a record over; false when it is about a group of another type. */
+  /** Replays a record. Returns false if the record belongs to another group type. */
   boolean replay(CoordinatorRecord record, RecordOrigin origin);
 
   /** See {@link StateMachine#onLoaded}. */

@@ -5,8 +5,8 @@ import io.barnabas.environment.Internal;
 /**
  * The sender of a heartbeat.
  *
- * @param takesShortInterval whether its client waits longer for a response than the heartbeat
- *     interval
+ * @param takesShortInterval whether the interval can safely be shortened, because the client does
+ *     not use it as its response timeout
  */
 @Internal
 public record Heartbeater(Requester requester, boolean takesShortInterval) {}

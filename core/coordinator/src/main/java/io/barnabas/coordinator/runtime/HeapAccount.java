@@ -9,13 +9,16 @@ import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates the heap that a part of a coordinator's state takes, with the parts attached to it. To
- * be used on one shard.
+ * Estimates the heap used by part of a coordinator's state, including attached child accounts.
+ * Confined to one shard.
  */
 public final class HeapAccount implements LongConsumer {
   private static final int STRING_BYTES = 44;
 
-  /** The fixed size of what has the id covers the copy of so many bytes. */
+  /**
+   * The fixed overhead of a group or transaction already covers a response's copy of an id up to
+   * this length.
+   */
   private static final int SHORT_ID_BYTES = 32;
 
   private @Nullable LongConsumer parent;
@@ -28,8 +31,8 @@ public final class HeapAccount implements LongConsumer {
   }
 
   /**
-   * A group id or transactional id. A long one counts with its copy in a response that lists all,
-   * so that such a response is at most half of the counted state.
+   * Estimates a group id or transactional id. A long id is also charged for its copy in a list
+   * response, which keeps that response below half the accounted size.
    */
   @Internal
   public static long bytesOfId(String id) {
@@ -40,7 +43,7 @@ public final class HeapAccount implements LongConsumer {
     return Math.max(bytesOf(id), 2 * (utf8Bytes - SHORT_ID_BYTES));
   }
 
-  /** Names, each with its entries in a set and in an index. */
+  /** Estimates a collection of names, including a set entry and an index entry for each. */
   public static long bytesOfNames(Collection<String> names) {
     return names.stream().mapToLong(name -> 80 + bytesOf(name)).sum();
   }
@@ -58,7 +61,7 @@ public final class HeapAccount implements LongConsumer {
     }
   }
 
-  /** Replaces what the last call has added. */
+  /** Sets this account's own size, replacing the value from the previous call. */
   public void setOwn(long bytes) {
     accept(bytes - ownBytes);
     ownBytes = bytes;

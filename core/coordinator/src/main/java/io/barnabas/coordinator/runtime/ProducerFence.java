@@ -7,10 +7,10 @@ import io.barnabas.record.TransactionMarker;
 import java.util.List;
 
 /**
- * Refuses a producer's write before it is replayed, if the log would refuse it later: by then other
- * decisions rest on it, and would fail with it. The checks throw {@link RefusedException}.
+ * Rejects a producer's write before replay if the log would reject it later. Otherwise, later
+ * decisions would depend on the write and fail with it. The checks throw {@link RefusedException}.
  *
- * @param uncommitted the batches that come before the write, in order
+ * @param uncommitted the batches that precede the write, in order
  */
 record ProducerFence(CoordinatorLog log, List<PendingBatch> uncommitted) {
   void check(ProducerIdentity producer) {

@@ -3,20 +3,23 @@ package io.barnabas.coordinator.runtime;
 import io.barnabas.environment.Internal;
 import java.util.List;
 
-/** Reads a restored coordinator's log, and takes back progress beyond the partitions' ends. */
+/**
+ * Reads a restored coordinator's log, and rewinds any offsets beyond the restored partitions' end
+ * offsets.
+ */
 @Internal
 public interface Rewind {
   RecordTypes types();
 
   /**
-   * Takes the next record.
+   * Replays the next record.
    *
-   * @param producerId of the record's transaction; -1 for none
+   * @param producerId the producer of the record's transaction, or -1
    */
   void replay(CoordinatorRecord record, long producerId);
 
   default void replayTransactionEnd(long producerId, boolean committed) {}
 
-  /** What to append to the log. */
+  /** Returns the records to append to the log. */
   List<CoordinatorRecord> corrections();
 }

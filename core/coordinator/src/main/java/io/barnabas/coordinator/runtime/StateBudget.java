@@ -12,20 +12,23 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps all coordinators of one kind in a process within their account of {@link StateMemory}. Only
- * requests are refused, never records: a log always loads. Any shard may use it.
+ * Limits the heap that a process's coordinators of one kind use from {@link StateMemory}. Only
+ * requests are rejected; loading a log is never refused. Thread-safe.
  */
 public final class StateBudget {
   private static final Logger log = LoggerFactory.getLogger(StateBudget.class);
   private static final long WARNING_INTERVAL_NS = 60_000_000_000L;
 
-  /** Newcomers are refused first, so that who is there already can go on. */
+  /**
+   * The priority of an allocation. New clients are rejected first, so that existing clients can
+   * continue.
+   */
   public enum Demand {
     /** A new group or transactional id. */
     NEW(0),
     /** More members or offsets of a known group. */
     GROWTH(5),
-    /** What a transaction or a rebalance needs to come to its end. */
+    /** Memory that a running transaction or rebalance needs to finish. */
     IN_PROGRESS(10);
 
     private final int reservePercent;
@@ -42,15 +45,15 @@ public final class StateBudget {
   private final AtomicBoolean isLoadingBeyondLimit = new AtomicBoolean();
   private final AtomicInteger ledPartitions = new AtomicInteger();
 
-  /** What was in use at the last load, or the last admission within the limit. */
+  /** The bytes in use after the last load, or after the last request admitted within the limit. */
   private volatile long admittedBytes;
 
   private volatile long nextWarningNs = Long.MIN_VALUE;
 
   /**
-   * A budget of a fixed size.
+   * Creates a fixed-size budget.
    *
-   * @param contents what it holds, for messages
+   * @param contents names the kind of state in messages
    */
   public StateBudget(String contents, long limitBytes) {
     this(
@@ -61,8 +64,10 @@ public final class StateBudget {
   }
 
   /**
-   * @param shareBytes sizes the reserve that known clients have when other kinds took the rest
-   * @param failoverFactor by how much a failover may multiply the state of so many led partitions
+   * @param shareBytes the base for the reserve that existing clients keep when other kinds of state
+   *     fill the pool
+   * @param failoverFactor maps the number of led partitions to the factor by which a failover may
+   *     grow the state
    */
   @Internal
   public StateBudget(
@@ -88,21 +93,25 @@ public final class StateBudget {
     account.add(bytes);
   }
 
-  /** Counts a partition in before it loads, or with -1 out after its state is released. */
+  /**
+   * Adjusts the count of led partitions: +1 before a partition loads, -1 after its state is
+   * released.
+   */
   void addLed(int partitions) {
     ledPartitions.addAndGet(partitions);
     int led;
     do {
       led = ledPartitions.get();
       account.weigh(failoverFactor.applyAsDouble(led));
-    } while (led != ledPartitions.get()); // or this may have overwritten a newer weight
+      // Repeat if the count changed, since a newer weight may have been overwritten.
+    } while (led != ledPartitions.get());
   }
 
   boolean isOverLimit() {
     return usedBytes() > account.limitBytes();
   }
 
-  /** Beyond the limit one partition loads at a time; see {@link LogLoad}. */
+  /** While over the limit, only one partition loads at a time; see {@link LogLoad}. */
   boolean tryTakeLoadTurn() {
     return isLoadingBeyondLimit.compareAndSet(false, true);
   }
@@ -111,18 +120,18 @@ public final class StateBudget {
     isLoadingBeyondLimit.set(false);
   }
 
-  /** More may be loaded than would be admitted. The reserve lies above that. */
+  /** A load may exceed the limit, so the reserve is measured from the loaded size. */
   void onLoaded() {
     admittedBytes = usedBytes();
   }
 
-  /** As {@link CoordinatorContext#requireHeap}. */
+  /** Implements {@link CoordinatorContext#requireHeap}. */
   void require(Demand demand, long bytes, ErrorCode error, Clock clock) {
     if (bytes <= 0) {
       return;
     }
     if (demand == Demand.NEW) {
-      addLed(0); // a reassignment changes the factor without an election
+      addLed(0); // Refresh the failover factor, which a reassignment changes without an election.
     }
     long limitBytes = account.limitBytes();
     long wantedBytes = usedBytes() + bytes;
@@ -130,7 +139,8 @@ public final class StateBudget {
       admittedBytes = wantedBytes;
       return;
     }
-    // What has been given back since may be lent by now.
+    // Lower the base to current usage, because other kinds of state may have taken the released
+    // memory.
     long baseBytes = Math.min(admittedBytes, usedBytes());
     admittedBytes = baseBytes;
     long ceilingBytes =

@@ -12,9 +12,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /**
- * Has commits wait while a restore point notes the partitions' ends. None is decided meanwhile, so
- * no marker appears that the point does not know of. None is completed, so a decided producer
- * begins no next transaction. To be used on the coordinator's shard.
+ * Pauses transaction commits while a restore point records the partitions' end offsets. No commit
+ * is prepared meanwhile, so no marker appears that the restore point doesn't know about. No commit
+ * is completed, so a committing producer can't start its next transaction. Confined to the
+ * coordinator's shard.
  */
 @Internal
 public final class CommitHold {
@@ -26,13 +27,16 @@ public final class CommitHold {
   private final int coordinatorEpoch;
   private CompletableFuture<Void> released = CompletableFuture.completedFuture(null);
 
-  /** The hold since which no commit has moved; it may have timed out. */
+  /**
+   * The id of the last hold, if no commit has advanced since it began. The hold itself may have
+   * timed out.
+   */
   private OptionalLong unbroken = OptionalLong.empty();
 
   /**
-   * What a restore point needs of a hold.
+   * The result of a hold, for the restore point.
    *
-   * @param committing the partitions of each producer whose commit is decided, and not completed
+   * @param committing the partitions of each producer whose commit is prepared but not completed
    */
   public record Result(
       int coordinatorEpoch, boolean hasHeld, Map<Long, Set<Participant>> committing) {}
@@ -51,7 +55,10 @@ public final class CommitHold {
     context.timers().schedule(MAX_MS, () -> hold.complete(null));
   }
 
-  /** Commits go on at once. The answer comes when the decisions that it names are durable. */
+  /**
+   * Resumes commits immediately. The response waits until the commit decisions that it lists are
+   * durable.
+   */
   public Decision<Result> end(long id) {
     Map<Long, Set<Participant>> committing = new TreeMap<>();
     for (Registration it : registrations.all()) {
@@ -68,7 +75,7 @@ public final class CommitHold {
     released.complete(null);
   }
 
-  /** Decides what may move a commit on, now or after the hold. */
+  /** Runs a decision that may advance a commit, deferring it while a hold is active. */
   <T> Decision<T> pass(Supplier<Decision<T>> question) {
     if (!released.isDone()) {
       return Decision.later(released.thenCompose(_ -> context.ask(() -> pass(question))));

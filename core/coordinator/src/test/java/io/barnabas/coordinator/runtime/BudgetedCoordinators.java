@@ -45,7 +45,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
-/** A coordinator of groups and one of transactions that share a budget, and their clients. */
+/** A group coordinator and a transaction coordinator that share a budget, plus their clients. */
 final class BudgetedCoordinators {
   static final int RETENTION_MS = 3_600_000;
   private static final int SESSION_MS = 1_800_000;
@@ -137,7 +137,7 @@ final class BudgetedCoordinators {
     return world.await(world.onShard(request));
   }
 
-  /** Groups come with one member. */
+  /** Adds an item. A new group is created with one member. */
   ErrorCode add(Item item, String name) {
     try {
       return ErrorCode.forCode(

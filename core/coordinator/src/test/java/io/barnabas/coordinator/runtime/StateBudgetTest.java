@@ -95,7 +95,7 @@ class StateBudgetTest {
     assertThat(coordinators.budget.usedBytes()).isZero();
   }
 
-  /** With the default heap of a machine with 16 GB. */
+  /** Uses the default heap size of a machine with 16 GB. */
   @Tag("long")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "CONSUMER_MEMBER")

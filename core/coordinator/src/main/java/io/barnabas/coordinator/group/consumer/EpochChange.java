@@ -15,8 +15,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Gathers the records of one decision, and shows the group as it will be when they are replayed.
- * The group itself stays as it is.
+ * Collects the records of one decision, and gives a view of the group as it will be after they are
+ * replayed. Does not modify the group.
  */
 @Internal
 public abstract class EpochChange<G extends EpochGroup<M, T>, M extends EpochMember, T> {
@@ -53,7 +53,7 @@ public abstract class EpochChange<G extends EpochGroup<M, T>, M extends EpochMem
     return group;
   }
 
-  /** In the order in which they are to be replayed. */
+  /** Returns the records in replay order. */
   public List<CoordinatorRecord> records() {
     return records;
   }
@@ -70,7 +70,7 @@ public abstract class EpochChange<G extends EpochGroup<M, T>, M extends EpochMem
     return targets.getOrDefault(memberId, group.target(memberId));
   }
 
-  /** By their id. */
+  /** Returns the members after this change, by member id. */
   public SortedMap<String, M> members() {
     NavigableMap<String, M> members = new TreeMap<>(group.members.asMap());
     removed.keySet().forEach(members::remove);
@@ -78,7 +78,7 @@ public abstract class EpochChange<G extends EpochGroup<M, T>, M extends EpochMem
     return Collections.unmodifiableSortedMap(members);
   }
 
-  /** The members that change or go, as the group still has them. */
+  /** Returns the old state of the members that this change updates or removes. */
   protected Stream<M> replaced() {
     return Stream.concat(put.keySet().stream(), removed.keySet().stream())
         .distinct()
@@ -103,7 +103,7 @@ public abstract class EpochChange<G extends EpochGroup<M, T>, M extends EpochMem
     targets.put(member.memberId(), group.noTarget);
   }
 
-  /** Writes nothing for a target that stays as it is. */
+  /** Writes no record if the target assignment is unchanged. */
   public void putTarget(String memberId, T target) {
     if (!target.equals(target(memberId))) {
       writeTarget(memberId, target);
@@ -115,7 +115,7 @@ public abstract class EpochChange<G extends EpochGroup<M, T>, M extends EpochMem
     targets.put(memberId, target);
   }
 
-  /** The targets are those of the group's epoch. */
+  /** Marks the target assignment as up to date with the group epoch. */
   public void putTargetEpoch(long computedMs) {
     records.add(write.targetEpoch(new TargetEpoch(epoch, computedMs)));
     targetEpoch = epoch;

@@ -18,11 +18,11 @@ import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A group whose coordinator computes a target for each member: a consumer, share or streams group.
- * Its members and targets are changed by replay only.
+ * A group with server-side assignment: a consumer, share or streams group. Members and target
+ * assignments change only through replay.
  *
- * @param <M> a member
- * @param <T> what a member is to own
+ * @param <M> the member type
+ * @param <T> the type of a member's assignment
  */
 @Internal
 public abstract class EpochGroup<M extends EpochMember, T> implements Group {
@@ -93,7 +93,10 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
         : (topic, partition) -> checkOwned(member, epoch, topic, partition);
   }
 
-  /** An older epoch will do for what the member has owned ever since (KIP-1251). */
+  /**
+   * An older member epoch is accepted if the member has owned the partition since that epoch
+   * (KIP-1251).
+   */
   private void checkOwned(M member, int epoch, String topic, int partition) {
     Integer since = ownedSince(member, topic, partition);
     String name = topic + "-" + partition;
@@ -105,7 +108,10 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
     }
   }
 
-  /** The epoch in which a member got a partition for itself; null if it does not own it. */
+  /**
+   * Returns the epoch in which the member was assigned the partition, or null if it does not own
+   * the partition.
+   */
   protected @Nullable Integer ownedSince(M member, String topic, int partition) {
     return null;
   }
@@ -136,9 +142,9 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
   }
 
   /**
-   * The member, which must be there.
+   * Returns a member.
    *
-   * @throws RefusedException UNKNOWN_MEMBER_ID
+   * @throws RefusedException UNKNOWN_MEMBER_ID if the member does not exist
    */
   public M requireMember(String memberId) {
     M member = members.get(memberId);
@@ -148,7 +154,7 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
     return member;
   }
 
-  /** What a member is to own. */
+  /** Returns a member's target assignment. */
   public T target(String memberId) {
     return Objects.requireNonNullElse(targets.get(memberId), noTarget);
   }
@@ -174,7 +180,10 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
     checkedCatalog = topics.version();
   }
 
-  /** What was found out about the subscribed topics was not written. */
+  /**
+   * Forces the subscribed topics to be checked again, because the last check's result could not be
+   * written.
+   */
   public void forgetCheck() {
     checkedCatalog = NEVER_CHECKED;
   }

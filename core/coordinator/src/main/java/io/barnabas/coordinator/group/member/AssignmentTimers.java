@@ -7,14 +7,17 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Function;
 
-/** Has target assignments computed when their interval is over (KIP-1263). Soft state. */
+/**
+ * Triggers a group's target assignment when its assignment interval has elapsed (KIP-1263). The
+ * timers are not persisted.
+ */
 public final class AssignmentTimers {
   private final CoordinatorContext context;
   private final Function<String, Decision<Void>> assignment;
   private final Map<String, Timer> waiting = new HashMap<>();
 
   /**
-   * @param assignment decides for the group whose time has come
+   * @param assignment computes the assignment of the group whose timer fired
    */
   public AssignmentTimers(CoordinatorContext context, Function<String, Decision<Void>> assignment) {
     this.context = context;
@@ -22,17 +25,17 @@ public final class AssignmentTimers {
   }
 
   /**
-   * What is left of an interval.
+   * Returns the time left in the assignment interval.
    *
-   * @param lastMs when the last target was computed; 0 when the next need not wait
+   * @param lastMs when the last target assignment was computed, or 0 to skip the wait
    */
   public long waitMs(long lastMs, int intervalMs) {
     long sinceMs = context.clock().wallMs() - lastMs;
-    // A clock that has been set back is no reason to wait longer.
+    // Don't wait if the clock has been set back.
     return lastMs == 0 || sinceMs < 0 ? 0 : Math.max(0, intervalMs - sinceMs);
   }
 
-  /** Does nothing for a group that waits already. */
+  /** Does nothing if the group already has a timer. */
   public void schedule(String groupId, long waitMs) {
     waiting.computeIfAbsent(groupId, _ -> context.timers().schedule(waitMs, () -> onTime(groupId)));
   }

@@ -7,8 +7,8 @@ import io.barnabas.environment.Timers;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A moment at which something is done, unless it is put off or given up before. Putting it off, as
- * every heartbeat does, costs no timer: the one that runs looks again when it fires.
+ * A deadline that runs an action unless postponed or cancelled. Postponing, which every heartbeat
+ * does, schedules no new timer: the existing timer rechecks the deadline when it fires.
  */
 @Internal
 public final class Deadline {
@@ -20,14 +20,14 @@ public final class Deadline {
     timer = new DeadlineTimer(clock, timers, this::fired);
   }
 
-  /** Takes the place of what was set before. */
+  /** Replaces any previous deadline and action. */
   public void set(long delayMs, Runnable action) {
     onDue = action;
     dueNs = timer.after(delayMs);
     timer.watch(dueNs);
   }
 
-  /** Sets it anew for the same action, if there is one. */
+  /** Restarts the deadline with the same action, if an action is set. */
   public void putOff(long delayMs) {
     if (onDue != null) {
       set(delayMs, onDue);

@@ -4,24 +4,28 @@ import io.barnabas.coordinator.group.Heartbeater;
 import io.barnabas.environment.Internal;
 
 /**
- * Tells members how soon to send the next heartbeat. A group that is not settled asks for
- * heartbeats in quick succession, since each takes the members a step on; a settled one for as few
- * as its config says. However large, a group never asks for more than a thousand a second.
+ * Chooses the heartbeat interval. A rebalancing group gets a short interval, because each heartbeat
+ * advances reconciliation; a stable group gets the configured interval. Shortening never takes a
+ * group above 1,000 heartbeats per second.
  */
 public record HeartbeatPace(int settledMs, long nowMs) {
   private static final int LEAST_MS = 200;
 
-  /** The interval for a member; never shortened for a client that would time out by it. */
+  /**
+   * Returns a member's interval, which is never shortened for a client that also uses it as a
+   * timeout.
+   */
   @Internal
   public int of(Heartbeater member, boolean isReconciled, long epochSinceMs, int memberCount) {
     return member.takesShortInterval() ? of(isReconciled, epochSinceMs, memberCount) : settledMs;
   }
 
   /**
-   * Those who come and go come and go together: a change is seldom the last.
+   * Keeps the interval short for a while after an epoch bump, because members tend to join and
+   * leave together.
    *
-   * @param isReconciled whether the member has its target of the group's epoch
-   * @param epochSinceMs when the group got that epoch
+   * @param isReconciled whether the member has reached its target assignment for the group epoch
+   * @param epochSinceMs when the group epoch was last bumped
    */
   public int of(boolean isReconciled, long epochSinceMs, int memberCount) {
     long ageMs = nowMs - epochSinceMs;

@@ -4,7 +4,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 import org.jspecify.annotations.Nullable;
 
-/** The errors that heartbeats of all group types get for the same reasons. */
+/** Heartbeat errors shared by all group types. */
 public final class MemberErrors {
   private MemberErrors() {}
 
@@ -12,7 +12,7 @@ public final class MemberErrors {
     return RefusedException.invalidRequest(why);
   }
 
-  /** Lets null through: it stands for no id, or an unchanged one. */
+  /** Accepts null, which means that the id is absent or unchanged. */
   public static void requireNotBlank(@Nullable String id, String what) {
     if (id != null && id.isBlank()) {
       throw invalid("the " + what + " id must not be empty");
@@ -44,9 +44,9 @@ public final class MemberErrors {
   }
 
   /**
-   * Checks that a static member is who it says.
+   * Checks that a static member holds its instance id.
    *
-   * @param holderId the member that has the instance id; null when none has
+   * @param holderId the member that holds the instance id, or null
    * @throws RefusedException UNKNOWN_MEMBER_ID or FENCED_INSTANCE_ID
    */
   public static void requireHolder(String instanceId, @Nullable String holderId, String memberId) {

@@ -1,10 +1,10 @@
 package io.barnabas.coordinator.group.member;
 
 /**
- * The settings that count for the members of one group.
+ * The effective membership settings of one group.
  *
- * @param assignmentIntervalMs the least time between two target assignments (KIP-1263)
- * @param maxSize how many members it may have
+ * @param assignmentIntervalMs the minimum time between two target assignments (KIP-1263)
+ * @param maxSize the maximum number of members
  */
 public record MemberSettings(
     int sessionTimeoutMs, int heartbeatIntervalMs, int assignmentIntervalMs, int maxSize) {}

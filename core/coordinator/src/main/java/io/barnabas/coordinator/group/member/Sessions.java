@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
-/** Has members removed that are silent, or slow to revoke. Soft state. */
+/** Removes members whose session or rebalance timeout expires. The timers are not persisted. */
 public final class Sessions {
   /** Decides on the removal of a member, which may be gone already. */
   public interface Removal {
@@ -34,9 +34,10 @@ public final class Sessions {
   }
 
   /**
-   * Awaits a revocation that may complete between its timeout and the removal.
+   * Starts the rebalance timeout for a revocation.
    *
-   * @param isPending checked when the removal is decided, which is a turn after the timeout
+   * @param isPending rechecked when the removal is decided, one turn after the timeout, because the
+   *     revocation may complete in between
    */
   @Internal
   public void awaitRevocation(

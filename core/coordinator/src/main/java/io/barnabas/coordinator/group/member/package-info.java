@@ -1,4 +1,4 @@
-/** What consumer, share and streams groups have in common: members that live by heartbeats. */
+/** Heartbeat-based membership, shared by consumer, share and streams groups. */
 @NullMarked
 package io.barnabas.coordinator.group.member;
 

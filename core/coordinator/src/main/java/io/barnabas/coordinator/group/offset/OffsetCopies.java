@@ -30,20 +30,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides on the offsets that a mirror link copies from its source.
+ * Commits the group offsets that a mirror link copies from its source.
  *
- * <p>A copy's record has a tag. That tells it from a commit made here, which no copy moves back,
- * and keeps it from expiring before the promotion. Its time is the mirroring's start, for 0.3.0.
+ * <p>A copied offset's record has a tagged field, which distinguishes it from a local commit and
+ * keeps it from expiring before promotion. A copy never moves a local commit backwards. For
+ * compatibility with 0.3.0, a copy's commit time is the time when mirroring started.
  */
 @Internal
 public final class OffsetCopies {
-  /** In a response: a copy that the request did not name. The offset -1 deletes it. */
+  /**
+   * In a response, marks a copied offset that the request did not include. Committing offset -1
+   * deletes that copy.
+   */
   public static final ErrorCode UNNAMED = ErrorCode.OFFSET_NOT_AVAILABLE;
 
-  /** Far above what Kafka will number. */
+  /** Far above any tag that Kafka will assign. */
   private static final int TAG = 10_000;
 
-  /** Says that the sender knows {@link #UNNAMED}. */
+  /** Signals that the sender understands {@link #UNNAMED}. */
   private static final int WANTS_UNNAMED_TAG = 10_001;
 
   private final CommittedOffsets offsets;
@@ -66,7 +70,7 @@ public final class OffsetCopies {
     this.link = link;
   }
 
-  /** Marks a commit as a link's. */
+  /** Marks a commit request as coming from a mirror link. */
   public static OffsetCommitRequest tagged(OffsetCommitRequest request, String link) {
     return request.unknownTaggedFields(
         List.of(
@@ -191,7 +195,10 @@ public final class OffsetCopies {
     return new MirrorAnswer.Offsets(found);
   }
 
-  /** As a consumer would get them, in the topics that are or were the link's mirrors. */
+  /**
+   * Returns a group's offsets, as a consumer would fetch them, in the link's current and former
+   * mirror topics.
+   */
   private List<MirrorAnswer.Offset> offsetsOf(String groupId) {
     GroupOffsets found = offsets.find(groupId);
     List<MirrorAnswer.Offset> held = new ArrayList<>();

@@ -16,7 +16,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.ToLongBiFunction;
 
-/** Moves committed offsets back to the restored ends, or groups would skip the next records. */
+/**
+ * Rewinds committed offsets to the restored log end offsets. Otherwise groups would skip the next
+ * records.
+ */
 @Internal
 public final class OffsetRewind implements Rewind {
   private static final int BATCH_BYTES = 128 << 10;
@@ -29,7 +32,7 @@ public final class OffsetRewind implements Rewind {
       new OffsetReplay(offsets, new PendingOffsets(new UndoLog(), new HeapAccount()));
 
   /**
-   * @param ends by topic and partition; 0 for one that is not restored
+   * @param ends the end offset by topic and partition; 0 for a partition that is not restored
    */
   public OffsetRewind(ToLongBiFunction<String, Integer> ends) {
     this.ends = ends;
@@ -59,14 +62,17 @@ public final class OffsetRewind implements Rewind {
     return rewound(offsets, ends, Long.MAX_VALUE);
   }
 
-  /** It is no longer a link's copy, so it stays although the source may have none. */
+  /**
+   * A rewound offset no longer counts as copied by a mirror link, so it is kept even if the source
+   * has no offset.
+   */
   private static CommittedOffset at(long end, CommittedOffset old) {
     long expiryMs = old.hasExpiry() ? old.expireTimestampMs() : CommittedOffset.NO_EXPIRY;
     return new CommittedOffset(
         end, -1, old.metadata(), old.commitTimestampMs(), expiryMs, old.topicId());
   }
 
-  /** The first corrections of a running coordinator. */
+  /** Returns the next batch of corrections for a running coordinator. */
   static List<CoordinatorRecord> batchOf(
       CommittedOffsets offsets, ToLongBiFunction<String, Integer> ends) {
     return rewound(offsets, ends, BATCH_BYTES);

@@ -11,7 +11,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Computes the targets of share groups, at most once in each assignment interval. */
+/** Computes the target assignments of share groups, at most once per assignment interval. */
 final class ShareAssignments {
   private final GroupProtocol.Host host;
   private final Function<String, MemberSettings> settings;
@@ -23,7 +23,10 @@ final class ShareAssignments {
     this.timers = new AssignmentTimers(host.context(), this::onTime);
   }
 
-  /** Computes the targets that a change asks for, or sees to it that this is done later. */
+  /**
+   * If the target assignment is outdated, computes it now or schedules it for the end of the
+   * interval.
+   */
   void assignOrWait(ShareChange change) {
     if (change.targetEpoch() >= change.epoch()) {
       return;
@@ -45,7 +48,10 @@ final class ShareAssignments {
     change.putTargetEpoch(host.context().clock().wallMs());
   }
 
-  /** Partitions are shared, so a member need not wait until the others are assigned anew. */
+  /**
+   * Assigns one member immediately. Partitions are shared, so it need not wait for the others to be
+   * reassigned.
+   */
   void assignAhead(ShareChange change, String memberId) {
     if (change.targetEpoch() < change.epoch()) {
       change.putTarget(memberId, compute(change).of(memberId));

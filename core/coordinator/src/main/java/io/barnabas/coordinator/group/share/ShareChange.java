@@ -13,7 +13,7 @@ import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 
-/** A change of a share group. One member at most comes, changes or goes in it. */
+/** A change to a share group, in which at most one member joins, changes or leaves. */
 final class ShareChange extends EpochChange<ShareGroup, ShareMember, Assignment> {
   private final TopicCatalog catalog;
   private final ShareRecords write;
@@ -41,19 +41,22 @@ final class ShareChange extends EpochChange<ShareGroup, ShareMember, Assignment>
     }
   }
 
-  /** The group gets its next epoch, once in a change. */
+  /** Bumps the group epoch, at most once per change. */
   void advance() {
     if (epoch == group.epoch().epoch()) {
       records.add(write.groupEpoch(++epoch, MetadataHash.of(topics(), catalog)));
     }
   }
 
-  /** Whether the subscribed topics are other than those that the group's epoch is for. */
+  /** Whether the subscribed topics' metadata has changed since the last group epoch bump. */
   boolean haveTopicsChanged() {
     return MetadataHash.of(topics(), catalog) != group.epoch().metadataHash();
   }
 
-  /** The partitions of subscribed topics that can't be assigned before their state is there. */
+  /**
+   * Returns the subscribed partitions that can't be assigned yet because their share state is not
+   * initialized.
+   */
   Assignment uninitialized() {
     Assignment.Builder missing = Assignment.builder();
     for (String name : topics()) {

@@ -20,14 +20,14 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/** A share group as its records have it. Changed by {@link ShareReplay} only. */
+/** The replayed state of a share group. Changed only by {@link ShareReplay}. */
 final class ShareGroup extends EpochGroup<ShareMember, Assignment> {
   private static final long GROUP_BYTES = 900;
 
   private final TrackedValue<GroupEpoch> epoch;
   private final Tally<String> topics;
 
-  /** Has one entry; a map, because that tells the account of an undo too. */
+  /** A single-entry map, because a {@code TrackedMap} also updates the heap account on undo. */
   private final TrackedMap<String, StatePartitions> partitions;
 
   private int failures;
@@ -50,7 +50,10 @@ final class ShareGroup extends EpochGroup<ShareMember, Assignment> {
     return isEmpty() ? "Empty" : "Stable";
   }
 
-  /** Its state at the share coordinator would be left behind. */
+  /**
+   * A share group is never replaced by another type, which would orphan its state at the share
+   * coordinator.
+   */
   @Override
   public boolean givesWayTo(GroupType type) {
     return false;
@@ -66,7 +69,7 @@ final class ShareGroup extends EpochGroup<ShareMember, Assignment> {
     throw hasNoOffsets();
   }
 
-  /** As for a group that is not there, there are no offsets and no error. */
+  /** An offset fetch returns no offsets and no error, as for a group that does not exist. */
   @Override
   public void validateOffsetFetch(@Nullable String memberId, int memberEpoch) {}
 
@@ -81,7 +84,10 @@ final class ShareGroup extends EpochGroup<ShareMember, Assignment> {
         "group " + groupId() + " is a share group, not a consumer group");
   }
 
-  /** {@link ShareOffsets#deleteAll} comes first; state that is there now was made since. */
+  /**
+   * {@link ShareOffsets#deleteAll} runs first, so any remaining state means that the group was used
+   * again since.
+   */
   @Override
   public void validateDelete() {
     requireEmpty();
@@ -117,12 +123,12 @@ final class ShareGroup extends EpochGroup<ShareMember, Assignment> {
     return epoch.get();
   }
 
-  /** A view, by member id. */
+  /** Returns a live view of the members, by member id. */
   Map<String, ShareMember> members() {
     return members.asMap();
   }
 
-  /** How many members subscribe to each topic; a view. */
+  /** Returns a live view of each topic's subscriber count. */
   Map<String, Integer> subscribers() {
     return topics.asMap();
   }
@@ -131,7 +137,7 @@ final class ShareGroup extends EpochGroup<ShareMember, Assignment> {
     return Objects.requireNonNullElse(partitions.get(groupId()), StatePartitions.NONE);
   }
 
-  /** An initialization has failed; gives how many did so before, in a row. */
+  /** Counts a failed initialization, and returns the number of consecutive failures before it. */
   int countFailure() {
     return failures++;
   }

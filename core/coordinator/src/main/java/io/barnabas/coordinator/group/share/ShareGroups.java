@@ -23,11 +23,14 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** The share groups of one partition of {@code __consumer_offsets}. To be used on its shard. */
+/**
+ * The share groups of one partition of {@code __consumer_offsets}. Confined to that partition's
+ * shard.
+ */
 public final class ShareGroups implements GroupProtocol {
   private static final int LEAVE_EPOCH = -1;
 
-  /** Kafka takes no longer ones than a UUID with hyphens. */
+  /** Kafka's limit: the length of a UUID with hyphens. */
   private static final int MAX_MEMBER_ID_CHARS = 36;
 
   private final Host host;
@@ -39,8 +42,8 @@ public final class ShareGroups implements GroupProtocol {
   private final ShareOffsets offsets;
 
   /**
-   * @param settings of a group by its id; may change
-   * @param maxRetryMs the longest pause before state is initialized again
+   * @param settings looks up a group's current settings by group id
+   * @param maxRetryMs the maximum back-off before retrying a failed state initialization
    */
   public ShareGroups(
       Host host, Function<String, MemberSettings> settings, ShareStateAdmin admin, int maxRetryMs) {
@@ -53,7 +56,7 @@ public final class ShareGroups implements GroupProtocol {
     offsets = new ShareOffsets(host, groups, states);
   }
 
-  /** Those of a coordinator that has them. */
+  /** Returns a coordinator's share groups. The coordinator must host this group type. */
   public static ShareGroups of(GroupCoordinator coordinator) {
     return coordinator.protocol(ShareGroups.class);
   }
@@ -63,7 +66,8 @@ public final class ShareGroups implements GroupProtocol {
   }
 
   /**
-   * @deprecated it gives every client a short interval; pass a {@link Heartbeater}
+   * @deprecated this overload allows a short heartbeat interval for every client; pass a {@link
+   *     Heartbeater}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
@@ -73,9 +77,9 @@ public final class ShareGroups implements GroupProtocol {
   }
 
   /**
-   * Answers a member's heartbeat.
+   * Handles a ShareGroupHeartbeat request.
    *
-   * @throws RefusedException what the member is told
+   * @throws RefusedException with the error to return to the member
    */
   @Internal
   public Decision<ShareGroupHeartbeatResponse> heartbeat(
@@ -106,7 +110,7 @@ public final class ShareGroups implements GroupProtocol {
   }
 
   /**
-   * Describes a group, without topics that are gone.
+   * Describes a group, omitting deleted topics.
    *
    * @throws RefusedException GROUP_ID_NOT_FOUND
    */

@@ -21,7 +21,7 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Decides what follows from a member's heartbeat, or from its silence. */
+/** Handles the heartbeats and session timeouts of share group members. */
 final class ShareHeartbeats {
   private static final Logger log = LoggerFactory.getLogger(ShareHeartbeats.class);
 
@@ -43,7 +43,10 @@ final class ShareHeartbeats {
     this.sessions = new Sessions(host.context(), this::expire);
   }
 
-  /** A member that joins hears of its partitions in the response, if their state comes in time. */
+  /**
+   * The response to a join waits briefly for share state initialization, so that it can include the
+   * assignment.
+   */
   Decision<ShareGroupHeartbeatResponse> heartbeat(
       ShareGroup group, ShareGroupHeartbeatRequest request, Heartbeater sender) {
     Decision<ShareGroupHeartbeatResponse> decision =
@@ -107,7 +110,7 @@ final class ShareHeartbeats {
             .memberId(after.memberId())
             .memberEpoch(after.epoch())
             .heartbeatIntervalMs(pace(change, terms, sender));
-    // A member with its previous epoch has lost the response with its partitions.
+    // A member that sends its previous epoch has missed a response, so resend its assignment.
     if (request.subscribedTopicNames() != null
         || request.memberEpoch() != before.epoch()
         || !after.assigned().equals(before.assigned())) {
@@ -125,7 +128,7 @@ final class ShareHeartbeats {
             decision.outcome().and(states.initializeSubscribed(change, initializing)));
   }
 
-  /** Whether it subscribes to other topics than before. */
+  /** Stores the member's metadata, and returns whether its subscription changed. */
   private boolean putMetadata(ShareChange change, ShareMember before, ShareMember updated) {
     if (updated.equals(before)) {
       return false;
@@ -144,7 +147,7 @@ final class ShareHeartbeats {
     return subscribes;
   }
 
-  /** Gives the partitions whose state is to be initialized now. */
+  /** Returns the partitions whose share state must be initialized now. */
   private Assignment checkTopics(ShareChange change) {
     if (change.haveTopicsChanged() || hasUnassigned(change)) {
       change.advance();
@@ -159,7 +162,8 @@ final class ShareHeartbeats {
   }
 
   /**
-   * Kafka assigns initialized partitions with the next heartbeat, which may come to this broker.
+   * Detects initialized but unassigned partitions. A Kafka coordinator assigns them only on the
+   * next heartbeat, and this broker may have taken over in between.
    */
   private static boolean hasUnassigned(ShareChange change) {
     ShareGroup group = change.group();
@@ -181,7 +185,7 @@ final class ShareHeartbeats {
     return topic != null && change.group().isSubscribedTo(topic.name());
   }
 
-  /** Nothing has to be revoked first: a member has its target as soon as it is told. */
+  /** Share groups need no revocation, so a member moves straight to its target assignment. */
   private static ShareMember reconcile(ShareChange change, ShareMember member) {
     Assignment target = change.target(member.memberId());
     if (member.epoch() == change.targetEpoch() && member.assigned().equals(target)) {
@@ -237,7 +241,7 @@ final class ShareHeartbeats {
     return change.records().isEmpty() ? decision : decision.withOutcome(outcome(change));
   }
 
-  /** If the change can't be written, timers are as they would be without it. */
+  /** If the write fails, restarts the timers to match the rolled-back group. */
   private Decision.Outcome outcome(ShareChange change) {
     boolean rebalances = change.epoch() != change.group().epoch().epoch();
     return Decision.Outcome.of(
@@ -249,7 +253,7 @@ final class ShareHeartbeats {
         _ -> watch(change.group()));
   }
 
-  /** Begins the sessions of all members, as after a load. */
+  /** Starts the session timers of all members, after a load or a failed write. */
   void watch(ShareGroup group) {
     group.forgetCheck();
     int timeoutMs = settings.apply(group.groupId()).sessionTimeoutMs();

@@ -6,7 +6,7 @@ import io.barnabas.coordinator.runtime.StateBudget;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 
-/** Finds share groups among those of a coordinator. */
+/** Looks up share groups among a coordinator's groups. */
 record ShareLookup(GroupProtocol.Host host) {
   /**
    * @throws RefusedException GROUP_ID_NOT_FOUND
@@ -23,7 +23,10 @@ record ShareLookup(GroupProtocol.Host host) {
             : "group " + groupId + " is not a share group");
   }
 
-  /** A new group is there with its first record. It never replaces one of another type. */
+  /**
+   * A new group is registered only when its first record is replayed. It never replaces a group of
+   * another type.
+   */
   ShareGroup findOrNew(String groupId) {
     if (!isFree(groupId)) {
       return require(groupId);

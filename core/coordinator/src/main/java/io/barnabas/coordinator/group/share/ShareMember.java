@@ -14,12 +14,13 @@ import org.jspecify.annotations.Nullable;
 /**
  * A member of a share group. Immutable.
  *
- * @param previousEpoch what it may still send when the response with its epoch was lost
+ * @param previousEpoch still accepted in heartbeats, in case the response with the new epoch was
+ *     lost
  */
 record ShareMember(
     String memberId, Metadata metadata, int epoch, int previousEpoch, Assignment assigned)
     implements EpochMember {
-  /** What it says of itself. */
+  /** The metadata that the member reports in its heartbeats. */
   record Metadata(
       @Nullable String rackId, String clientId, String clientHost, SortedSet<String> topics) {}
 
@@ -40,7 +41,7 @@ record ShareMember(
     return new ShareMember(memberId, metadata, newEpoch, newPreviousEpoch, newAssigned);
   }
 
-  /** Fields that the heartbeat leaves out are as they were. */
+  /** Fields that the heartbeat omits keep their values. */
   ShareMember updatedBy(ShareGroupHeartbeatRequest request, Requester requester) {
     List<String> topics = request.subscribedTopicNames();
     return with(
@@ -51,7 +52,7 @@ record ShareMember(
             topics == null ? metadata.topics() : new TreeSet<>(topics)));
   }
 
-  /** With its entries in the group's indexes, and its timer. */
+  /** Includes the member's timer and its entries in the group's indexes. */
   long heapBytes() {
     return 640
         + 2 * HeapAccount.bytesOf(memberId)

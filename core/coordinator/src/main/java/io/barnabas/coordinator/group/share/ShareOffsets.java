@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Sets and deletes the start offsets of empty share groups. To be used on the coordinator's shard.
+ * Sets and deletes the start offsets of empty share groups. Confined to the coordinator's shard.
  */
 public final class ShareOffsets {
   private final GroupProtocol.Host host;
@@ -41,7 +41,9 @@ public final class ShareOffsets {
     this.states = states;
   }
 
-  /** The partitions for which a group has state; none if it is no share group. */
+  /**
+   * Returns the partitions with initialized share state, or none if the group is not a share group.
+   */
   public Assignment initialized(String groupId) {
     return host.groups().find(groupId) instanceof ShareGroup group
         ? group.partitions().initialized()
@@ -185,9 +187,9 @@ public final class ShareOffsets {
   }
 
   /**
-   * Deletes all state of a group that is to be deleted; does nothing for a group of another type.
+   * Deletes all share state before a group is deleted. Does nothing for other group types.
    *
-   * @throws RefusedException NON_EMPTY_GROUP, or what a share coordinator says
+   * @throws RefusedException NON_EMPTY_GROUP, or a share coordinator's error
    */
   public Decision<Void> deleteAll(String groupId) {
     if (!(host.groups().find(groupId) instanceof ShareGroup group)) {
@@ -210,7 +212,9 @@ public final class ShareOffsets {
     return null;
   }
 
-  /** Share coordinators drop the state of deleted topics by themselves. */
+  /**
+   * Sends no requests for deleted topics, whose state the share coordinators drop by themselves.
+   */
   private Decision<Map<Uuid, RefusedException>> deleteTopics(
       ShareChange change, SortedSet<Uuid> topicIds) {
     String groupId = change.group().groupId();

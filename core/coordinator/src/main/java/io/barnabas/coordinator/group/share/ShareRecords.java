@@ -27,7 +27,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Kafka's records of one share group, as they are written. */
+/** Builds the records of one share group, in Kafka's format. */
 record ShareRecords(String groupId) implements EpochChange.Records<ShareMember, Assignment> {
   CoordinatorRecord groupEpoch(int epoch, long metadataHash) {
     return CoordinatorRecord.of(
@@ -102,7 +102,7 @@ record ShareRecords(String groupId) implements EpochChange.Records<ShareMember, 
         .toList();
   }
 
-  /** Of a group without members; Kafka loads tombstones only in this order. */
+  /** Returns the tombstones that delete an empty group. Kafka loads them only in this order. */
   List<CoordinatorRecord> noGroup() {
     return List.of(
         CoordinatorRecord.tombstone(new ShareGroupTargetAssignmentMetadataKey().groupId(groupId)),

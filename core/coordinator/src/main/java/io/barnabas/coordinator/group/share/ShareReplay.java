@@ -31,8 +31,8 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over the records of share groups. Compaction may have removed any record that a later one
- * replaces, so none needs another before it, and a tombstone of what is not there is nothing.
+ * Replays share group records. Compaction may have removed any superseded record, so no record
+ * depends on an earlier one, and a tombstone for missing state is ignored.
  */
 record ShareReplay(Groups groups, UndoLog undoLog) {
   boolean replay(CoordinatorRecord record, RecordOrigin origin) {

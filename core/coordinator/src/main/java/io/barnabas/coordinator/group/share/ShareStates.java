@@ -36,13 +36,13 @@ import org.slf4j.LoggerFactory;
  *   record: deleting                      --> share coordinators --> record: without the topic
  * </pre>
  *
- * Each attempt to initialize has a group epoch of its own as its state epoch. So a request of an
- * earlier attempt, or of a former coordinator, can't reset a partition that is in use.
+ * Each initialization attempt uses a new group epoch as its state epoch, so a request from an
+ * earlier attempt or a former coordinator can't reset a partition that is in use.
  */
 final class ShareStates {
   private static final Logger log = LoggerFactory.getLogger(ShareStates.class);
 
-  /** Leaves the start to {@code share.auto.offset.reset}. */
+  /** Lets {@code share.auto.offset.reset} choose the start offset. */
   private static final long NO_START = -1;
 
   /** How long the response to a joining member waits for its partitions. */
@@ -96,7 +96,7 @@ final class ShareStates {
     }
   }
 
-  /** Notes that partitions get state. */
+  /** Marks partitions as initializing, and bumps the group epoch. */
   void prepare(ShareChange change, Assignment partitions) {
     StatePartitions after = change.partitions().withInitializing(partitions, change.catalog());
     host.context()
@@ -108,11 +108,11 @@ final class ShareStates {
     change.putPartitions(after);
   }
 
-  /** Initializes what members subscribe to, once the change that has prepared it is committed. */
+  /** Initializes the subscribed partitions once the change from {@link #prepare} is committed. */
   Decision.Outcome initializeSubscribed(ShareChange change, Assignment partitions) {
     String groupId = change.group().groupId();
     Set<Uuid> known = change.partitions().initialized().topics().keySet();
-    // Nothing that is written to a new partition of a known topic may be skipped.
+    // New partitions of a known topic start at offset 0, so that no record is skipped.
     Map<SharePartitionKey, Long> starts = new TreeMap<>();
     keys(groupId, partitions)
         .forEach(key -> starts.put(key, known.contains(key.topicId()) ? 0 : NO_START));
@@ -127,7 +127,10 @@ final class ShareStates {
         _ -> end(groupId, operation));
   }
 
-  /** A topic counts only as a whole: else its other partitions would pass for new ones. */
+  /**
+   * Marks a topic as initialized only if all its partitions succeeded. Otherwise the failed
+   * partitions would later look newly added.
+   */
   private void onInitialized(
       String groupId,
       Assignment asked,
@@ -156,7 +159,9 @@ final class ShareStates {
     return retry.nominalMs(failures + 1);
   }
 
-  /** Members get the partitions at once. */
+  /**
+   * Marks partitions as initialized, and assigns them without waiting for the assignment interval.
+   */
   Decision<Void> initialized(String groupId, Assignment done) {
     if (done.isEmpty() || !(host.groups().find(groupId) instanceof ShareGroup group)) {
       return Decision.unasked(List.of());
@@ -175,7 +180,7 @@ final class ShareStates {
   /**
    * Runs an operation once a change is committed.
    *
-   * @param operation gives the response
+   * @param operation produces the response
    */
   <T> Decision<T> after(ShareChange change, Supplier<CompletionStage<T>> operation) {
     String groupId = change.group().groupId();
@@ -187,7 +192,7 @@ final class ShareStates {
         Decision.Outcome.of(() -> committed.complete(null), _ -> end(groupId, turn)));
   }
 
-  /** Gives the errors of the partitions that have failed. */
+  /** Completes with the errors of the failed partitions. */
   CompletionStage<Map<SharePartitionKey, RefusedException>> initialize(
       Map<SharePartitionKey, Long> starts, int stateEpoch) {
     return forAll(
@@ -195,7 +200,7 @@ final class ShareStates {
         key -> admin.initialize(key, stateEpoch, starts.getOrDefault(key, NO_START)));
   }
 
-  /** Gives the errors of the partitions that have failed. */
+  /** Completes with the errors of the failed partitions. */
   CompletionStage<Map<SharePartitionKey, RefusedException>> delete(
       String groupId, Assignment partitions) {
     return forAll(keys(groupId, partitions), admin::delete);
@@ -239,7 +244,7 @@ final class ShareStates {
     return operation;
   }
 
-  /** The next heartbeat looks for what is still to be initialized. */
+  /** Ends the operation, and makes the next heartbeat check for uninitialized partitions. */
   private void end(String groupId, CompletableFuture<Void> operation) {
     running.remove(groupId, operation);
     if (host.groups().find(groupId) instanceof ShareGroup group) {
@@ -249,7 +254,7 @@ final class ShareStates {
     operation.complete(null);
   }
 
-  /** Who waits asks again, and hears NOT_COORDINATOR. */
+  /** Releases the waiting requests, which then fail with NOT_COORDINATOR. */
   void onUnloaded() {
 
     new TreeMap<>(running).forEach(this::end);

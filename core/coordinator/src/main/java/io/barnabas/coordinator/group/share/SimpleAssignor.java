@@ -18,8 +18,8 @@ import java.util.Set;
 import java.util.SortedMap;
 
 /**
- * Gives each partition a member and each member a partition. Where there are more members than
- * partitions, every partition is shared by about equally many. Members keep what they can.
+ * Gives every partition at least one member, and every member at least one partition. If members
+ * outnumber partitions, they are spread evenly. Existing assignments are kept where possible.
  */
 final class SimpleAssignor {
   static final String NAME = "simple";
@@ -75,7 +75,10 @@ final class SimpleAssignor {
     }
   }
 
-  /** The remainder goes to those who have it already, then to those with the least elsewhere. */
+  /**
+   * Divides the slots evenly. The remainder goes first to members that already have an extra
+   * partition, then to those with the fewest partitions in other pools.
+   */
   private List<Portion> portions(List<String> subscribers, Set<Partition> pool, int places) {
     int least = places / subscribers.size();
     List<Portion> portions =
@@ -99,7 +102,7 @@ final class SimpleAssignor {
     return before;
   }
 
-  /** What one member gets of a pool. */
+  /** One member's share of a pool of partitions. */
   private static final class Portion {
     private final String memberId;
     private final List<Partition> before;

@@ -15,10 +15,10 @@ import java.util.TreeSet;
 
 /**
  * The partitions for which a group has, or may have, state at the share coordinator. A partition is
- * noted here before its state is written, so that no state is left without an owner. Immutable.
+ * recorded here before its state is written, so that no state is orphaned. Immutable.
  *
- * @param initialized only these are assigned to members
- * @param names of all topics in here, by their id
+ * @param initialized the partitions that may be assigned to members
+ * @param names the topic names by id
  */
 record StatePartitions(
     Assignment initializing,
@@ -48,7 +48,10 @@ record StatePartitions(
     return names.getOrDefault(topicId, "");
   }
 
-  /** Initializing resets what an unfinished deletion has left. */
+  /**
+   * Also clears a topic's deleting mark, because initialization resets any state left by an
+   * unfinished deletion.
+   */
   StatePartitions withInitializing(Assignment more, TopicCatalog catalog) {
     Map<Uuid, String> allNames = new HashMap<>(names);
     more.topics().keySet().stream()
@@ -59,7 +62,7 @@ record StatePartitions(
         initializing.and(more), initialized, deletingBut(more.topics().keySet()), allNames);
   }
 
-  /** Leaves out those whose topic was deleted meanwhile. */
+  /** Ignores partitions whose topic was deleted in the meantime. */
   StatePartitions withInitialized(Assignment done) {
     return new StatePartitions(
         initializing.filter((id, partition) -> !done.contains(id, partition)),

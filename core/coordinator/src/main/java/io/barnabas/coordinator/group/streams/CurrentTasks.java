@@ -10,10 +10,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * What a member has, and what it has yet to give up. Immutable.
+ * A member's assigned tasks and its tasks pending revocation. Immutable.
  *
- * @param previousEpoch what it may still send when the response with its epoch was lost
- * @param activeSince the epoch in which it got each active task, also of those to be revoked
+ * @param previousEpoch still accepted in heartbeats, in case the response with the new epoch was
+ *     lost
+ * @param activeSince the assignment epoch of each active task, including tasks pending revocation
  */
 record CurrentTasks(
     int epoch,
@@ -27,7 +28,7 @@ record CurrentTasks(
   static final CurrentTasks GONE =
       new CurrentTasks(-1, -1, State.STABLE, Tasks.NONE, Tasks.NONE, Map.of());
 
-  /** As {@code MemberState} of consumer groups, with the codes of streams groups. */
+  /** Like {@code MemberState} in consumer groups, with the state codes of streams groups. */
   enum State {
     STABLE(1),
     UNREVOKED_TASKS(2),
@@ -53,14 +54,17 @@ record CurrentTasks(
     return assigned.isActive(task) || pendingRevocation.isActive(task);
   }
 
-  /** In any role, also those to be revoked. */
+  /** Returns the tasks held in any role, including those pending revocation. */
   Set<TaskId> held() {
     Set<TaskId> held = new HashSet<>(assigned.ids());
     held.addAll(pendingRevocation.ids());
     return held;
   }
 
-  /** Of a static member that has left: its tasks wait for whoever takes its place. */
+  /**
+   * Returns the state of a static member that has left. Its tasks stay reserved for its
+   * replacement.
+   */
   CurrentTasks awaitingReturn() {
     Map<TaskId, Integer> sinceEver =
         assigned.ids().stream()

@@ -10,12 +10,12 @@ import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest.TaskIds;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** Validates heartbeats, finds out who they are from, and fences members of old. */
+/** Validates heartbeats, identifies the member, and fences members with a stale epoch. */
 final class StreamsAdmission {
   private StreamsAdmission() {}
 
   /**
-   * Checks what needs no group.
+   * Runs the checks that don't depend on group state.
    *
    * @throws RefusedException INVALID_REQUEST
    */
@@ -40,7 +40,7 @@ final class StreamsAdmission {
     }
   }
 
-  /** What a member says it has; null when it does not say. */
+  /** Returns the tasks that the member reports owning, or null if the request omits them. */
   static @Nullable Tasks owned(StreamsGroupHeartbeatRequest request) {
     List<TaskIds> active = request.activeTasks();
     List<TaskIds> standby = request.standbyTasks();
@@ -55,7 +55,8 @@ final class StreamsAdmission {
   }
 
   /**
-   * The member as it is before the heartbeat. One in the place of another is noted in the change.
+   * Returns the member's state before the heartbeat. If it replaces a static member, the
+   * replacement is recorded in {@code change}.
    */
   static StreamsMember admit(
       StreamsChange change,
@@ -105,9 +106,7 @@ final class StreamsAdmission {
     return StreamsMember.joining(memberId);
   }
 
-  /**
-   * The epoch before is fine as long as the member has nothing that is not its own in the new one.
-   */
+  /** The previous epoch is accepted if the member owns no task outside its current assignment. */
   private static boolean hasLostResponse(CurrentTasks current, int epoch, @Nullable Tasks owned) {
     return epoch < current.epoch()
         && epoch == current.previousEpoch()

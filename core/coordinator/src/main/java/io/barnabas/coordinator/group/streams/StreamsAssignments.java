@@ -15,7 +15,10 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Computes the targets of streams groups: after the initial delay, once in each interval. */
+/**
+ * Computes the target assignments of streams groups, after the initial delay and at most once per
+ * assignment interval.
+ */
 final class StreamsAssignments {
   private final GroupProtocol.Host host;
   private final Function<String, StreamsSettings> settings;
@@ -29,14 +32,16 @@ final class StreamsAssignments {
     intervals = new AssignmentTimers(host.context(), this::onTime);
   }
 
-  /** The threads of an application start together, and are to be assigned together. */
+  /**
+   * Delays the first assignment, so that stream threads that start together are assigned together.
+   */
   void delayFirst(String groupId, int delayMs) {
     if (delayMs > 0) {
       initialDelays.schedule(groupId, delayMs);
     }
   }
 
-  /** Computes the targets that a change asks for, or sees to it that this is done later. */
+  /** If the target assignment is outdated, computes it now or schedules it for later. */
   void assignOrWait(StreamsChange change, TopologyPlan plan) {
     StreamsGroup group = change.group();
     if (change.targetEpoch() >= change.epoch() || initialDelays.isScheduled(group.groupId())) {
@@ -89,7 +94,8 @@ final class StreamsAssignments {
   }
 
   /**
-   * Where the topics have changed meanwhile, the next heartbeat gives the group an epoch for them.
+   * Skips the assignment if topic metadata has changed, because the next heartbeat will bump the
+   * group epoch.
    */
   private Decision<Void> onTime(String groupId) {
     if (!(host.groups().find(groupId) instanceof StreamsGroup group) || group.isEmpty()) {

@@ -7,7 +7,7 @@ import io.barnabas.coordinator.group.streams.topology.Topology;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
-/** A change of a streams group. */
+/** A change to a streams group. */
 final class StreamsChange extends EpochChange<StreamsGroup, StreamsMember, Tasks> {
   private final StreamsRecords write;
 
@@ -29,7 +29,7 @@ final class StreamsChange extends EpochChange<StreamsGroup, StreamsMember, Tasks
     records.add(write.topology(topology));
   }
 
-  /** A static member comes back under another id, and finds what it had. */
+  /** Moves a static member's state and assignment to the new member id that it rejoins with. */
   StreamsMember replace(StreamsMember before, String newId) {
     StreamsMember after = new StreamsMember(newId, before.metadata(), before.current().takenOver());
     Tasks target = target(before.memberId());
@@ -40,7 +40,7 @@ final class StreamsChange extends EpochChange<StreamsGroup, StreamsMember, Tasks
     return after;
   }
 
-  /** The group gets its next epoch. */
+  /** Bumps the group epoch. */
   void advance(long metadataHash, int validatedTopologyEpoch, SortedMap<String, String> configs) {
     records.add(
         write.groupEpoch(

@@ -28,9 +28,10 @@ import java.util.TreeMap;
 import java.util.function.BiFunction;
 
 /**
- * A group as StreamsGroupDescribe tells it.
+ * Builds a group's entry in a StreamsGroupDescribe response.
  *
- * @param partitions of the topology's topics, where they are all there
+ * @param partitions the partition counts of the topology's topics; empty unless all the topics
+ *     exist
  */
 record StreamsDescription(StreamsGroup group, Map<String, Integer> partitions) {
   static DescribedGroup of(StreamsGroup group, TopicCatalog catalog) {

@@ -5,9 +5,9 @@ import java.util.Collections;
 import java.util.SortedMap;
 
 /**
- * The epoch of a streams group, with what it was made for.
+ * A streams group's epoch, and the inputs that it was computed from.
  *
- * @param validatedTopologyEpoch of the topology whose topics were all there; else -1
+ * @param validatedTopologyEpoch the topology's epoch if all its topics existed, or else -1
  */
 record StreamsEpoch(
     GroupEpoch group, int validatedTopologyEpoch, SortedMap<String, String> assignmentConfigs) {

@@ -20,8 +20,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A streams group as its records have it. Its epochs work as those of a consumer group. Changed by
- * {@link StreamsReplay} only.
+ * The replayed state of a streams group. Epochs work as in a consumer group. Changed only by {@link
+ * StreamsReplay}.
  */
 final class StreamsGroup extends EpochGroup<StreamsMember, Tasks> {
   private static final long GROUP_BYTES = 1_400;
@@ -29,7 +29,7 @@ final class StreamsGroup extends EpochGroup<StreamsMember, Tasks> {
   private final StreamsSoftState soft = new StreamsSoftState(heap());
   private final TrackedValue<StreamsEpoch> epoch;
 
-  /** Has one entry; a map, because that tells the account of an undo too. */
+  /** A single-entry map, because a {@code TrackedMap} also updates the heap account on undo. */
   private final TrackedMap<String, Topology> topology;
 
   private final TrackedMap<String, String> staticMembers;
@@ -121,17 +121,17 @@ final class StreamsGroup extends EpochGroup<StreamsMember, Tasks> {
     return Objects.requireNonNullElse(topology.get(groupId()), Topology.NONE);
   }
 
-  /** A view, by member id. */
+  /** Returns a live view of the members, by member id. */
   Map<String, StreamsMember> members() {
     return members.asMap();
   }
 
-  /** The id of the member that has an instance id; null when none has. */
+  /** Returns the id of the member with this instance id, or null. */
   @Nullable String staticMember(@Nullable String instanceId) {
     return instanceId == null ? null : staticMembers.get(instanceId);
   }
 
-  /** The ids of the members that have a task in any role, or have yet to give it up. */
+  /** Returns the ids of the members that hold a task in any role, including pending revocation. */
   List<String> holdersOf(TaskId task) {
     return Objects.requireNonNullElse(holders.get(task), List.of());
   }

@@ -19,7 +19,10 @@ import io.barnabas.protocol.message.StreamsGroupHeartbeatRequest;
 import java.util.List;
 import java.util.function.Function;
 
-/** The streams groups of one partition of {@code __consumer_offsets}. To be used on its shard. */
+/**
+ * The streams groups of one partition of {@code __consumer_offsets}. Confined to that partition's
+ * shard.
+ */
 public final class StreamsGroups implements GroupProtocol {
   private final Host host;
   private final StreamsReplay replay;
@@ -28,7 +31,7 @@ public final class StreamsGroups implements GroupProtocol {
   private final StreamsHeartbeats heartbeats;
 
   /**
-   * @param settings of a group by its id; may change
+   * @param settings looks up a group's current settings by group id
    */
   public StreamsGroups(Host host, Function<String, StreamsSettings> settings) {
     this.host = host;
@@ -38,13 +41,14 @@ public final class StreamsGroups implements GroupProtocol {
     heartbeats = new StreamsHeartbeats(host, settings, assignments, sessions);
   }
 
-  /** Those of a coordinator that has them. */
+  /** Returns a coordinator's streams groups. The coordinator must host this group type. */
   public static StreamsGroups of(GroupCoordinator coordinator) {
     return coordinator.protocol(StreamsGroups.class);
   }
 
   /**
-   * @deprecated it gives every client a short interval; pass a {@link Heartbeater}
+   * @deprecated this overload allows a short heartbeat interval for every client; pass a {@link
+   *     Heartbeater}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
@@ -54,9 +58,9 @@ public final class StreamsGroups implements GroupProtocol {
   }
 
   /**
-   * Answers a member's heartbeat.
+   * Handles a StreamsGroupHeartbeat request.
    *
-   * @throws RefusedException what the member is told
+   * @throws RefusedException with the error to return to the member
    */
   @Internal
   public Decision<StreamsHeartbeat> heartbeat(
@@ -83,7 +87,10 @@ public final class StreamsGroups implements GroupProtocol {
         decision.outcome().and(Decision.Outcome.of(() -> {}, _ -> replay.expect(null))));
   }
 
-  /** A stopped application may come from {@code group.protocol=classic}, and keeps its offsets. */
+  /**
+   * Replaces an empty classic group and keeps its offsets, so that a stopped application can switch
+   * from {@code group.protocol=classic}.
+   */
   private StreamsChange open(String groupId) {
     Group found = host.groups().find(groupId);
     if (found != null && !(found.type() == GroupType.CLASSIC && found.isEmpty())) {
@@ -109,7 +116,7 @@ public final class StreamsGroups implements GroupProtocol {
   }
 
   /**
-   * Describes a group as of what has been decided.
+   * Describes a group, including changes that are not yet committed.
    *
    * @throws RefusedException GROUP_ID_NOT_FOUND
    */
@@ -117,7 +124,10 @@ public final class StreamsGroups implements GroupProtocol {
     return StreamsDescription.of(require(groupId), host.catalog().get());
   }
 
-  /** Internal topics could not be created; members are told why while they are missing. */
+  /**
+   * Records why internal topics could not be created. Heartbeat responses report the reason until
+   * the topics exist.
+   */
   public Decision<Void> onCreationFailed(String groupId, String why) {
     if (host.groups().find(groupId) instanceof StreamsGroup group) {
       group

@@ -5,9 +5,9 @@ import io.barnabas.protocol.message.StreamsGroupHeartbeatResponse;
 import java.util.List;
 
 /**
- * What follows from a member's heartbeat.
+ * The result of a member's heartbeat.
  *
- * @param topicsToCreate internal topics that the broker is to create with the member's rights
+ * @param topicsToCreate internal topics that the broker must create with the member's permissions
  */
 public record StreamsHeartbeat(
     StreamsGroupHeartbeatResponse response, List<CreatableTopic> topicsToCreate) {}

@@ -22,14 +22,14 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what follows from a member's heartbeat, other than a goodbye. */
+/** Handles streams group heartbeats, except those that leave the group. */
 record StreamsHeartbeats(
     GroupProtocol.Host host,
     Function<String, StreamsSettings> settings,
     StreamsAssignments assignments,
     StreamsSessions sessions) {
   /**
-   * @param sent the topology of a member that joins
+   * @param sent the topology sent by a joining member, or null
    */
   Decision<StreamsHeartbeat> heartbeat(
       StreamsChange change,
@@ -94,7 +94,7 @@ record StreamsHeartbeats(
     }
   }
 
-  /** Whether the change asks for a new assignment. */
+  /** Stores the member's metadata, and returns whether the change requires a new assignment. */
   private boolean putMetadata(StreamsChange change, StreamsMember before, StreamsMember updated) {
     if (updated.equals(before)) {
       return false;
@@ -113,7 +113,7 @@ record StreamsHeartbeats(
     TopologyPlan plan = check.plan();
     int validated = plan.isReady() ? plan.topology().epoch() : -1;
     if (plan.isReady() && last.validatedTopologyEpoch() != validated) {
-      // Each copy of a task is in a target and in a member.
+      // Each task replica is stored twice: in the target assignment and in the current assignment.
       requireHeap(
           StateBudget.Demand.GROWTH,
           2 * Tasks.TASK_BYTES * plan.taskCount() * (1 + terms.rules().standbys()));
@@ -133,7 +133,8 @@ record StreamsHeartbeats(
     if (request.taskOffsets() != null || request.taskEndOffsets() != null) {
       noteOffsets(group.soft(), request);
     }
-    // Static members keep their places while their application is down.
+    // Static members stay in the group while their application is down, so treat that case as
+    // empty.
     if (group.members().values().stream()
         .allMatch(it -> it.epoch() == CurrentAssignment.STATIC_LEFT)) {
       group.soft().onEmpty();
@@ -156,7 +157,8 @@ record StreamsHeartbeats(
       requireHeap(StateBudget.Demand.GROWTH, reported.heapBytes() - known.heapBytes());
       soft.setOffsets(request.memberId(), reported);
     } catch (RefusedException budgetIsFull) {
-      // They are hints, and an error would end the stream thread. The budget has logged a warning.
+      // Drop the offsets: they are only hints, and an error would kill the stream thread. The
+      // budget has logged a warning.
       soft.setOffsets(request.memberId(), TaskOffsets.NONE);
     }
   }

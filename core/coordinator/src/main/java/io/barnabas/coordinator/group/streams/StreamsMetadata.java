@@ -13,10 +13,10 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a member of a streams group says of itself. Immutable.
+ * The metadata that a streams group member reports. Immutable.
  *
- * @param processId is the same for all stream threads of a process
- * @param endpoint where it answers interactive queries
+ * @param processId shared by all stream threads of a process
+ * @param endpoint where the member serves interactive queries
  */
 record StreamsMetadata(
     @Nullable String instanceId,
@@ -41,7 +41,8 @@ record StreamsMetadata(
   record Endpoint(String host, int port) {}
 
   /**
-   * Fields that the heartbeat leaves out are as they were; but a join without an endpoint has none.
+   * Fields that the heartbeat omits keep their values, except that a join without an endpoint
+   * clears the endpoint.
    */
   StreamsMetadata updatedBy(StreamsGroupHeartbeatRequest request, Requester requester) {
     var sentEndpoint = request.userEndpoint();
@@ -66,7 +67,10 @@ record StreamsMetadata(
     return sorted;
   }
 
-  /** A static member that comes back with the same of these needs no new assignment. */
+  /**
+   * Whether the fields that affect assignment are equal. If so, a rejoining static member needs no
+   * new assignment.
+   */
   boolean isAssignedLike(StreamsMetadata other) {
     return topologyEpoch == other.topologyEpoch
         && Objects.equals(rackId, other.rackId)

@@ -30,7 +30,7 @@ import java.util.List;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
-/** Kafka's records of one streams group, as they are written. */
+/** Builds the records of one streams group, in Kafka's format. */
 record StreamsRecords(String groupId) implements EpochChange.Records<StreamsMember, Tasks> {
   CoordinatorRecord groupEpoch(StreamsEpoch epoch) {
     return CoordinatorRecord.of(
@@ -132,7 +132,7 @@ record StreamsRecords(String groupId) implements EpochChange.Records<StreamsMemb
         .toList();
   }
 
-  /** Of a group without members, in Kafka's order. */
+  /** Returns the tombstones that delete an empty group, in Kafka's order. */
   List<CoordinatorRecord> noGroup() {
     return List.of(
         CoordinatorRecord.tombstone(new StreamsGroupTargetAssignmentMetadataKey().groupId(groupId)),

@@ -32,8 +32,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Takes over the records of streams groups. Compaction may have removed any record that a later one
- * replaces, so none needs another before it, and a tombstone of what is not there is nothing.
+ * Replays streams group records. Compaction may have removed any superseded record, so no record
+ * depends on an earlier one, and a tombstone for missing state is ignored.
  */
 final class StreamsReplay {
   private final Groups groups;
@@ -45,7 +45,10 @@ final class StreamsReplay {
     this.undoLog = undoLog;
   }
 
-  /** The group whose first records follow at once: it keeps its soft state. Null for none. */
+  /**
+   * Makes replay reuse this instance for a new group's first records, which preserves its soft
+   * state. Pass null to cancel.
+   */
   void expect(@Nullable StreamsGroup group) {
     expected = group;
   }
@@ -183,7 +186,7 @@ final class StreamsReplay {
         since);
   }
 
-  /** Kafka 4.1 wrote no epochs: its tasks count as given in the member's epoch. */
+  /** Kafka 4.1 wrote no assignment epochs, so they default to the member epoch. */
   private static void addEpochs(Map<TaskId, Integer> since, TaskIds ids, int memberEpoch) {
     List<Integer> epochs = ids.assignmentEpochs();
     for (int i = 0; i < ids.partitions().size(); i++) {

@@ -28,9 +28,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Makes the response to a heartbeat.
+ * Builds a heartbeat response.
  *
- * @param member as the heartbeat leaves it
+ * @param member the member's state after the heartbeat
  */
 record StreamsResponse(
     StreamsChange change,
@@ -72,7 +72,10 @@ record StreamsResponse(
     return response;
   }
 
-  /** After a lost response a member says what it has, and that is not what it should have. */
+  /**
+   * Also resends the assignment if the member's reported tasks differ from it, which happens after
+   * a lost response.
+   */
   private boolean mustTellTasks(StreamsMember before) {
     Tasks assigned = member.current().assigned();
     Tasks owned = StreamsAdmission.owned(request);
@@ -82,7 +85,8 @@ record StreamsResponse(
   }
 
   /**
-   * Kafka Streams waits for a missing source topic for two intervals, so those are not shortened.
+   * The interval is not shortened while a source topic is missing, because Kafka Streams waits only
+   * two intervals for the topic.
    */
   private int pace(Heartbeater sender, long nowMs) {
     int settledMs = settings.members().heartbeatIntervalMs();
@@ -134,7 +138,7 @@ record StreamsResponse(
     return status;
   }
 
-  /** Who answers interactive queries for which partitions. */
+  /** Returns each interactive query endpoint with the partitions that it serves. */
   private List<EndpointToPartitions> endpoints() {
     List<EndpointToPartitions> all = new ArrayList<>();
     for (StreamsMember it : change.members().values()) {

@@ -12,7 +12,10 @@ import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Members go: on their own, for a while, or because they are silent or slow to revoke. */
+/**
+ * Handles members that leave, permanently or temporarily, or whose session or rebalance timeout
+ * expires.
+ */
 final class StreamsSessions {
   private static final Logger log = LoggerFactory.getLogger(StreamsSessions.class);
 
@@ -35,7 +38,7 @@ final class StreamsSessions {
     sessions.heardOf(groupId, memberId, settings.apply(groupId).members().sessionTimeoutMs());
   }
 
-  /** The member has other tasks, and perhaps some to give up. */
+  /** Starts or cancels the rebalance timeout after a member's assignment has changed. */
   void moved(String groupId, StreamsMember member) {
     if (member.current().pendingRevocation().isEmpty()) {
       sessions.revoked(groupId, member.memberId());
@@ -97,7 +100,7 @@ final class StreamsSessions {
     return change.records().isEmpty() ? decision : decision.withOutcome(outcome(change));
   }
 
-  /** If the change can't be written, timers are as they would be without it. */
+  /** If the write fails, restarts the timers to match the rolled-back group. */
   private Decision.Outcome outcome(StreamsChange change) {
     boolean rebalances = change.advances();
     return Decision.Outcome.of(
@@ -109,9 +112,10 @@ final class StreamsSessions {
         _ -> watch(change.group()));
   }
 
-  /** Begins the sessions of all members, as after a load. */
+  /** Starts the timers of all members, after a load or a failed write. */
   void watch(StreamsGroup group) {
-    // Members know epochs of the former coordinator, which must not pass for this one's.
+    // Jump to a random endpoint epoch, so that an epoch from the previous coordinator does not look
+    // current.
     group.soft().advanceEndpointEpoch(1 + host.context().randomness().nextInt(1 << 30));
     group.soft().keepOffsetsOf(group.members().keySet());
     for (StreamsMember member : group.members().values()) {

@@ -6,9 +6,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The settings that count for one streams group.
+ * The effective settings of one streams group.
  *
- * @param initialDelayMs how long an empty group waits for more members after the first
+ * @param initialDelayMs how long to wait for more members after the first joins an empty group
  * @param taskOffsetIntervalMs passed on to members
  * @param acceptableRecoveryLag passed on to members
  */
@@ -18,7 +18,10 @@ public record StreamsSettings(
     StickyAssignor.Rules rules,
     int taskOffsetIntervalMs,
     long acceptableRecoveryLag) {
-  /** What a group's epoch records of them, under Kafka's names: a change asks for a new target. */
+  /**
+   * Returns the settings that are stored with the group epoch, under Kafka's names. Changing one
+   * triggers a new assignment.
+   */
   SortedMap<String, String> assignmentConfigs() {
     SortedMap<String, String> configs = new TreeMap<>();
     configs.put("num.standby.replicas", Integer.toString(rules.standbys()));

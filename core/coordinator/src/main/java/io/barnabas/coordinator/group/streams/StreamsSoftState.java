@@ -16,9 +16,9 @@ import java.util.SortedMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** What a coordinator knows of a streams group that no record says. Gone after a load. */
+/** The in-memory state of a streams group, which is lost when the coordinator reloads. */
 final class StreamsSoftState {
-  /** How far a member has restored the state of tasks, and how far their changelogs go. */
+  /** The restored offset and the changelog end offset of each of a member's tasks. */
   record TaskOffsets(SortedMap<TaskId, Long> restored, SortedMap<TaskId, Long> end) {
     static final TaskOffsets NONE =
         new TaskOffsets(Collections.emptySortedMap(), Collections.emptySortedMap());
@@ -48,7 +48,7 @@ final class StreamsSoftState {
   }
 
   /**
-   * Compares a topology with the topics, unless that is done.
+   * Checks a topology against the cluster's topics, and caches the result.
    *
    * @throws RefusedException STREAMS_INVALID_TOPOLOGY
    */
@@ -69,7 +69,10 @@ final class StreamsSoftState {
     return check;
   }
 
-  /** Of all the heartbeats that find internal topics missing, few are to ask the controller. */
+  /**
+   * Rate-limits topic creation, so that not every heartbeat with missing internal topics reaches
+   * the controller.
+   */
   boolean takeTurnToCreate(long nowNs) {
     boolean isDue = creationNs == null || nowNs - creationNs >= CREATION_INTERVAL_NS;
     if (isDue) {
@@ -94,12 +97,15 @@ final class StreamsSoftState {
     shutdownRequester = Objects.requireNonNullElse(shutdownRequester, memberId);
   }
 
-  /** The application has shut down; its next start is a new one. */
+  /** Clears the shutdown request once the application has stopped, so that it can start again. */
   void onEmpty() {
     shutdownRequester = null;
   }
 
-  /** Members whose own is another one are told who answers which interactive queries. */
+  /**
+   * A member that sends a different endpoint epoch receives the current interactive query
+   * endpoints.
+   */
   int endpointEpoch() {
     return endpointEpoch;
   }
@@ -112,7 +118,7 @@ final class StreamsSoftState {
     return offsets.getOrDefault(memberId, TaskOffsets.NONE);
   }
 
-  /** Members whose join was undone leave nothing behind. */
+  /** Drops the task offsets of all other members, such as those whose join was rolled back. */
   void keepOffsetsOf(Set<String> memberIds) {
     List.copyOf(offsets.keySet()).stream()
         .filter(id -> !memberIds.contains(id))

@@ -17,12 +17,13 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Brings one member a step nearer to its target, by the steps of a consumer group's member. A task
- * is never active in two members, and never in two members of one process, which share its state
- * directory. A task that changes its role within a member stays there, so its state stays open.
+ * Moves a member one step towards its target assignment, as in a consumer group. A task is never
+ * active on two members, nor held by two members of one process, since they share its state
+ * directory. A task that only changes role stays on its member, so its state stays open.
  *
- * @param owned what the member says it has; null when it does not say
- * @param hasMoved whether it returns in another process, which may have its tasks (KAFKA-21306)
+ * @param owned the tasks that the member reports, or null if omitted
+ * @param hasMoved whether the member rejoined from another process, whose other members may hold
+ *     the same tasks (KAFKA-21306)
  */
 record TaskReconciliation(
     StreamsChange change, StreamsMember member, @Nullable Tasks owned, boolean hasMoved) {
@@ -114,7 +115,7 @@ record TaskReconciliation(
     return new CurrentTasks(epoch, now.epoch(), state, assigned, revoked, since);
   }
 
-  /** A member that does not say what it has may have it still. */
+  /** A member that does not report its tasks is assumed to still own them. */
   private boolean stillHas(Tasks revoked) {
     return owned == null || owned.containsAny(revoked);
   }

@@ -4,7 +4,7 @@ import io.barnabas.protocol.RefusedException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** What a member says about a range of offsets; both ends belong to it. */
+/** A member's acknowledgement of an inclusive range of offsets. */
 public record AckRange(long firstOffset, long lastOffset, Type type) {
   public enum Type {
     /** There is no record at the offset. */
@@ -15,16 +15,20 @@ public record AckRange(long firstOffset, long lastOffset, Type type) {
     RENEW
   }
 
-  /** As a request has it: one type for all offsets, or one for each. */
+  /**
+   * An acknowledgement batch from a request, with either one type for all offsets or one per
+   * offset.
+   */
   public record Batch(long firstOffset, long lastOffset, List<Byte> types) {}
 
   private static final List<Type> BY_ID = List.of(Type.values());
 
   /**
-   * Turns the batches of one partition into ranges.
+   * Converts the batches of one partition to ranges.
    *
-   * @param mayRenew whether the request says that it renews
-   * @throws RefusedException INVALID_REQUEST if they are malformed, out of order or overlap
+   * @param mayRenew the request's IsRenewAck flag
+   * @throws RefusedException INVALID_REQUEST if the batches are malformed, out of order or
+   *     overlapping
    */
   public static List<AckRange> of(List<Batch> batches, boolean mayRenew) {
     List<AckRange> ranges = new ArrayList<>();

@@ -4,12 +4,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What a member gets from one partition.
+ * The records that a member acquired from one partition.
  *
- * @param batches whole ones, which may hold more records than it has acquired
+ * @param batches whole record batches, which may include records that were not acquired
  */
 public record Acquired(ByteBuffer batches, List<Range> ranges) {
-  /** Both ends belong to it. */
+  /** An inclusive range of offsets. */
   public record Range(long firstOffset, long lastOffset, int deliveryCount) {
     long count() {
       return lastOffset - firstOffset + 1;

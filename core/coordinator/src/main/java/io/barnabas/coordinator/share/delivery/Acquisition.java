@@ -13,8 +13,8 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Locks records for one member, batch by batch in the order of the log. A record is locked in the
- * turn in which its bytes are at hand. Use it once.
+ * Acquires records for one member, batch by batch in log order. A record is locked in the same
+ * shard turn in which its bytes become available. Single-use.
  */
 final class Acquisition {
   private static final int MAX_EXPANDED_BYTES = 1 << 30;
@@ -29,17 +29,20 @@ final class Acquisition {
   private long records;
   private boolean isFull;
 
-  /** Takes the records that are delivered for the first time. */
+  /** The cohort for records that are delivered for the first time. */
   private Cohort fresh = new Cohort(0);
 
   private long freshInBatch;
 
-  /** Once set, only so many records of this cohort are locked, and no others. */
+  /**
+   * Once set, only records of this cohort are acquired, and at most {@code throttledRecords} of
+   * them.
+   */
   private @Nullable Cohort throttled;
 
   private long throttledRecords;
 
-  /** Everything below it has been dealt with. */
+  /** All offsets below the cursor have been processed. */
   private long cursor;
 
   Acquisition(Intake intake, ShareSettings settings, Demand demand) {
@@ -49,7 +52,7 @@ final class Acquisition {
     this.demand = demand;
   }
 
-  /** Where to read next; {@link Intake#NONE} when it is complete. */
+  /** Returns the next offset to read, or {@link Intake#NONE} if the acquisition is complete. */
   long nextOffset() {
     intake.catchUp(settings);
     return isFull || missingRecords() <= 0 ? Intake.NONE : intake.nextOffset(cursor, settings);
@@ -68,9 +71,9 @@ final class Acquisition {
   }
 
   /**
-   * Takes what was read from an offset on.
+   * Acquires records from a slice that was read at {@code offset}.
    *
-   * @throws InvalidBatchException at a corrupt batch; what was acquired before it stays so
+   * @throws InvalidBatchException at a corrupt batch; earlier records stay acquired
    */
   void take(long offset, ShareLog.Slice slice) {
     cursor = offset;
@@ -101,7 +104,7 @@ final class Acquisition {
       passKeys(batch.lastOffset());
       return;
     }
-    // The wrapper of an old message format does not say where it begins.
+    // A wrapper message of format v0 or v1 does not store its first offset.
     long first = batch.recordCount() < 0 ? cursor : Math.max(cursor, batch.baseOffset());
     window.skip(cursor, first - 1);
     admit(batch);
@@ -122,7 +125,8 @@ final class Acquisition {
   }
 
   /**
-   * A cohort ends with a batch. As in Kafka, an exact demand counts all of a batch that it splits.
+   * Cohorts end on batch boundaries. As in Kafka, a batch split by an exact record limit still
+   * counts in full.
    */
   private void countFresh(RecordBatch batch) {
     if (freshInBatch > 0) {
@@ -219,9 +223,9 @@ final class Acquisition {
   }
 
   /**
-   * How many more records may go with those that are locked already. As in Kafka, from half the
-   * delivery limit on a cohort goes apart from all others, and each attempt has half as many
-   * records. The last goes alone. So a record that crashes its consumer takes few others along.
+   * Returns how many more records may be acquired. This isolates a record that crashes its
+   * consumer, as Kafka does: from half the delivery limit on, a cohort is delivered separately and
+   * halved on each attempt. The last attempt has a single record.
    */
   private long allowance(int deliveryCount, Cohort cohort) {
     int limit = settings.deliveryLimit();
@@ -251,7 +255,7 @@ final class Acquisition {
     ranges.add(new Acquired.Range(first, span.last(), span.deliveryCount()));
   }
 
-  /** Copies the batches, so that the response does not keep all that was read. */
+  /** Copies the batches, so that the response does not retain the whole read buffers. */
   Acquired result() {
     ByteBuffer joined = ByteBuffer.allocate(bytes);
     batches.forEach(joined::put);

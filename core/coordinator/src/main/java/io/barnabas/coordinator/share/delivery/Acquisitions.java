@@ -14,9 +14,12 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Serves the members of one share partition, one after the other, by reading the log for them. */
+/** Runs the acquisitions of one share partition one at a time, reading the log for each. */
 final class Acquisitions {
-  /** Then the member gets what there is, and others have their turn. */
+  /**
+   * After this many reads, a member gets the records acquired so far, and the next member is
+   * served.
+   */
   private static final int MAX_READS = 16;
 
   private static final int MIN_READ_BYTES = 4 << 10;
@@ -32,7 +35,7 @@ final class Acquisitions {
   private long bytesPerRecord = 256;
 
   /**
-   * @param onAcquired hears of the end of each turn, in which the window may have changed
+   * @param onAcquired called after each acquisition, which may have changed the window
    */
   Acquisitions(Intake intake, Supplier<ShareSettings> settings, Consumer<Acquired> onAcquired) {
     this.intake = intake;
@@ -57,7 +60,10 @@ final class Acquisitions {
     all.forEach(turn -> turn.result().completeExceptionally(why));
   }
 
-  /** A loop, for turns that find nothing end at once, and there may be thousands. */
+  /**
+   * Loops instead of recursing, because thousands of queued acquisitions may find nothing and
+   * complete immediately.
+   */
   private void advance() {
     if (isAdvancing) {
       return;
@@ -114,7 +120,10 @@ final class Acquisitions {
     acquisition.take(offset, slice);
   }
 
-  /** What was locked before a failure is delivered; the next member meets the failure. */
+  /**
+   * Records acquired before a failure are still delivered. The next acquisition hits the failure
+   * again.
+   */
   private void end(Turn turn, Acquisition acquisition, @Nullable Throwable failure) {
     Acquired acquired = acquisition.result();
     turns.remove();

@@ -1,8 +1,9 @@
 package io.barnabas.coordinator.share.delivery;
 
 /**
- * Records that were first delivered together: Kafka's in-flight batch. Its size decides how many go
- * together near the delivery limit. It grows only during that first acquisition.
+ * Records that were first delivered together: Kafka's in-flight batch. Its size determines how many
+ * records are redelivered together near the delivery limit. It grows only during the first
+ * acquisition.
  */
 final class Cohort {
   private long records;

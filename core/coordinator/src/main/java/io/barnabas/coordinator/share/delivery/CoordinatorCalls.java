@@ -27,7 +27,7 @@ final class CoordinatorCalls {
   private int stateEpoch;
 
   /**
-   * @param onFenced hears what clients are told when the share partition can't go on
+   * @param onFenced receives the error for clients when the share partition can't continue
    */
   CoordinatorCalls(
       ShareWorld world,
@@ -42,7 +42,7 @@ final class CoordinatorCalls {
     this.tasks = tasks;
   }
 
-  /** Of the share partition, which end with it. */
+  /** Returns the share partition's background tasks, which stop when it closes. */
   Tasks tasks() {
     return tasks;
   }
@@ -69,7 +69,10 @@ final class CoordinatorCalls {
     attempt(() -> world.store().readSummary(key), then);
   }
 
-  /** Goes on in a turn of its own. After a defect the share partition is loaded again. */
+  /**
+   * Retries a call, then continues in a new shard turn. An unexpected exception causes the share
+   * partition to be reloaded.
+   */
   private <T> void attempt(Supplier<CompletionStage<T>> call, Consumer<T> then) {
     Stages.whenDone(
         tasks.retry("share state", RETRY, Long.MAX_VALUE, cause -> told(cause) == null, call),
@@ -86,7 +89,7 @@ final class CoordinatorCalls {
     }
   }
 
-  /** What clients are told of a failure; null if the call is retried. */
+  /** Maps a failure to the error code for clients, or to null if the call should be retried. */
   private static @Nullable ErrorCode told(Throwable cause) {
     return switch (cause instanceof RefusedException it ? it.error() : ErrorCode.NONE) {
       case FENCED_LEADER_EPOCH, FENCED_STATE_EPOCH -> ErrorCode.NOT_LEADER_OR_FOLLOWER;

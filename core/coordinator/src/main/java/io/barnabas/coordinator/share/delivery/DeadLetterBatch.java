@@ -18,19 +18,19 @@ import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Builds one batch of dead letters with Kafka's headers (KIP-1191), behind the record's own. */
+/** Builds one batch of dead letters, appending Kafka's headers (KIP-1191) to each record's own. */
 final class DeadLetterBatch {
   private static final int MAX_BATCH_BYTES = 256 << 10;
   private static final int MAX_EXPANDED_BYTES = 1 << 30;
 
   /**
-   * What all its dead letters have in common.
+   * The data shared by all dead letters of a batch.
    *
-   * @param maxRecordBytes the heap that one record may take while it is copied
+   * @param maxRecordBytes the most heap that copying one record may use
    */
   record Origin(SharePartitionKey key, String topic, long nowMs, int maxRecordBytes) {}
 
-  /** A record that was given up. */
+  /** A record that was rejected or reached the delivery limit. */
   record Letter(long offset, int deliveryCount, boolean isRejected) {}
 
   private final Origin origin;
@@ -39,14 +39,14 @@ final class DeadLetterBatch {
   private boolean isFull;
 
   /**
-   * @param letters in the order of their offsets; it takes at least the first
+   * @param letters in offset order; the batch includes at least the first
    */
   DeadLetterBatch(Origin origin, List<Letter> letters) {
     this.origin = origin;
     this.letters = letters;
   }
 
-  /** Adds the letters below an offset without their records. */
+  /** Adds the dead letters below an offset, without copying their original records. */
   DeadLetterBatch withoutRecordsBelow(long offset) {
     while (nextOffset() < offset) {
       add(null, null, List.of());
@@ -54,7 +54,10 @@ final class DeadLetterBatch {
     return this;
   }
 
-  /** Adds the letters whose records were read, or should have been among them. */
+  /**
+   * Adds the dead letters in the range that was read, copying each original record that still
+   * exists.
+   */
   DeadLetterBatch copying(ByteBuffer batches) {
     for (RecordBatch batch : RecordBatches.withPartialTail(batches)) {
       if (nextOffset() <= batch.lastOffset()) {
@@ -70,7 +73,8 @@ final class DeadLetterBatch {
           InvalidBatchException.Reason.CORRUPT_MESSAGE, "The checksum of " + batch + " is wrong");
     }
     if (count() == 0) {
-      // What fitted its topic only compressed would not fit the dead-letter topic otherwise.
+      // Keep the source's compression, or a large record might exceed the dead-letter topic's size
+      // limit.
       builder = new RecordBatchBuilder(batch.compression(), batch.compression().defaultLevel());
     }
     try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, MAX_EXPANDED_BYTES)) {
@@ -111,7 +115,8 @@ final class DeadLetterBatch {
                 ? "Offset rejected by client."
                 : "Offset delivery count exceeded the threshold."));
     if (key == null && value == null && own.isEmpty()) {
-      // It only points to its record, and a recreated topic has others at the same offsets.
+      // This dead letter only references its record. Add the topic id, because a recreated topic
+      // reuses the offsets.
       headers.add(header("topic.id", origin.key().topicId()));
     }
     int room = MAX_BATCH_BYTES - builder.uncompressedBytes();
@@ -126,7 +131,7 @@ final class DeadLetterBatch {
     return isFull || count() == letters.size() ? Long.MAX_VALUE : letters.get(count()).offset();
   }
 
-  /** How many of the letters it has taken. */
+  /** Returns the number of dead letters added so far. */
   int count() {
     return builder.recordCount();
   }

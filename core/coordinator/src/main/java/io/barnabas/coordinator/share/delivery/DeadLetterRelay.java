@@ -20,8 +20,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Writes the dead letters of a share partition, and only then archives their records. One that
- * can't be written is tried again for as long as it takes, while the others go on.
+ * Writes a share partition's dead letters, and only then archives their records. A failed dead
+ * letter is retried indefinitely, without blocking the others.
  */
 final class DeadLetterRelay {
   private static final Logger log = LoggerFactory.getLogger(DeadLetterRelay.class);
@@ -48,7 +48,9 @@ final class DeadLetterRelay {
   private long failedOffset = -1;
   private long nextWarningMs = Long.MIN_VALUE;
 
-  /** Goes round the window, so that a letter which always fails is not always first. */
+  /**
+   * Cycles through the window, so that a dead letter that always fails is not always tried first.
+   */
   private long cursor;
 
   DeadLetterRelay(
@@ -86,7 +88,7 @@ final class DeadLetterRelay {
       cursor = 0;
       letters = lettersFrom(0, settings);
     }
-    // After a failure they go one by one, in case it was their size together.
+    // After a failure, send one dead letter at a time, in case the batch was too large.
     return letters.isEmpty()
         ? CompletableFuture.completedStage(Task.IDLE)
         : send(failures > 0 ? letters.subList(0, 1) : letters, settings);
@@ -145,7 +147,8 @@ final class DeadLetterRelay {
     long first = letters.getFirst().offset();
     long copiedFrom = target.copiesRecord() ? source.startOffset() : Long.MAX_VALUE;
     if (first >= copiedFrom && first >= source.endOffset(false)) {
-      // A new leader's high watermark lags, and an empty read would pass for a removed record.
+      // A new leader's high watermark may lag, and an empty read would be mistaken for a deleted
+      // record.
       return CompletableFuture.failedStage(
           new RefusedException(
               ErrorCode.OFFSET_NOT_AVAILABLE, "the high watermark has not passed it yet"));
@@ -182,7 +185,7 @@ final class DeadLetterRelay {
 
   private void onFailure(long offset, Throwable cause) {
     counters.add(ShareCounters.Event.DEAD_LETTER_FAILURE, 1);
-    // A leader change of the dead-letter topic is over before anybody need be told.
+    // Don't report the first failures, which may just be a leader change in the dead-letter topic.
     if (failures >= 2 && !isBlocked()) {
       failedOffset = offset;
     }
@@ -196,7 +199,8 @@ final class DeadLetterRelay {
           offset,
           cause.getMessage());
     }
-    // Others that fail for the same reason keep their order.
+    // Skip ahead only for an error specific to this record. Otherwise keep the dead letters in
+    // order.
     boolean isItsOwnFault =
         failures > 0 && cause instanceof RefusedException it && OF_ONE_RECORD.contains(it.error());
     cursor = isItsOwnFault ? offset + 1 : offset;

@@ -4,8 +4,8 @@ import io.barnabas.environment.Clock;
 import io.barnabas.record.RecordBatch;
 
 /**
- * Holds new records back until they are old enough. They wait in the log, which is in the order of
- * their arrival, so only the first is looked at.
+ * Holds new records back until the delivery delay has passed. The log is in arrival order, so only
+ * the first undelivered batch is checked.
  */
 final class DeliveryDelay {
   private static final long NOTHING_HELD = Long.MIN_VALUE;
@@ -13,7 +13,10 @@ final class DeliveryDelay {
   private final Clock clock;
   private long heldTimestampMs = NOTHING_HELD;
 
-  /** Records below this offset were there at that time, whatever their producer's clock says. */
+  /**
+   * Records below this offset had arrived by {@code seenMs}, regardless of their producer
+   * timestamps.
+   */
   private long seenEndOffset;
 
   private long seenMs;
@@ -22,7 +25,7 @@ final class DeliveryDelay {
     this.clock = clock;
   }
 
-  /** Looks at the next new batch; false if it has to wait. */
+  /** Checks the next new batch, and returns false if it is not due yet. */
   boolean admits(RecordBatch batch, long logEndOffset, long delayMs) {
     if (delayMs == 0) {
       heldTimestampMs = NOTHING_HELD;
@@ -40,7 +43,7 @@ final class DeliveryDelay {
     return remainingMs(delayMs) > 0;
   }
 
-  /** Until the batch that was last looked at is due. */
+  /** Returns the time until the last checked batch is due. */
   long remainingMs(long delayMs) {
     return heldTimestampMs == NOTHING_HELD || delayMs == 0
         ? 0

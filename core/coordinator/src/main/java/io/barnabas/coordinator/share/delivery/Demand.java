@@ -1,11 +1,11 @@
 package io.barnabas.coordinator.share.delivery;
 
 /**
- * What a member asks of one partition.
+ * A member's fetch limits for one partition.
  *
- * @param isExact whether {@code maxRecords} holds inside a batch too (KIP-1206)
- * @param needsOneBatch whether the first batch is given even if it exceeds {@code maxBytes}
- * @param batchSize how many records an acquired range had best have
+ * @param isExact whether {@code maxRecords} may split a batch (KIP-1206)
+ * @param needsOneBatch whether the first batch is returned even if it exceeds {@code maxBytes}
+ * @param batchSize the preferred number of records per acquired range
  */
 public record Demand(
     String memberId,

@@ -2,11 +2,14 @@ package io.barnabas.coordinator.share.delivery;
 
 import io.barnabas.environment.Clock;
 
-/** Tells where there is something to deliver, and how far the window may grow into the log. */
+/** Finds the next deliverable offset, and limits how far the record window may grow. */
 final class Intake {
   static final long NONE = Long.MAX_VALUE;
 
-  /** A stored gap may be any size, and mostly has no records. */
+  /**
+   * Caps the memory charge: a gap between stored state batches can span any number of offsets,
+   * usually without records.
+   */
   private static final int MAX_CHARGED_RECORDS = 15_000;
 
   private final RecordWindow window;
@@ -15,7 +18,10 @@ final class Intake {
   private final DeliveryDelay delay;
   private long chargedBytes;
 
-  /** While the log ends at the second offset, compaction has left nothing from the first on. */
+  /**
+   * Compaction left no records from {@code emptyFrom} on. Valid while the log ends at {@code
+   * emptyTo}.
+   */
   private long emptyFrom;
 
   private long emptyTo;
@@ -39,7 +45,10 @@ final class Intake {
     return delay;
   }
 
-  /** Gives up what retention has deleted, and forgets keys if order is turned off. */
+  /**
+   * Archives the offsets that retention has deleted, and clears the key order if ordering is
+   * disabled.
+   */
   void catchUp(ShareSettings settings) {
     if (window.startOffset() < log.startOffset()) {
       window.skip(window.startOffset(), log.startOffset() - 1);
@@ -51,7 +60,7 @@ final class Intake {
     }
   }
 
-  /** The lowest offset from one on that is worth reading; {@link #NONE} if there is none. */
+  /** Returns the lowest offset worth reading at or after {@code from}, or {@link #NONE}. */
   long nextOffset(long from, ShareSettings settings) {
     long next =
         settings.scheduling().isOrderedByKey() ? nextInKeyOrder(from) : nextDeliverable(from);
@@ -78,7 +87,7 @@ final class Intake {
     return NONE;
   }
 
-  /** A record whose key is not known yet has to be read, whoever holds it. */
+  /** A record whose key is still unknown must be read, even if another member has acquired it. */
   private long nextInKeyOrder(long from) {
     long nowMs = window.nowMs();
     for (long head : window.order().headsFrom(from)) {
@@ -91,7 +100,7 @@ final class Intake {
     return unknown >= from ? unknown : NONE;
   }
 
-  /** A read has found no batch in a range that ends where the log did. */
+  /** Records that a read found no batch between {@code from} and the log's end. */
   void onEmpty(long from, long end) {
     emptyFrom = from;
     emptyTo = end;
@@ -107,7 +116,7 @@ final class Intake {
     return Math.min(byMemory, window.room(settings, wholeBatch));
   }
 
-  /** Brings the account up to date. */
+  /** Updates the memory charged for unfinished records. */
   void charge(ShareSettings settings) {
     long records =
         Math.clamp(window.unfinished() - LockMemory.GUARANTEED_RECORDS, 0, MAX_CHARGED_RECORDS);

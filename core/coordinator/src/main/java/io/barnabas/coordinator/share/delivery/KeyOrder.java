@@ -10,11 +10,11 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Chains the unfinished records of each key; only the first of a chain may be delivered. Keys are
- * known by a hash: two with the same one wait for each other, which breaks no order.
+ * Chains the unfinished records of each key; only the head of a chain may be delivered. Keys are
+ * compared by hash: colliding keys wait for each other, which is still correct.
  */
 final class KeyOrder {
-  /** For a record without a key, which waits for no other. */
+  /** Marks a record without a key, which never waits for other records. */
   static final long NO_KEY = -1;
 
   private static final class Link {
@@ -34,7 +34,7 @@ final class KeyOrder {
   private final NavigableSet<Long> heads = new TreeSet<>();
   private long knownEnd;
 
-  /** The keys of all unfinished records below it are known. */
+  /** The keys of all unfinished records below this offset are known. */
   long knownEnd() {
     return knownEnd;
   }
@@ -43,7 +43,7 @@ final class KeyOrder {
     knownEnd = Math.max(knownEnd, offset);
   }
 
-  /** Adds a record behind all that are known. */
+  /** Appends a record, which must follow all known records. */
   void add(long offset, long key) {
     Link link = new Link(offset, key);
     links.put(offset, link);
@@ -56,12 +56,12 @@ final class KeyOrder {
     advanceTo(offset + 1);
   }
 
-  /** A view of the offsets that wait for no other, from one on. */
+  /** Returns a view of the chain heads at or after an offset. */
   Collection<Long> headsFrom(long offset) {
     return heads.tailSet(offset, true);
   }
 
-  /** The records in a range are finished, and that is stored. */
+  /** Removes a range of records once their completion is persisted. */
   void remove(long first, long last) {
     Map<Long, Link> finished = links.subMap(first, true, last, true);
     finished.values().forEach(this::unlink);

@@ -13,7 +13,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 
-/** A share partition whose state is known. Whatever changes its window ends in {@link #settle}. */
+/**
+ * A share partition whose state is loaded. Every change to its window ends with a call to {@link
+ * #settle}.
+ */
 final class LoadedPartition {
   private final Supplier<ShareSettings> settings;
   private final ShareCounters counters;
@@ -27,7 +30,7 @@ final class LoadedPartition {
   private boolean isClosed;
 
   /**
-   * @param onSettled hears when there may be something new to deliver
+   * @param onSettled called when new records may be deliverable
    */
   LoadedPartition(
       ShareWorld world,
@@ -62,7 +65,7 @@ final class LoadedPartition {
 
   CompletionStage<Void> acknowledge(String memberId, List<AckRange> ranges) {
     settlement().acknowledge(memberId, ranges);
-    // Locks are not stored, so a renewal works while the coordinator is away.
+    // Locks are not persisted, so a renewal works even if the coordinator is unavailable.
     boolean onlyRenews = ranges.stream().allMatch(range -> range.type() == AckRange.Type.RENEW);
     CompletionStage<Void> stored =
         onlyRenews ? CompletableFuture.completedStage(null) : writer.whenStored();
@@ -84,14 +87,17 @@ final class LoadedPartition {
     return new Settlement(window, settings.get(), counters);
   }
 
-  /** Whether reading would get a member anywhere. */
+  /** Whether a fetch could make progress. */
   boolean hasWork() {
     ShareSettings current = settings.get();
     intake.catchUp(current);
     return intake.nextOffset(0, current) != Intake.NONE;
   }
 
-  /** As in Kafka, all bytes behind the first deliverable record count. Above 0 if there is work. */
+  /**
+   * As in Kafka, counts all bytes from the first deliverable record on. Always positive if {@link
+   * #hasWork}.
+   */
   CompletionStage<Integer> availableBytes(int maxBytes) {
     if (!hasWork()) {
       return CompletableFuture.completedStage(0);
@@ -100,11 +106,11 @@ final class LoadedPartition {
     return intake
         .log()
         .sizeFrom(intake.nextOffset(0, current), maxBytes, current.isReadCommitted())
-        // The acquisition that follows knows what a failed read means.
+        // Leave a failed read for the following acquisition to handle.
         .handle(outcome((bytes, failure) -> failure == null ? Math.max(1, bytes) : maxBytes));
   }
 
-  /** Stores, sends and times what follows from the window as it is now. */
+  /** Starts the state writes, dead letters and timers that the current window requires. */
   void settle() {
     if (isClosed) {
       return;
@@ -130,7 +136,7 @@ final class LoadedPartition {
     }
   }
 
-  /** The timer knew only the earliest deadline, so the next is looked for among all spans. */
+  /** The timer tracks only the earliest deadline, so this scans all spans for the next one. */
   private long onTime(long nowNs) {
     settlement().expireLocks();
     long nowMs = window.nowMs();
@@ -153,7 +159,7 @@ final class LoadedPartition {
     return window.startOffset();
   }
 
-  /** Whether nothing would be lost or left undone if it were dropped. */
+  /** Whether the share partition can be unloaded without losing state or pending work. */
   boolean isIdle() {
     return acquisitions.isIdle()
         && writer.isIdle()

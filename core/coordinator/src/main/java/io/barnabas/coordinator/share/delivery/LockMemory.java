@@ -7,14 +7,15 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
 
 /**
- * The heap that the share partitions of one shard may take. Their records have a share of their
- * own: they would take whatever is free, and a smaller window refuses nobody.
+ * The heap limit for the share partitions of one shard. In-flight records have a separate quota:
+ * they would otherwise use all free memory, and limiting them only shrinks the window, without
+ * rejecting requests.
  */
 public final class LockMemory {
-  /** With {@link #GUARANTEED_RECORDS}. */
+  /** Includes room for {@link #GUARANTEED_RECORDS}. */
   private static final int PARTITION_BYTES = 2_560;
 
-  /** A share partition may always have so many unfinished records, and so never starves. */
+  /** A share partition may always have this many unfinished records, so it never starves. */
   static final int GUARANTEED_RECORDS = 4;
 
   private final StateMemory.Account partitions;
@@ -40,7 +41,7 @@ public final class LockMemory {
     return partitionBytes + records.usedBytes();
   }
 
-  /** What one unfinished record takes at most: when it is a span of its own. */
+  /** Returns the worst-case size of an unfinished record, which is when it has its own span. */
   static int bytesPerRecord(boolean isOrderedByKey) {
     return isOrderedByKey ? 392 : 160;
   }
@@ -60,7 +61,7 @@ public final class LockMemory {
     partitionBytes -= PARTITION_BYTES;
   }
 
-  /** Negative bytes are given back. */
+  /** A negative value releases memory. */
   void addRecords(long bytes) {
     records.add(bytes);
   }

@@ -8,17 +8,20 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The records of a share partition that are in progress, and what of that is not stored yet. It
- * holds only unfinished offsets: whatever else lies below its end is finished.
+ * A share partition's in-flight records and unpersisted state changes. The window holds only
+ * unfinished offsets; every other offset below its end is finished.
  *
- * <p>A change is never taken back. It goes into the next write, and has consequences (another
- * delivery, the next record of a key, room for more) only when that write is committed.
+ * <p>A change is never rolled back. It goes into the next write, and takes effect (redelivery, the
+ * key's next record, room for more records) only when that write is committed.
  */
 final class RecordWindow {
-  /** By how much a whole batch may exceed the limit, so that a snapshot fits a batch of 1 MB. */
+  /**
+   * How many records a whole batch may add beyond the lock limit. Bounded so that a state snapshot
+   * fits in 1 MB.
+   */
   private static final int MAX_OVERSHOOT = 5_000;
 
-  /** Outranks every stored state of the offsets that it is written for. */
+  /** A delivery count that overrides any earlier stored state of the same offsets. */
   private static final short FINAL_COUNT = Byte.MAX_VALUE;
 
   private final Clock clock;
@@ -32,12 +35,15 @@ final class RecordWindow {
   private long nextWrite = 1;
   private long storedWrite;
 
-  /** Records that have left the spans, and still count because that is not stored. */
+  /** Finished records that still count against the limit until their state is persisted. */
   private long finishedInChanges;
 
   private long finishedInWriting;
 
-  /** Offsets between the stored batches may have been acquired from a former leader. */
+  /**
+   * Offsets between the stored batches become available: they may have been acquired under the
+   * previous leader.
+   */
   RecordWindow(Clock clock, ShareProgress stored, long maxBackoffMs) {
     this.clock = clock;
     endOffset = stored.startOffset();
@@ -65,7 +71,7 @@ final class RecordWindow {
     }
   }
 
-  /** The time that spans go by. */
+  /** Returns the monotonic time used for span deadlines. */
   long nowMs() {
     return Math.floorDiv(clock.monotonicNs(), 1_000_000);
   }
@@ -87,7 +93,7 @@ final class RecordWindow {
     return storedStartOffset;
   }
 
-  /** Nothing from here on has been looked at. */
+  /** Returns the first offset that has not been examined yet. */
   long endOffset() {
     return endOffset;
   }
@@ -96,7 +102,10 @@ final class RecordWindow {
     return spans.offsets() + finishedInChanges + finishedInWriting;
   }
 
-  /** How many more offsets may be admitted; with {@code wholeBatch} beyond the group's limit. */
+  /**
+   * Returns how many more offsets may be admitted. With {@code wholeBatch}, this may exceed the
+   * group's limit.
+   */
   long room(ShareSettings settings, boolean wholeBatch) {
     long used =
         settings.scheduling().countsUnfinishedOnly() ? unfinished() : endOffset - storedStartOffset;
@@ -112,7 +121,7 @@ final class RecordWindow {
     return span.state() == Span.State.AVAILABLE && span.untilMs() <= nowMs && isStored(span);
   }
 
-  /** Moves the end behind an offset; what it passes is available. */
+  /** Extends the window through {@code last}, making the new offsets available. */
   void admit(long last) {
     if (last >= endOffset) {
       spans.put(Span.undelivered(endOffset, last));
@@ -120,7 +129,7 @@ final class RecordWindow {
     }
   }
 
-  /** Archives what is available or new in a range that has nothing to deliver. */
+  /** Archives the available and new offsets in a range that has no deliverable records. */
   void skip(long first, long last) {
     for (Span span : spans.within(first, last)) {
       if (span.state() == Span.State.AVAILABLE) {
@@ -155,7 +164,7 @@ final class RecordWindow {
     return !changes.isEmpty();
   }
 
-  /** The number of the write after which all changes so far are stored. */
+  /** Returns the sequence number of the write that will persist all changes so far. */
   long neededWrite() {
     return hasChanges() ? nextWrite : nextWrite - 1;
   }
@@ -165,10 +174,10 @@ final class RecordWindow {
   }
 
   /**
-   * Makes a write of the changes; the one before must be stored.
+   * Collects the pending changes into a write. The previous write must have completed.
    *
-   * @param joinsFinished whether all that is finished between two unfinished records is written as
-   *     one batch, so that the stored state grows only with the unfinished ones
+   * @param joinsFinished whether to merge all finished offsets between two unfinished records into
+   *     one batch, so that the stored state grows only with the unfinished records
    */
   ShareProgress beginWrite(boolean joinsFinished) {
     writing = changes;

@@ -6,14 +6,14 @@ import io.barnabas.protocol.RefusedException;
 import java.util.List;
 import java.util.function.Predicate;
 
-/** Decides what becomes of acquired records: by an acknowledgement, or without one. */
+/** Updates acquired records when they are acknowledged or released, or their locks expire. */
 record Settlement(RecordWindow window, ShareSettings settings, ShareCounters counters) {
 
   /**
-   * Applies all of a member's acknowledgements, or none. Offsets below the start offset are
-   * ignored, as in Kafka: a retry of what has succeeded succeeds.
+   * Applies a member's acknowledgements atomically. As in Kafka, offsets below the start offset are
+   * ignored, so retrying a successful request succeeds.
    *
-   * @throws RefusedException where the member does not hold one of the records
+   * @throws RefusedException if the member has not acquired one of the records
    */
   void acknowledge(String memberId, List<AckRange> ranges) {
     long start = window.startOffset();
@@ -81,12 +81,15 @@ record Settlement(RecordWindow window, ShareSettings settings, ShareCounters cou
     }
   }
 
-  /** The member's session has ended. */
+  /** Releases all of a member's records when its share session ends. */
   void releaseAllOf(String memberId) {
     matching(span -> span.isHeldBy(memberId)).forEach(this::retry);
   }
 
-  /** Only these deliveries end: the member may hold others, from a session that it opened since. */
+  /**
+   * Releases only the given deliveries, because the member may hold other records through a newer
+   * session.
+   */
   void giveBack(String memberId, List<Acquired.Range> ranges) {
     for (Acquired.Range range : ranges) {
       window.spans().within(range.firstOffset(), range.lastOffset()).stream()

@@ -2,7 +2,7 @@ package io.barnabas.coordinator.share.delivery;
 
 import org.jspecify.annotations.Nullable;
 
-/** Counts what happens to records, and adds it to a total. */
+/** Counts record events, and also adds them to an optional parent total. */
 public final class ShareCounters {
   public enum Event {
     ACCEPTED,
@@ -12,7 +12,7 @@ public final class ShareCounters {
     LOCK_EXPIRED,
     /** Acquired with a delivery count above 1. */
     REDELIVERED,
-    /** Rejected, or failed as often as the group allows. */
+    /** Rejected, or reached the group's delivery limit. */
     GIVEN_UP,
     DEAD_LETTER_WRITTEN,
     /** An attempt to write a batch of dead letters. */

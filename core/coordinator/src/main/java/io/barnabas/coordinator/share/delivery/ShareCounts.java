@@ -1,12 +1,12 @@
 package io.barnabas.coordinator.share.delivery;
 
 /**
- * The offsets of a share partition at one moment, by what they wait for.
+ * A snapshot of a share partition's offset counts by state.
  *
- * @param waiting for their first delivery; offsets without a record count until they are read
- * @param inFlight locked by a member
- * @param retrying for another delivery
- * @param archiving for their dead letter
+ * @param waiting not yet delivered; offsets without a record count until they are read
+ * @param inFlight acquired by a member
+ * @param retrying awaiting redelivery
+ * @param archiving awaiting the write of their dead letter
  * @param isBlocked whether a dead letter has failed repeatedly and is still not written
  */
 public record ShareCounts(

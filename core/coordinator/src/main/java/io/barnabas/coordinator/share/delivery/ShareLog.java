@@ -13,27 +13,27 @@ public interface ShareLog {
 
   long startOffset();
 
-  /** The high watermark, or for readers of committed records the last stable offset. */
+  /** Returns the high watermark, or the last stable offset for {@code read_committed}. */
   long endOffset(boolean isReadCommitted);
 
-  /** The first offset that is not older than a time; the high watermark if there is none. */
+  /** Returns the first offset at or after a timestamp, or the high watermark if there is none. */
   CompletionStage<Long> offsetAt(long timestampMs);
 
   /** Reads from the batch that holds an offset; the first batch is whole whatever its size. */
   CompletionStage<Slice> read(long offset, int maxBytes, boolean isReadCommitted);
 
-  /** How many bytes such a read would give, without loading them. */
+  /** Returns how many bytes {@link #read} would return, without loading them. */
   CompletionStage<Integer> sizeFrom(long offset, int maxBytes, boolean isReadCommitted);
 
-  /** Runs a task once, when more can be read. It replaces the task given before. */
+  /** Runs a task once when more data is readable. Replaces any previous task. */
   void watch(Runnable onGrowth);
 
   void stopWatching();
 
   /**
-   * What was read.
+   * The result of a read.
    *
-   * @param batches the last may be cut off; their checksums are not verified
+   * @param batches record batches with unverified checksums; the last may be truncated
    * @param isAborted whether a batch belongs to an aborted transaction
    */
   record Slice(ByteBuffer batches, Predicate<RecordBatch> isAborted) {}

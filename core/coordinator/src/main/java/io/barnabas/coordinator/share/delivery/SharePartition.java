@@ -18,14 +18,14 @@ import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One share group's view of one partition, for as long as one leader epoch lasts at most.
+ * One share group's view of one partition. An instance lives for at most one leader epoch.
  *
  * <pre>
  *   loading --> loaded --> closed: deposed, fenced, reset by an operator, or idle
  * </pre>
  */
 public final class SharePartition {
-  /** How long the next waiting fetch leaves the records to the one that was woken. */
+  /** The head start that a woken fetch gets before the next waiting fetch is woken. */
   private static final long WAKE_INTERVAL_MS = 10;
 
   private final ShareWorld world;
@@ -40,17 +40,17 @@ public final class SharePartition {
   private @Nullable LoadedPartition loaded;
   private int verifications;
 
-  /** A ticket whose wait goes on between its member's fetches. */
+  /** A wait ticket that stays registered between its member's fetches. */
   @Internal
   public interface Waiter {
-    /** Whether a fetch is under way. Any thread. */
+    /** Whether a fetch is in progress. May be called from any thread. */
     boolean isFetching();
   }
 
   /**
-   * Begins to load.
+   * Starts loading the share state.
    *
-   * @throws RefusedException if there is no memory for it
+   * @throws RefusedException if there is no memory for another share partition
    */
   public SharePartition(ShareWorld world, SharePartitionKey key, ShareLog log, Runnable onClosed) {
     world.memory().addPartition();
@@ -66,8 +66,9 @@ public final class SharePartition {
   }
 
   /**
-   * The first start offset is stored before a record goes out, or a failover would choose anew. Its
-   * count of finished records stays unknown, which tells it from an offset that was reached or set.
+   * Persists the initial start offset before any delivery, or a failover would choose a new one.
+   * Its delivery-complete count is left unknown, to distinguish it from a start offset that was
+   * consumed up to or set explicitly.
    */
   private void onRead(ShareProgress stored) {
     if (stored.startOffset() >= 0) {
@@ -102,12 +103,14 @@ public final class SharePartition {
   }
 
   /**
-   * A session begins to fetch. The group's offsets may have been reset or deleted while it was
-   * empty, of which nobody tells a leader; nothing is delivered until the coordinator denies that.
+   * Called when a share session starts fetching. Pauses delivery until the coordinator confirms
+   * that the offsets were not reset or deleted while the group was empty, since leaders are not
+   * notified of that.
    */
   public void verify() {
     LoadedPartition current = loaded;
-    // Two under way are enough, however many sessions open while the coordinator is away.
+    // Two pending checks are enough, however many sessions open while the coordinator is
+    // unavailable.
     if (current == null || verifications > 1) {
       return;
     }
@@ -126,14 +129,16 @@ public final class SharePartition {
         });
   }
 
-  /** Locks what can be delivered now; that is nothing while it loads. */
+  /** Acquires the records that are deliverable now. Returns none while the state is loading. */
   public CompletionStage<Acquired> acquire(Demand demand) {
     return loaded == null || verifications > 0
         ? CompletableFuture.completedStage(Acquired.nothing())
         : loaded.acquire(demand);
   }
 
-  /** How much {@link #acquire} could read, up to a limit. Locks nothing. */
+  /**
+   * Returns how many bytes {@link #acquire} could read, up to a limit, without acquiring records.
+   */
   public CompletionStage<Integer> availableBytes(int maxBytes) {
     return loaded == null || verifications > 0
         ? CompletableFuture.completedStage(0)
@@ -141,9 +146,9 @@ public final class SharePartition {
   }
 
   /**
-   * Completes when it is worth trying to acquire again; fails if the state can't be loaded.
+   * Completes when records may be available; fails if the state can't be loaded.
    *
-   * @param ticket by which the wait is taken back
+   * @param ticket identifies the wait for {@link #forget}
    */
   public CompletionStage<Void> whenAvailable(Object ticket) {
     CompletableFuture<Void> available = new CompletableFuture<>();
@@ -157,8 +162,8 @@ public final class SharePartition {
   }
 
   /**
-   * If there is work, wakes the fetch that has waited longest, for one batch would not do for all
-   * of them. Members ahead of it that are between two fetches hear of it too.
+   * If records are available, wakes only the longest-waiting fetch, because one batch would not
+   * satisfy all of them. Earlier waiters that are between two fetches are notified too.
    */
   @Internal
   public void wake() {
@@ -181,7 +186,10 @@ public final class SharePartition {
     }
   }
 
-  /** Applies all or none; completes when they are committed, or fails with the refusal. */
+  /**
+   * Applies acknowledgements atomically. Completes when they are committed, or fails if they are
+   * rejected.
+   */
   public CompletionStage<Void> acknowledge(String memberId, List<AckRange> ranges) {
     try {
       if (loaded == null) {
@@ -194,26 +202,26 @@ public final class SharePartition {
     }
   }
 
-  /** Ends a member's locks, which counts as a failed delivery. */
+  /** Releases a member's locks, which counts as a failed delivery. */
   public void releaseAllOf(String memberId) {
     if (loaded != null) {
       loaded.releaseAllOf(memberId);
     }
   }
 
-  /** Ends the locks of a response that can't be sent, which counts as a failed delivery. */
+  /** Releases the locks of a response that can't be sent, which counts as a failed delivery. */
   public void giveBack(String memberId, List<Acquired.Range> ranges) {
     if (loaded != null) {
       loaded.giveBack(memberId, ranges);
     }
   }
 
-  /** Whether it can be closed without anybody noticing. */
+  /** Whether the share partition can be closed without affecting any member. */
   public boolean isIdle() {
     return waiters.isEmpty() && (loaded == null || loaded.isIdle());
   }
 
-  /** Empty while it loads. */
+  /** Returns empty while the state is loading. */
   public Optional<ShareCounts> counts() {
     return Optional.ofNullable(loaded).map(LoadedPartition::counts);
   }
@@ -228,7 +236,7 @@ public final class SharePartition {
     return counters;
   }
 
-  /** Acknowledgements that are not committed fail with the reason. */
+  /** Closes the share partition. Uncommitted acknowledgements fail with {@code why}. */
   public void close(RefusedException why) {
     if (tasks.isClosed()) {
       return;
@@ -243,7 +251,8 @@ public final class SharePartition {
       waiting.forEach(waiter -> waiter.completeExceptionally(why));
     } else {
       loaded.close(why);
-      // Later, or a fetch would open it again under the leader that is going away.
+      // Wake the waiters in a later turn, or a fetch would reopen the share partition under the
+      // outgoing leader.
       world.shard().execute(() -> waiting.forEach(waiter -> waiter.complete(null)));
     }
   }

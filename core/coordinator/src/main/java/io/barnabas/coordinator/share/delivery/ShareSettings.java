@@ -3,10 +3,10 @@ package io.barnabas.coordinator.share.delivery;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What one share group goes by.
+ * The effective delivery settings of one share group.
  *
- * @param maxLocks bounds the window of records in progress, for each partition
- * @param deadLetters null where records that are given up are only archived
+ * @param maxLocks the maximum number of in-flight records per partition
+ * @param deadLetters null if undeliverable records are simply archived
  */
 public record ShareSettings(
     int lockDurationMs,
@@ -27,12 +27,12 @@ public record ShareSettings(
     record ByDuration(long durationMs) implements Reset {}
   }
 
-  /** What Kafka does not have; 0 and false turn it off. */
+  /** Delivery options that Kafka does not have. Each is disabled by 0 or false. */
   public record Scheduling(
       long backoffMs, long maxBackoffMs, long delayMs, boolean isOrderedByKey, boolean bypasses) {
     public static final Scheduling NONE = new Scheduling(0, 0, 0, false, false);
 
-    /** How long a record waits after a failed delivery; it doubles with each. */
+    /** Returns the back-off after a failed delivery, which doubles with each attempt. */
     long backoffMs(int deliveryCount) {
       return (long)
           Math.min((double) maxBackoffMs, Math.scalb((double) backoffMs, deliveryCount - 1));
@@ -42,16 +42,19 @@ public record ShareSettings(
       return backoffMs == 0 ? 0 : maxBackoffMs + 1;
     }
 
-    /** Otherwise the window counts offsets, and one record that waits stops the rest. */
+    /**
+     * Whether only unfinished records count against the lock limit. Otherwise all offsets in the
+     * window count, and one delayed record blocks the rest.
+     */
     boolean countsUnfinishedOnly() {
       return bypasses || isOrderedByKey || backoffMs > 0;
     }
   }
 
   /**
-   * Where records go that are given up.
+   * The dead-letter topic for undeliverable records.
    *
-   * @param copiesRecord whether a dead letter has the record's key, value and headers
+   * @param copiesRecord whether a dead letter includes the record's key, value and headers
    */
   public record DeadLetters(String topic, boolean copiesRecord) {}
 }

@@ -7,10 +7,10 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * What the share partitions of one shard have in common.
+ * The dependencies shared by the share partitions of one shard.
  *
- * @param settings of a group, as they are now
- * @param counters the sums over all of them
+ * @param settings looks up a group's current settings
+ * @param counters the totals over all these share partitions
  */
 public record ShareWorld(
     Shard shard,
@@ -22,7 +22,7 @@ public record ShareWorld(
 
   /** Writes to dead-letter topics. */
   public interface DeadLetterSink {
-    /** Completes when the batch is committed, or fails with the reason why it is not. */
+    /** Completes when the batch is committed, or fails with the append's error. */
     CompletionStage<Void> append(String topic, int sourcePartition, ByteBuffer batch);
   }
 }

@@ -4,11 +4,11 @@ import io.barnabas.coordinator.share.state.StateBatch;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Unfinished offsets in one state; both ends belong to it.
+ * An inclusive range of unfinished offsets in the same state.
  *
- * @param memberId who holds the lock; empty unless it is acquired
- * @param untilMs on the monotonic clock: when the lock expires or the back-off ends
- * @param write the number of the write that stores this state; it is not acted on before
+ * @param memberId the lock holder; empty unless the span is acquired
+ * @param untilMs when the lock expires or the back-off ends, on the monotonic clock
+ * @param write the sequence number of the write that must persist this state before it takes effect
  * @param cohort null before the first delivery
  */
 record Span(
@@ -20,15 +20,17 @@ record Span(
     long untilMs,
     long write,
     @Nullable Cohort cohort) {
-  /** For a span that waits for no time. */
+  /** The {@code untilMs} of a span without a deadline. */
   static final long AT_ONCE = Long.MIN_VALUE;
 
   enum State {
     AVAILABLE,
     ACQUIRED,
-    /** Waits for its dead letter, because a member has rejected it. */
+    /** Rejected by a member, and waiting for its dead letter to be written. */
     REJECTED,
-    /** Waits for its dead letter; why it does is not stored. */
+    /**
+     * Waiting for its dead letter to be written. The persisted state does not record the reason.
+     */
     ARCHIVING
   }
 
@@ -48,7 +50,7 @@ record Span(
     return state == State.ACQUIRED && memberId.equals(member);
   }
 
-  /** Its part within these bounds. */
+  /** Returns the part of this span within the bounds. */
   Span within(long from, long to) {
     return from <= first && to >= last
         ? this

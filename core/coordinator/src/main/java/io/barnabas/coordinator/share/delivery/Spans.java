@@ -10,8 +10,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Spans that do not overlap, by offset. It keeps count, so that a fetch or an acknowledgement need
- * not walk the locks of all other members.
+ * Non-overlapping spans, ordered by offset. Running totals save a fetch or acknowledgement from
+ * scanning all members' locks.
  */
 final class Spans {
   private final NavigableMap<Long, Span> byFirst = new TreeMap<>();
@@ -20,12 +20,12 @@ final class Spans {
   private long archiving;
   private long newDeadlineMs = Long.MAX_VALUE;
 
-  /** How many offsets they have together. */
+  /** Returns the total number of offsets in all spans. */
   long offsets() {
     return offsets;
   }
 
-  /** How many offsets are available, now or later. */
+  /** Returns the number of available offsets, including those in back-off. */
   long available() {
     return available;
   }
@@ -35,19 +35,23 @@ final class Spans {
     return archiving;
   }
 
-  /** The earliest of the spans that were put since the last call; {@code MAX_VALUE} if none. */
+  /**
+   * Returns the earliest deadline among the spans added since the last call, or {@code MAX_VALUE}.
+   */
   long takeNewDeadlineMs() {
     long deadlineMs = newDeadlineMs;
     newDeadlineMs = Long.MAX_VALUE;
     return deadlineMs;
   }
 
-  /** A view, in order. */
+  /** Returns a live view in offset order. */
   Collection<Span> all() {
     return byFirst.values();
   }
 
-  /** A view of those that end at or after an offset; the first may begin before it. */
+  /**
+   * Returns a view of the spans that end at or after an offset. The first span may start earlier.
+   */
   Collection<Span> from(long offset) {
     Span holding = at(offset);
     return byFirst.tailMap(holding == null ? offset : holding.first(), true).values();
@@ -58,19 +62,19 @@ final class Spans {
     return floor == null || floor.getValue().last() < offset ? null : floor.getValue();
   }
 
-  /** The lowest offset of a span that is not below this one. */
+  /** Returns the lowest offset at or after {@code offset} that is in a span. */
   long ceiling(long offset, long otherwise) {
     Long higher = at(offset) != null ? Long.valueOf(offset) : byFirst.higherKey(offset);
     return higher == null ? otherwise : higher;
   }
 
-  /** The end of the span before an offset that none holds. */
+  /** Returns the last offset of the span before {@code offset}, which must not be in a span. */
   long lastBefore(long offset, long otherwise) {
     Map.Entry<Long, Span> lower = byFirst.lowerEntry(offset);
     return lower == null ? otherwise : lower.getValue().last();
   }
 
-  /** Copies of the parts that lie in a range. */
+  /** Returns the spans that overlap a range, clipped to the range. */
   List<Span> within(long first, long last) {
     List<Span> parts = new ArrayList<>();
     for (Span span : from(first)) {
@@ -82,7 +86,7 @@ final class Spans {
     return parts;
   }
 
-  /** Adds a span where there is none, or in the place of a part of one. */
+  /** Adds a span, which must either overlap nothing or lie within a single existing span. */
   void put(Span span) {
     remove(span);
     Span before = at(span.first() - 1);

@@ -11,11 +11,13 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Stores a window's changes: one write at a time, with all that has changed meanwhile. A write that
- * fails is repeated until it is committed or fenced, for it may have been committed already.
+ * Persists a window's changes, one write at a time, batching the changes made in between. A failed
+ * write may still have been committed, so it is retried until it succeeds or is fenced.
  */
 final class StateWriter {
-  /** Bridges a coordinator's failover, and is less than clients' {@code request.timeout.ms}. */
+  /**
+   * Long enough for a coordinator failover, and shorter than clients' {@code request.timeout.ms}.
+   */
   private static final long MAX_WAIT_MS = 20_000;
 
   private record Waiter(long write, long deadlineNs, CompletableFuture<Void> stored) {}

@@ -1,6 +1,6 @@
 /**
- * Share partitions as a partition's leader runs them: which member gets which record, and what
- * becomes of it (KIP-932). Everything here belongs to the partition's shard.
+ * Share partitions on the partition leader: record acquisition and acknowledgement (KIP-932). All
+ * classes are confined to the partition's shard.
  */
 @NullMarked
 package io.barnabas.coordinator.share.delivery;

@@ -16,8 +16,8 @@ import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * The share sessions that one shard keeps. A session lasts until it is closed, replaced, or its
- * connection ends. Refusals are {@link RefusedException}.
+ * The share sessions of one shard. A session lasts until it is closed or replaced, or its
+ * connection ends. Errors are thrown as {@link RefusedException}.
  */
 public final class ShareSessions {
   public static final int OPENING_EPOCH = 0;
@@ -31,10 +31,10 @@ public final class ShareSessions {
   public record Partition(Uuid topicId, int index) {}
 
   /**
-   * What one request fetches.
+   * The partitions that one request fetches.
    *
-   * @param all in the order in which they are read, which rotates
-   * @param added those that were not in the session before
+   * @param all all partitions in read order, which rotates between requests
+   * @param added the partitions that are new to the session
    */
   public record Fetched(List<Partition> all, Set<Partition> added) {}
 
@@ -43,7 +43,10 @@ public final class ShareSessions {
     long connectionId;
     int nextEpoch = 1;
 
-    /** Not the epoch: with an acknowledgement after each fetch, that would skip partitions. */
+    /**
+     * Drives the rotation. The epoch can't: acknowledgements also advance it, which would skip
+     * partitions.
+     */
     int fetches;
 
     long bytes;
@@ -54,7 +57,7 @@ public final class ShareSessions {
   private final StateMemory.Account memory;
 
   /**
-   * Without any session yet.
+   * Creates an empty session cache.
    *
    * @param freeSlots shared by all shards
    * @deprecated use the constructor that takes an account
@@ -65,14 +68,14 @@ public final class ShareSessions {
     this(freeSlots, StateMemory.fixed(maxBytes));
   }
 
-  /** Sessions that draw on the process's memory for state. */
+  /** Creates an empty session cache that is charged to the process's {@link StateMemory}. */
   @Internal
   public ShareSessions(AtomicInteger freeSlots, StateMemory.Account memory) {
     this.freeSlots = freeSlots;
     this.memory = memory;
   }
 
-  /** Opens a session, or goes on with one and changes its partitions. */
+  /** Opens or continues a session, and updates its partitions. */
   public Fetched fetch(
       Member member,
       int epoch,
@@ -96,7 +99,7 @@ public final class ShareSessions {
     return new Fetched(all, added);
   }
 
-  /** Counts a request that only acknowledges. */
+  /** Advances the session epoch for a request that only acknowledges. */
   public void acknowledge(Member member, int epoch, long connectionId) {
     if (epoch == OPENING_EPOCH) {
       throw new RefusedException(

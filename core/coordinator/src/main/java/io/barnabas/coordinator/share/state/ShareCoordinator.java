@@ -36,14 +36,15 @@ public final class ShareCoordinator implements StateMachine {
   /**
    * When snapshots are written and the log is pruned.
    *
-   * @param updatesPerSnapshot after so many updates the next write is a snapshot
-   * @param coldSnapshotIntervalMs the age at which a snapshot is written again, to let pruning pass
+   * @param updatesPerSnapshot the number of updates after which the next write is a snapshot
+   * @param coldSnapshotIntervalMs the age at which a snapshot is rewritten, so that the old one can
+   *     be pruned
    */
   public record Config(int updatesPerSnapshot, int coldSnapshotIntervalMs, int pruneIntervalMs) {}
 
-  /** What the coordinator needs of its broker. */
+  /** The broker services that the coordinator needs. */
   public interface Host {
-    /** 0 where there is no such topic. */
+    /** Returns 0 if the topic does not exist. */
     int partitionCount(Uuid topicId);
 
     /** Deletes the coordinator's records below an offset. */
@@ -106,7 +107,7 @@ public final class ShareCoordinator implements StateMachine {
         List.of(StoredState.snapshot(key, state, snapshotEpoch, nowMs, nowMs, firstOffset)));
   }
 
-  /** Gives a leader the state, and fences the leaders before it. */
+  /** Returns the state to a partition leader, and fences earlier leader epochs. */
   public Decision<ShareState> read(SharePartitionKey key, int leaderEpoch) {
     StoredState stored = storedForLeader(key, leaderEpoch);
     requirePartition(key);
@@ -135,7 +136,9 @@ public final class ShareCoordinator implements StateMachine {
         stored == null ? ShareStateSummary.UNINITIALIZED : stored.state().summary());
   }
 
-  /** Where a group's members began to work a mirror partition; -1 if nobody had set that. */
+  /**
+   * Returns the start offset last set for the group in a mirror partition, or -1 if none was set.
+   */
   @Internal
   public Decision<Long> firstOffset(SharePartitionKey key) {
     StoredState stored = states.get(key);
@@ -149,8 +152,8 @@ public final class ShareCoordinator implements StateMachine {
   }
 
   /**
-   * Forgets one state's deliveries beyond its partition's end; answers whether it is to be
-   * repeated.
+   * Drops one share partition's state beyond its log end offset. Responds with true if the caller
+   * should call again.
    */
   @Internal
   public Decision<Boolean> rewind(ToLongBiFunction<Uuid, Integer> ends) {
@@ -236,7 +239,10 @@ public final class ShareCoordinator implements StateMachine {
   @Override
   public void onUnloaded() {}
 
-  /** A decision for each, because all snapshots together may exceed a batch. */
+  /**
+   * Uses one decision per share partition, because all snapshots together may exceed the maximum
+   * batch size.
+   */
   private void sweep() {
     boolean hasObsoleteRecords = endOffset.get() - firstNeededOffset() > states.size();
     for (SharePartitionKey key : new TreeSet<>(states.keys())) {
@@ -258,7 +264,10 @@ public final class ShareCoordinator implements StateMachine {
         : List.of();
   }
 
-  /** The response comes when the snapshots that it rests on are committed. */
+  /**
+   * Goes through {@code ask}, so that pruning waits until the snapshots that allow it are
+   * committed.
+   */
   private void prune() {
     Stages.onSuccess(context.ask(() -> Decision.answer(firstNeededOffset())), host::prune);
   }

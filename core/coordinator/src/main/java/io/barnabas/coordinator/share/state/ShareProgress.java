@@ -3,22 +3,23 @@ package io.barnabas.coordinator.share.state;
 import java.util.List;
 
 /**
- * What a share partition has consumed, or what one write adds to that.
+ * A share partition's delivery progress, or the increment in one write.
  *
- * @param startOffset all records below it are finished; -1 if it is not known
- * @param deliveryCompleteCount finished offsets from there on; -1 if it is not known
+ * @param startOffset the offset below which all records are finished; -1 if unknown
+ * @param deliveryCompleteCount the number of finished offsets from the start offset on; -1 if
+ *     unknown
  */
 public record ShareProgress(long startOffset, int deliveryCompleteCount, List<StateBatch> batches) {
   public ShareProgress {
     batches = List.copyOf(batches);
   }
 
-  /** Nothing from this offset on has been delivered. */
+  /** Returns progress with nothing delivered at or after {@code startOffset}. */
   public static ShareProgress from(long startOffset) {
     return new ShareProgress(startOffset, startOffset == -1 ? -1 : 0, List.of());
   }
 
-  /** The update that stands for a write, which may be late: nothing moves backwards. */
+  /** Converts a write to an update. The write may be stale, so progress never moves backwards. */
   ShareProgress updateFor(ShareProgress written) {
     long start = Math.max(startOffset, written.startOffset);
     int complete =
@@ -29,7 +30,7 @@ public record ShareProgress(long startOffset, int deliveryCompleteCount, List<St
         start, complete, StateBatches.merge(List.of(), written.batches, start));
   }
 
-  /** What a stored update makes of it. */
+  /** Returns the progress after applying a stored update. */
   ShareProgress after(ShareProgress update) {
     long start = update.startOffset == -1 ? startOffset : update.startOffset;
     return new ShareProgress(

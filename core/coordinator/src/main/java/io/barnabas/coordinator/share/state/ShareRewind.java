@@ -15,14 +15,17 @@ import java.util.Map;
 import java.util.function.ToLongBiFunction;
 import java.util.stream.Stream;
 
-/** Forgets deliveries beyond the restored ends, or share groups would skip the next records. */
+/**
+ * Drops share state beyond the restored log end offsets. Otherwise share groups would skip the next
+ * records.
+ */
 @Internal
 public final class ShareRewind implements Rewind {
   private final ToLongBiFunction<Uuid, Integer> ends;
   private final Map<SharePartitionKey, StoredState> states = new LinkedHashMap<>();
 
   /**
-   * @param ends by topic and partition; 0 for one that is not restored
+   * @param ends the end offset by topic and partition; 0 for a partition that is not restored
    */
   public ShareRewind(ToLongBiFunction<Uuid, Integer> ends) {
     this.ends = ends;

@@ -1,10 +1,11 @@
 package io.barnabas.coordinator.share.state;
 
 /**
- * What a partition's leader reads and writes.
+ * The share state that a partition leader reads and writes.
  *
- * @param stateEpoch rises when the group's offsets are reset, and fences those who read before
- * @param leaderEpoch of the partition; it fences former leaders
+ * @param stateEpoch increases when the group's offsets are reset, fencing leaders that read the old
+ *     state
+ * @param leaderEpoch the partition's leader epoch, which fences former leaders
  */
 public record ShareState(int stateEpoch, int leaderEpoch, ShareProgress progress) {
   public ShareStateSummary summary() {

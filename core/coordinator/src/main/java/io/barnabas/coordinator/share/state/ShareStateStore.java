@@ -3,15 +3,15 @@ package io.barnabas.coordinator.share.state;
 import java.util.concurrent.CompletionStage;
 
 /**
- * The way from a partition's leader to the share coordinators. An instance belongs to one shard, on
- * which its stages complete. Each call is one attempt, and fails with {@link
+ * A partition leader's client for the share coordinators. An instance is confined to one shard, on
+ * which its stages complete. Calls are not retried, and fail with {@link
  * io.barnabas.protocol.RefusedException}.
  */
 public interface ShareStateStore {
   /** Reads the state, and fences the writes of lower leader epochs. */
   CompletionStage<ShareState> read(SharePartitionKey key, int leaderEpoch);
 
-  /** Completes when the write is committed. One that fails may be committed all the same. */
+  /** Completes when the write is committed. A failed write may still have been committed. */
   CompletionStage<Void> write(SharePartitionKey key, ShareState write);
 
   CompletionStage<ShareStateSummary> readSummary(SharePartitionKey key);

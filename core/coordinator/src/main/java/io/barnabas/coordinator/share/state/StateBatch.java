@@ -5,9 +5,9 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * What is stored about a range of offsets; both ends belong to it.
+ * The persisted state of an inclusive range of offsets.
  *
- * @param state one of the constants, or what a newer broker has written
+ * @param state one of the constants, or an unknown value written by a newer broker
  * @param dueMs the wall-clock time before which a released record is not delivered; 0 for none
  */
 public record StateBatch(
@@ -15,15 +15,15 @@ public record StateBatch(
   public static final byte AVAILABLE = 0;
   public static final byte ACKNOWLEDGED = 2;
 
-  /** Given up, and its dead letter is not written yet (KIP-1191). */
+  /** Undeliverable, with its dead letter not yet written (KIP-1191). */
   public static final byte ARCHIVING = 3;
 
   public static final byte ARCHIVED = 4;
 
-  /** Far above what Kafka will number; it skips the field. */
+  /** Far above any tag that Kafka will assign. Kafka skips the field. */
   private static final int DUE_TAG = 10_000;
 
-  /** Reads the fields that requests, responses and records have alike. */
+  /** Builds a batch from the fields common to requests, responses and records. */
   public static StateBatch of(
       long first, long last, byte state, short deliveryCount, List<RawTaggedField> tagged) {
     long dueMs = 0;
@@ -48,7 +48,10 @@ public record StateBatch(
         : new StateBatch(first, last, state, deliveryCount, dueMs);
   }
 
-  /** Adds it to a list; where it continues the last one, that one grows. */
+  /**
+   * Appends this batch to a list, merging it with the last batch if they are adjacent and have the
+   * same state.
+   */
   public void appendTo(List<StateBatch> batches) {
     StateBatch before = batches.isEmpty() ? null : batches.getLast();
     if (before != null

@@ -8,8 +8,8 @@ import java.util.Queue;
 import java.util.stream.Stream;
 
 /**
- * Merges state batches as Kafka does: of those that overlap the higher delivery count wins, then
- * the higher state. So writes may be repeated and come in any order.
+ * Merges state batches as Kafka does: where batches overlap, the higher delivery count wins, then
+ * the higher state. Writes can therefore be repeated and reordered.
  */
 public final class StateBatches {
   private static final Comparator<StateBatch> WINNER_FIRST =

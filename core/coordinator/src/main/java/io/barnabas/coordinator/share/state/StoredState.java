@@ -10,11 +10,12 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * A share partition's last snapshot with the updates since, and its records in Kafka's formats.
+ * A share partition's last snapshot with later updates applied. Also builds its records in Kafka's
+ * format.
  *
- * @param snapshotOffset where the snapshot is in the log; nothing before it is needed
- * @param updates how many have followed the snapshot
- * @param firstOffset in a mirror topic, the start offset that was last set; else -1
+ * @param snapshotOffset the snapshot's log offset; earlier records are not needed
+ * @param updates the number of updates since the snapshot
+ * @param firstOffset in a mirror topic, the start offset that was last set; otherwise -1
  */
 record StoredState(
     ShareState state,
@@ -24,7 +25,9 @@ record StoredState(
     long snapshotOffset,
     int updates,
     long firstOffset) {
-  /** Holds {@link #firstOffset} in a snapshot. It is far above what Kafka will number. */
+  /**
+   * The snapshot's tagged field for {@link #firstOffset}, far above any tag that Kafka will assign.
+   */
   private static final int FIRST_OFFSET_TAG = 10_000;
 
   static StoredState of(ShareSnapshotValue value, long offset) {
@@ -44,7 +47,10 @@ record StoredState(
             .orElse(-1));
   }
 
-  /** For updates whose snapshot has been pruned; a later snapshot or tombstone follows them. */
+  /**
+   * Returns a placeholder for replaying updates whose snapshot was pruned. A later snapshot or
+   * tombstone replaces it.
+   */
   static StoredState missingAt(long offset) {
     return new StoredState(new ShareState(0, 0, ShareProgress.from(-1)), 0, 0, 0, offset, 0, -1);
   }

@@ -12,7 +12,10 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What the coordinators of 0.4.0 add to Kafka's requests and records. These bytes never change. */
+/**
+ * Pins the tagged fields that the coordinators of 0.4.0 add to Kafka's requests and records. These
+ * bytes must never change.
+ */
 class ReleasedTaggedFieldsTest {
   @Test
   void theCommitOfALink() {

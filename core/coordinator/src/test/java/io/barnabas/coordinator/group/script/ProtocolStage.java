@@ -18,7 +18,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
 import java.util.function.Function;
 
-/** A coordinator with one further protocol, on a {@link Stage}. Empty groups expire in 10 s. */
+/**
+ * A group coordinator with one additional group protocol, on a {@link Stage}. Empty groups expire
+ * in 10 s.
+ */
 public final class ProtocolStage<P extends GroupProtocol> {
   public static final Requester CLIENT = new Requester("client", "/host", (short) 1, null);
 

@@ -20,7 +20,7 @@ public final class FakeShareStates implements ShareStateAdmin {
 
   private boolean isForgetful;
 
-  /** Takes no heap, however many groups there are. */
+  /** Returns a fake that stores no state, so it uses no heap per group. */
   public static ShareStateAdmin forgetful() {
     FakeShareStates states = new FakeShareStates();
     states.isForgetful = true;

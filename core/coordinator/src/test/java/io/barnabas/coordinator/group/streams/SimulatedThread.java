@@ -12,7 +12,7 @@ import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A stream thread as the coordinator sees it. It says what it has only after it was told something.
+ * Simulates a stream thread's heartbeats. It reports its tasks only after receiving an assignment.
  */
 final class SimulatedThread {
   final String memberId;

@@ -201,7 +201,10 @@ final class StreamsGroupsTest {
                     .containsExactly("in[0, 1, 2, 3]", "again[0, 1, 2, 3]"));
   }
 
-  /** Responses are lost, writes fail, coordinators change, and threads come, go and dawdle. */
+  /**
+   * Injects lost responses, failed writes and coordinator changes, while threads join, leave and
+   * stall.
+   */
   @Test
   void noTaskIsEverActiveTwiceOrTwiceInAProcess() {
     for (int seed = 0; seed < 60; seed++) {
@@ -290,7 +293,7 @@ final class StreamsGroupsTest {
     settle(List.of(moving, staying));
     assertThat(errorOf(send(moving.request(topology).instanceId("i").memberEpoch(-2))))
         .isEqualTo(ErrorCode.NONE);
-    // The next assignment is then not due when the member returns.
+    // Add a member, so that the assignment interval has not elapsed when the static member returns.
     SimulatedThread third = new SimulatedThread("c", "r");
     beat(third);
     SimulatedThread back = new SimulatedThread(memberId, "q");

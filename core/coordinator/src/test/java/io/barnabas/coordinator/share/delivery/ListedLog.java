@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
-/** A partition in memory, whose reads take a moment. */
+/** An in-memory partition whose reads complete after a short delay. */
 final class ListedLog implements ShareLog {
   private final Shard shard;
   private final NavigableMap<Long, RecordBatch> byLastOffset = new TreeMap<>();
@@ -35,12 +35,12 @@ final class ListedLog implements ShareLog {
     this.shard = shard;
   }
 
-  /** Appends a batch with a record for each key; an empty key stands for none. */
+  /** Appends a batch with a record for each key. An empty string means a null key. */
   void append(List<String> keys, long timestampMs) {
     append(new RecordBatchBuilder(), keys, timestampMs, _ -> true);
   }
 
-  /** Likewise, with only the offsets that compaction has kept. */
+  /** Appends a compacted batch, with only the offsets that {@code isKept} accepts. */
   void append(
       RecordBatchBuilder builder, List<String> keys, long timestampMs, LongPredicate isKept) {
     builder.baseOffset(endOffset).endingAt(endOffset + keys.size() - 1, timestampMs);

@@ -21,8 +21,9 @@ import java.util.function.Supplier;
 import org.junit.jupiter.api.Tag;
 
 /**
- * Lets members do what they like, while leaders change, the coordinator and the dead-letter topic
- * fail, and retention deletes. A model of what members have been told judges each delivery.
+ * Members act randomly while leaders change, the coordinator and the dead-letter topic fail, and
+ * retention deletes records. Each delivery is checked against a model of the responses that members
+ * received.
  */
 @Tag("slow")
 class ShareDeliveryModelTest {
@@ -238,7 +239,7 @@ class ShareDeliveryModelTest {
       }
     }
 
-    /** Without faults, everything comes to an end. */
+    /** Turns off faults and checks that every record is eventually finished. */
     void drain() {
       scene.stateFailures = 0;
       scene.deadLetterFailures = 0;

@@ -75,7 +75,7 @@ final class ShareScene implements ShareStateStore, ShareCoordinator.Host {
     coordinator.ask(it -> it.initialize(KEY, 1, -1));
   }
 
-  /** The open share partition, as a broker would find or open it. On the shard. */
+  /** Returns the share partition, opening it if needed. Must be called on the shard. */
   SharePartition partition() {
     if (partition == null) {
       var parts =
@@ -96,7 +96,7 @@ final class ShareScene implements ShareStateStore, ShareCoordinator.Host {
         LOCK_MS, DELIVERY_LIMIT, maxLocks, true, true, reset, scheduling, deadLetterTopic);
   }
 
-  /** On the shard. */
+  /** Must be called on the shard. */
   void changeLeader() {
     partition().close(new RefusedException(ErrorCode.NOT_LEADER_OR_FOLLOWER, "deposed"));
     log.leaderEpoch++;
@@ -140,7 +140,7 @@ final class ShareScene implements ShareStateStore, ShareCoordinator.Host {
     return result.join();
   }
 
-  /** The offsets that a member gets now, after what was under way has settled. */
+  /** Lets pending work finish, then returns the offsets that a member acquires. */
   List<Long> fetch(String member, int maxRecords) {
     run(this::partition);
     pass(20);
@@ -189,7 +189,7 @@ final class ShareScene implements ShareStateStore, ShareCoordinator.Host {
     return CompletableFuture.completedStage(null);
   }
 
-  /** A call that fails is lost, or arrives long after its failure. */
+  /** A failed call is either lost, or reaches the coordinator long after it failed. */
   private <T> CompletionStage<T> call(Function<ShareCoordinator, Decision<T>> question) {
     if (draw.chance(stateFailures)) {
       if (stateFailures < 1 && draw.anyBoolean()) {

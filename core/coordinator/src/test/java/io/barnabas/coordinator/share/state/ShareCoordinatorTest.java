@@ -59,7 +59,7 @@ class ShareCoordinatorTest {
       return runtime.ask(question).toCompletableFuture().join();
     }
 
-    /** What a coordinator knows that loads what pruning has left. */
+    /** Returns a new coordinator loaded from the pruned log. */
     ShareCoordinator loadedAnew() {
       List<CoordinatorRecord> log = runtime.committedRecords();
       ShareCoordinator fresh = start().machine();

@@ -15,17 +15,17 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Assigns tasks evenly, stateful ones too, and moves as few as that allows. A task that must move
- * goes where its state is. No process gets a task twice. The same arguments give the same result.
+ * Balances both all tasks and stateful tasks across members, moving as few as possible. A moved
+ * task prefers a member that has its state. No process gets the same task twice. Deterministic.
  */
 public final class StickyAssignor {
   public static final String NAME = "sticky";
 
   /**
-   * A member as the assignor sees it.
+   * The assignor's view of a member.
    *
-   * @param before its target until now
-   * @param stored the tasks of which it has reported state on its disk
+   * @param before the member's previous target assignment
+   * @param stored the tasks for which the member has reported local state
    */
   public record Candidate(
       String memberId,
@@ -37,8 +37,9 @@ public final class StickyAssignor {
   /**
    * How standby tasks are placed.
    *
-   * @param standbys for each stateful task, as far as there are other processes
-   * @param tags the client tags over whose values the copies of a task are spread
+   * @param standbys the number of standbys per stateful task, limited by the number of other
+   *     processes
+   * @param tags the client tags across which a task's replicas are spread
    */
   public record Rules(int standbys, List<String> tags) {}
 
@@ -49,7 +50,10 @@ public final class StickyAssignor {
   private final List<Worker> workers = new ArrayList<>();
   private final Map<String, Host> hosts = new HashMap<>();
 
-  /** Who had a task in some role, or has its state; the former active member first. */
+  /**
+   * For each task, the members that previously held it or have its state. The previous active owner
+   * comes first.
+   */
   private final Map<TaskId, List<Worker>> warm = new HashMap<>();
 
   private final Map<TaskId, List<Worker>> placed = new HashMap<>();
@@ -71,7 +75,7 @@ public final class StickyAssignor {
     workers.forEach(worker -> worker.member.stored().forEach(task -> warmOf(task).add(worker)));
   }
 
-  /** Gives the target of each member, by its id. */
+  /** Returns the target assignments by member id. */
   public static Map<String, Tasks> assign(
       List<Candidate> members, List<TaskId> stateful, List<TaskId> stateless, Rules rules) {
     if (members.isEmpty()) {
@@ -93,14 +97,17 @@ public final class StickyAssignor {
     return placed.computeIfAbsent(task, _ -> new ArrayList<>());
   }
 
-  /** A state directory belongs to a process, so any of its members will do. */
+  /**
+   * Returns all members of the processes that have a task's state, since a process's members share
+   * its state directory.
+   */
   private Stream<Worker> nearState(TaskId task) {
     return warmOf(task).stream().map(it -> it.host).distinct().flatMap(it -> it.workers.stream());
   }
 
   private void assignActive(List<TaskId> tasks, int total) {
     Quota quota = new Quota(total);
-    // By partition, so that a member that must give some up keeps a part of each subtopology.
+    // Sort by partition, so that a member that loses tasks keeps some from each subtopology.
     List<TaskId> byPartition =
         tasks.stream().sorted(Comparator.comparingInt(TaskId::partition)).toList();
     placeActive(
@@ -154,7 +161,10 @@ public final class StickyAssignor {
     }
   }
 
-  /** In how many tags a member differs from all that have the task; -1 if its process has it. */
+  /**
+   * Counts the tags in which a member differs from all holders of the task. Returns -1 if the
+   * member's process already has the task.
+   */
   private long spread(TaskId task, Worker worker) {
     List<Worker> others = placedOf(task);
     if (others.stream().anyMatch(it -> it.host == worker.host)) {
@@ -175,7 +185,7 @@ public final class StickyAssignor {
     placedOf(task).add(worker);
   }
 
-  /** Every member gets the same number; the remainder is spread over the processes. */
+  /** Gives every member the same number of tasks, and spreads the remainder over the processes. */
   private final class Quota {
     private final int least;
     private final int remainder;

@@ -13,14 +13,14 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Tasks of one member, which has each in one role. Immutable. */
+/** One member's tasks, each with a single role. Immutable. */
 public record Tasks(SortedMap<TaskId, TaskRole> roles) {
   public static final Tasks NONE = new Tasks(Collections.emptySortedMap());
 
-  /** An estimate for one task, with its entries in a group's indexes. */
+  /** The estimated heap size of one task, including its entries in a group's indexes. */
   public static final long TASK_BYTES = 200;
 
-  /** Reads the three lists of a message. */
+  /** Reads the active, standby and warm-up task lists of a message. */
   public static <T> Tasks from(
       List<T> active,
       List<T> standby,
@@ -42,7 +42,7 @@ public record Tasks(SortedMap<TaskId, TaskRole> roles) {
     return new Tasks(roles);
   }
 
-  /** Makes one list of a message, with an element for each subtopology. */
+  /** Builds a message's task list for one role, with an element for each subtopology. */
   public <T> List<T> map(TaskRole role, BiFunction<String, List<Integer>, T> element) {
     Map<String, List<Integer>> partitions = new LinkedHashMap<>();
     roles.forEach(
@@ -74,7 +74,7 @@ public record Tasks(SortedMap<TaskId, TaskRole> roles) {
     return roles.isEmpty();
   }
 
-  /** Whether one of the others is here in the same role. */
+  /** Whether any task in {@code others} is held here in the same role. */
   public boolean containsAny(Tasks others) {
     return others.roles.entrySet().stream().anyMatch(it -> roles.get(it.getKey()) == it.getValue());
   }

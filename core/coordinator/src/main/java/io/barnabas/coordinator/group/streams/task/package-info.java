@@ -1,4 +1,4 @@
-/** The tasks of streams groups, and who is to run them. */
+/** The tasks of streams groups, and their assignment to members. */
 @NullMarked
 package io.barnabas.coordinator.group.streams.task;
 

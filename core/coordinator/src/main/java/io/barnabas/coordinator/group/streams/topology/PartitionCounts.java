@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Works out how many partitions the internal topics of a topology need, by the rules of Kafka
- * Streams: so the topics that an application has made under the classic protocol fit.
+ * Computes the partition counts of a topology's internal topics. It follows the rules of Kafka
+ * Streams, so that topics created under the classic protocol remain valid.
  */
 final class PartitionCounts {
   private final Topology topology;
@@ -43,12 +43,12 @@ final class PartitionCounts {
     topology.internalTopics().map(TopicInfo::name).forEach(this::compareWithExisting);
   }
 
-  /** Why the existing topics do not fit; null when they do. */
+  /** Returns why the existing topics don't match the topology, or null if they do. */
   @Nullable String conflict() {
     return conflict;
   }
 
-  /** What a topic has, or will have when it is created. */
+  /** Returns a topic's partition count, or the count that it will be created with. */
   int of(String name) {
     TopicCatalog.Topic topic = catalog.find(name);
     return topic == null ? needed.getOrDefault(name, 0) : topic.partitionCount();
@@ -64,7 +64,10 @@ final class PartitionCounts {
                     "subtopology " + subtopology.subtopologyId() + " has no source topic"));
   }
 
-  /** Unless it says otherwise, a repartition topic is as wide as the widest input of its writer. */
+  /**
+   * A repartition topic without a fixed partition count gets the largest count among the inputs of
+   * the subtopology that writes it.
+   */
   private void countRepartitionTopics() {
     Map<String, List<Subtopology>> readers = new HashMap<>();
     for (Subtopology it : topology.subtopologies()) {
@@ -87,7 +90,10 @@ final class PartitionCounts {
     }
   }
 
-  /** Gives the topics that have got their count by this. */
+  /**
+   * Sets the partition counts of a subtopology's sink topics, and returns the topics that were
+   * newly set.
+   */
   private List<String> countSinks(Subtopology writer) {
     int widest =
         Topology.inputsOf(writer)
@@ -102,7 +108,10 @@ final class PartitionCounts {
     return sinks;
   }
 
-  /** Source topics and fixed counts must agree, and the other repartition topics follow them. */
+  /**
+   * Source topics and fixed-size repartition topics must have equal partition counts. The other
+   * repartition topics adopt that count.
+   */
   private void copartition(SortedSet<String> names) {
     SortedMap<String, Integer> given = new TreeMap<>();
     names.stream()

@@ -3,7 +3,7 @@ package io.barnabas.coordinator.group.streams.topology;
 import io.barnabas.protocol.message.StreamsGroupHeartbeatResponse.Status;
 import org.jspecify.annotations.Nullable;
 
-/** What a heartbeat's response says of obstacles, in the order of their codes (KIP-1071). */
+/** The status codes of a StreamsGroupHeartbeat response (KIP-1071). */
 public enum StreamsStatus {
   STALE_TOPOLOGY(0),
   MISSING_SOURCE_TOPICS(1),

@@ -20,9 +20,9 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The topology of a streams group, as its record has it. Not to be changed.
+ * The stored topology of a streams group. Must not be modified.
  *
- * @param subtopologies by their id; numbers in their order
+ * @param subtopologies sorted by id, with numeric ids in numeric order
  */
 public record Topology(int epoch, List<Subtopology> subtopologies) {
 
@@ -39,7 +39,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
   }
 
   /**
-   * Reads what a member sends when it joins.
+   * Validates and converts the topology sent by a joining member.
    *
    * @throws RefusedException INVALID_REQUEST, STREAMS_INVALID_TOPOLOGY
    */
@@ -102,7 +102,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
     subtopology.copartitionGroups().forEach(group -> copartitioned(subtopology, group));
   }
 
-  /** The names of a group's topics, which it has as indexes. */
+  /** Resolves a copartition group's topic indexes to names. */
   static SortedSet<String> copartitioned(Subtopology subtopology, CopartitionGroup group) {
     SortedSet<String> names = new TreeSet<>();
     group.sourceTopics().forEach(index -> names.add(at(subtopology.sourceTopics(), index)));
@@ -123,7 +123,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
     return new RefusedException(ErrorCode.STREAMS_INVALID_TOPOLOGY, why);
   }
 
-  /** Whether the two differ only in the order of their lists, which clients take from sets. */
+  /** Compares topologies ignoring list order, because clients build the lists from sets. */
   public boolean isEquivalentTo(Topology other) {
     return epoch == other.epoch && unordered().equals(other.unordered());
   }
@@ -177,7 +177,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         .orElse(null);
   }
 
-  /** Those that the coordinator creates. */
+  /** Returns the repartition and changelog topics, which the coordinator creates. */
   Stream<TopicInfo> internalTopics() {
     return subtopologies.stream()
         .flatMap(
@@ -194,7 +194,7 @@ public record Topology(int epoch, List<Subtopology> subtopologies) {
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  /** With its {@link TopologyPlan}. */
+  /** Includes the size of the topology's {@link TopologyPlan}. */
   public long heapBytes() {
     long bytes = internalTopics().mapToLong(Topology::heapBytes).sum();
     for (Subtopology it : subtopologies) {

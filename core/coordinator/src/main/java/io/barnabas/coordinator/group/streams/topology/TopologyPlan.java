@@ -14,12 +14,12 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A topology on the topics as they are. Not to be changed.
+ * A topology resolved against the cluster's current topics. Must not be modified.
  *
  * @param obstacle why no task can be assigned; null when the plan is ready
- * @param partitions of the topology's topics, by name
- * @param taskCounts by subtopology id; empty unless the plan is ready
- * @param missingTopics the internal topics that are to be created
+ * @param partitions the partition counts by topic name
+ * @param taskCounts the task counts by subtopology id; empty unless the plan is ready
+ * @param missingTopics the internal topics to create
  */
 public record TopologyPlan(
     Topology topology,
@@ -28,9 +28,10 @@ public record TopologyPlan(
     Map<String, Integer> taskCounts,
     List<CreatableTopic> missingTopics) {
   /**
-   * Makes the plan.
+   * Resolves a topology.
    *
-   * @throws RefusedException STREAMS_INVALID_TOPOLOGY where no topics could make it work
+   * @throws RefusedException STREAMS_INVALID_TOPOLOGY if it is invalid regardless of which topics
+   *     exist
    */
   public static TopologyPlan of(Topology topology, TopicCatalog catalog) {
     List<String> missingSources =

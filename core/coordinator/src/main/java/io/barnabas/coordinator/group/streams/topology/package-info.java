@@ -1,6 +1,4 @@
-/**
- * What follows from a Kafka Streams topology and the cluster's topics: tasks and internal topics.
- */
+/** Derives tasks and internal topics from a Kafka Streams topology and the cluster's topics. */
 @NullMarked
 package io.barnabas.coordinator.group.streams.topology;
 
