@@ -9,12 +9,12 @@ import io.barnabas.protocol.message.DeleteTopicsRequest;
 import io.barnabas.protocol.message.ElectLeadersRequest;
 import java.util.concurrent.TimeUnit;
 
-/** Drops a command whose client has given up while it waited for the controller, as Kafka does. */
+/** Drops a command whose client timeout expired in the controller's queue, as Kafka does. */
 final class CommandTimeout {
   private CommandTimeout() {}
 
   /**
-   * A time-out of 0 or less is of a client that does not wait for the result.
+   * A timeout of 0 or less never expires: it means that the client does not wait for the result.
    *
    * @throws RefusedException REQUEST_TIMED_OUT
    */

@@ -7,12 +7,12 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.TextSizes.Kind;
 import java.util.Map;
 
-/** Tells how near a cluster is to the limits that this node enforces when it is the controller. */
+/** Reports how close the cluster is to the limits that this node enforces as controller. */
 @Internal
 public final class ControllerLimits {
   private ControllerLimits() {}
 
-  /** The replicas of the fullest broker. Walks all partitions. */
+  /** Returns the highest replica count of any broker. Scans all partitions. */
   public static int mostReplicas(ClusterImage image) {
     return new PartitionLimit(image, Long.MAX_VALUE).mostReplicas();
   }

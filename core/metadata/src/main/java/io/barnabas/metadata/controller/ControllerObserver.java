@@ -1,15 +1,15 @@
 package io.barnabas.metadata.controller;
 
-/** Hears what a controller does, for whoever counts. Called on its shard. */
+/** Receives controller events for metrics. Called on the controller's shard. */
 public interface ControllerObserver {
   ControllerObserver NONE = new ControllerObserver() {};
 
-  /** A command has waited so long, and was decided in so long. */
+  /** Reports a command's queue time and processing time. */
   default void onDecided(long queuedNs, long processingNs) {}
 
-  /** A command could not be decided, or records could not be committed by a leader. */
+  /** Called when processing a command fails, or when the active controller can't commit records. */
   default void onMetadataError() {}
 
-  /** A node, perhaps another, is the active controller in this epoch. */
+  /** Called when any node becomes the active controller. */
   default void onActiveController(int epoch) {}
 }

@@ -11,11 +11,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Counts one kind of metadata, such as ACLs, and its text during one request. Every node holds all
- * of it, also at its start, so more than fits would keep nodes down for good.
+ * Limits the entry count and text size of one kind of metadata, such as ACLs, during one request.
+ * Every node loads all metadata at startup, so exceeding the heap would keep nodes down
+ * permanently.
  */
 final class MetadataLimit {
-  /** Many times what an entry takes: clusters have much of one kind, and little of the others. */
+  /**
+   * Many times an entry's real size. Clusters tend to have a lot of one kind of metadata and little
+   * of the others.
+   */
   private static final int HEAP_BYTES_PER_ENTRY = 8 << 10;
 
   private static final int HEAP_BYTES_PER_TEXT_BYTE = 32;
@@ -39,9 +43,9 @@ final class MetadataLimit {
   }
 
   /**
-   * Counts a new entry in.
+   * Counts a new entry.
    *
-   * @throws RefusedException if there is no room for it
+   * @throws RefusedException if it exceeds a limit
    */
   void add(Kind kind, long textBytes) {
     if (count >= max) {
@@ -54,9 +58,9 @@ final class MetadataLimit {
   }
 
   /**
-   * Counts text in that comes without a new entry. What does not grow is always allowed.
+   * Counts text added to an existing entry. A change that adds no bytes is always allowed.
    *
-   * @throws RefusedException if there is no room for it
+   * @throws RefusedException if it exceeds a limit
    */
   void grow(Kind kind, long growthBytes) {
     if (growthBytes > MAX_GROWTH_BYTES) {
@@ -73,7 +77,7 @@ final class MetadataLimit {
     addedBytes.put(kind, added);
   }
 
-  /** The used fraction of the entries, or of the text of one of these kinds if that is more. */
+  /** Returns the highest used fraction among the entry limit and these kinds' text limits. */
   double usage(Kind... kinds) {
     long textBytes = Stream.of(kinds).mapToLong(sizes::bytesOf).max().orElse(0);
     return Math.max(

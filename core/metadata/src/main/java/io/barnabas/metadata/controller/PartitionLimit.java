@@ -17,18 +17,21 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps one request from giving a broker more replicas than it has memory for. Brokers do not tell
- * their heap, so unless {@code max.broker.partitions} is set it is taken to be the controller's,
- * and to hold as much other state.
+ * Keeps a request from giving a broker more replicas than it has memory for. Brokers don't report
+ * their heap, so unless {@code max.broker.partitions} is set, they are assumed to have the
+ * controller's heap size and the same amount of other state.
  */
 public final class PartitionLimit {
-  /** A replica that has been written to, and its metadata, as the scale benchmark measures it. */
+  /** The heap for a non-empty replica and its metadata, as measured by the scale benchmark. */
   public static final int REPLICA_BYTES = 5_120;
 
-  /** With its pieces in packs and its entries in restore points, as backup-heap measures it. */
+  /**
+   * Also covers the replica's entries in backup packs and restore points, as measured by the
+   * backup-heap benchmark.
+   */
   public static final int BACKED_UP_REPLICA_BYTES = 2 * REPLICA_BYTES;
 
-  /** Groups and transactions have to work on a full broker too. */
+  /** Exempt from the limit, because groups and transactions must also work on a full broker. */
   private static final Set<String> EXEMPT = Set.of("__consumer_offsets", "__transaction_state");
 
   private final ClusterImage image;
@@ -41,7 +44,7 @@ public final class PartitionLimit {
     this.maxReplicas = maxReplicas;
   }
 
-  /** The replicas that one broker may have while it holds no other state. */
+  /** Returns a broker's replica limit, assuming that it holds no other state. */
   public static long of(BrokerConfig config, ResourceBudget budget) {
     return of(config, budget, new StateMemory(budget));
   }
@@ -50,30 +53,30 @@ public final class PartitionLimit {
     if (config.maxBrokerPartitions() > 0) {
       return config.maxBrokerPartitions();
     }
-    // A dedicated controller is usually given less memory than its brokers. It can't see what they
-    // use, so it counts on the share that they do not lend.
+    // A dedicated controller usually has less memory than its brokers, hence the doubling. It can't
+    // see their usage, so it counts only the share reserved for partitions.
     return config.cluster().isBroker()
         ? heldBy(memory, replicaBytes(config))
         : budget.of(Share.PARTITIONS) / replicaBytes(config) * 2;
   }
 
-  /** The heap that is reckoned for each replica. */
+  /** Returns the estimated heap per replica. */
   @Internal
   public static int replicaBytes(BrokerConfig config) {
     return config.backup().isEnabled() ? BACKED_UP_REPLICA_BYTES : REPLICA_BYTES;
   }
 
   /**
-   * The replicas that a budget has room for, without other state.
+   * Returns how many replicas fit in a budget, assuming no other state.
    *
-   * @deprecated It does not know of a backup, which takes heap for each replica.
+   * @deprecated This overload ignores backup, which needs more heap per replica.
    */
   @Deprecated
   public static long heldBy(ResourceBudget budget) {
     return heldBy(new StateMemory(budget), REPLICA_BYTES);
   }
 
-  /** The replicas that a broker's budget has room for, without other state. */
+  /** Returns how many replicas fit in a broker's budget, assuming no other state. */
   @Internal
   public static long heldBy(ResourceBudget budget, BrokerConfig config) {
     return heldBy(new StateMemory(budget), replicaBytes(config));
@@ -83,7 +86,7 @@ public final class PartitionLimit {
     return memory.of(StateMemory.Kind.PARTITIONS).limitBytes() / replicaBytes;
   }
 
-  /** The replicas of the fullest broker. */
+  /** Returns the highest replica count of any broker. */
   int mostReplicas() {
     return existing().values().stream().mapToInt(it -> it).max().orElse(0);
   }
@@ -93,7 +96,7 @@ public final class PartitionLimit {
   }
 
   /**
-   * Counts new replicas in.
+   * Counts new replicas.
    *
    * @throws RefusedException if a broker has no room for them
    */

@@ -12,13 +12,14 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * How a topic from the bucket begins. In CreateTopics it is a tagged field.
+ * The id and initial epoch of a topic restored from the bucket, sent as a tagged field in
+ * CreateTopics.
  *
- * @param epoch above every leader epoch and partition epoch that the topic has had
+ * @param epoch higher than every leader epoch and partition epoch that the topic has had
  */
 @Internal
 public record RestoredTopic(Uuid id, int epoch) {
-  /** Far above what Kafka will number. */
+  /** Far above any tag that Kafka will assign. */
   private static final int TAG = 10_000;
 
   private static final int SIZE_TAG = 10_010;
@@ -49,7 +50,9 @@ public record RestoredTopic(Uuid id, int epoch) {
     throw RefusedException.invalidRequest("A restored topic needs an unused id and a valid epoch.");
   }
 
-  /** Asks for a {@link io.barnabas.metadata.image.RetentionHold} too. */
+  /**
+   * Adds the tagged field, and also requests a {@link io.barnabas.metadata.image.RetentionHold}.
+   */
   public CreatableTopic addTo(CreatableTopic topic, long restoredBytes) {
     var size =
         new RawTaggedField(SIZE_TAG, ByteBuffer.allocate(Long.BYTES).putLong(0, restoredBytes));
@@ -71,7 +74,10 @@ public record RestoredTopic(Uuid id, int epoch) {
     return topic.unknownTaggedFields(List.of(new RawTaggedField(TAG, bytes.putInt(epoch).flip())));
   }
 
-  /** While the leader is recovering (KIP-704), a replica without files looks into the bucket. */
+  /**
+   * Starts the partition as RECOVERING (KIP-704), which makes a replica without local files look
+   * for its log in the bucket.
+   */
   public PartitionRecord begin(PartitionRecord partition) {
     return partition
         .topicId(id)

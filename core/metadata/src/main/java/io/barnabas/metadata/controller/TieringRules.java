@@ -13,12 +13,15 @@ import io.barnabas.protocol.message.BrokerRegistrationRequest;
 import java.util.List;
 import java.util.Map;
 
-/** Keeps tiered topics and brokers that can't read the bucket out of one cluster. */
+/** Ensures that a cluster with tiered topics has no brokers that can't read the bucket. */
 final class TieringRules {
 
   private TieringRules() {}
 
-  /** Brokers race to choose the owner id, and a cluster that lost it would lose its bucket. */
+  /**
+   * The owner id can be set only once: brokers race to choose it, and changing it would lock the
+   * cluster out of its bucket.
+   */
   static void checkClaim(
       ConfigResource resource, Map<String, String> before, Map<String, String> wanted) {
     String id = before.get(BucketClaim.OWNER_ID);
@@ -40,8 +43,8 @@ final class TieringRules {
   }
 
   /**
-   * Whether a change of all brokers' configs only claims a bucket, or renews the claim. No policy
-   * knows these names.
+   * Whether a cluster-wide config change only claims the bucket or renews the claim. Policy plugins
+   * don't know these settings.
    */
   static boolean isUpkeep(ClusterImage image, List<String> named, Map<String, String> wanted) {
     boolean isStep =
@@ -55,7 +58,10 @@ final class TieringRules {
             .containsAll(ClusterState.withConfigs(image, ConfigResource.ALL_BROKERS).keySet());
   }
 
-  /** Judged by registrations, as a dedicated controller has no bucket of its own. */
+  /**
+   * Checks tiering support through node registrations, because a dedicated controller has no bucket
+   * configured.
+   */
   static void checkTopic(
       ClusterImage image, BrokerConfig controller, String topic, Map<String, String> wanted) {
     if (!Tiering.isEnabled(wanted)

@@ -6,11 +6,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * What a cluster remembers of its bucket, in the {@link ClusterState}.
+ * A cluster's claim on its bucket, stored in the {@link ClusterState}.
  *
  * @param ownerId chosen before the bucket is first used; empty until then
  * @param generation 0 until the bucket has been claimed
- * @param sequence rises while the cluster runs, which tells it from old copies of its disks
+ * @param sequence increases while the cluster runs, which distinguishes it from old copies of its
+ *     disks
  */
 @Internal
 public record BucketClaim(String ownerId, long generation, long sequence) {
@@ -31,12 +32,15 @@ public record BucketClaim(String ownerId, long generation, long sequence) {
         ClusterState.SEQUENCE.read(entries));
   }
 
-  /** A new generation leaps ahead, so that a fenced copy can't pass by taking its number. */
+  /**
+   * The sequence jumps ahead with each generation, so that a fenced copy of the cluster can't
+   * regain access just by adopting the generation number.
+   */
   public long nextSequence() {
     return Math.max(sequence + 1, (generation - 1) * NUMBERS_PER_GENERATION);
   }
 
-  /** The records that make a cluster remember this. */
+  /** Returns the records that store this claim. */
   public List<ConfigRecord> records() {
     return List.of(
         ClusterState.OWNER_ID.record(ownerId),

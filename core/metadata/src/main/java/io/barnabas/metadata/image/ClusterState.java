@@ -16,9 +16,9 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
- * What the cluster itself remembers, for the whole of it or for a topic. Config records carry it,
- * as nodes of every make and release keep those, but the image holds it apart from the configs. A
- * new entry is a {@link StateKey} whose name begins with {@link #PREFIX}.
+ * Internal state of the cluster or of a topic. It is stored in config records, which every Kafka
+ * and Barnabas release preserves, but the image keeps it separate from the configs. To add an
+ * entry, define a {@link StateKey} whose name starts with {@link #PREFIX}.
  */
 @Internal
 public final class ClusterState {
@@ -28,7 +28,10 @@ public final class ClusterState {
   public static final FeatureRange FEATURE =
       new FeatureRange("barnabas.state", (short) 0, (short) 1);
 
-  /** To be raised in the same batch as the first entry that a node must not overlook. */
+  /**
+   * The state's format version. Raise it in the same batch as the first entry that older nodes must
+   * not ignore.
+   */
   public static final StateKey<Integer> VERSION = new StateKey<>(PREFIX + "version", INT.orElse(1));
 
   private static final StateFormat<Set<Integer>> BROKERS =
@@ -39,7 +42,7 @@ public final class ClusterState {
   public static final StateKey<Set<Integer>> DRAINING =
       new StateKey<>(BalancerConfig.DRAIN, BROKERS);
 
-  /** The brokers that have had their share of the replicas. */
+  /** The brokers that have already received their share of the replicas. */
   public static final StateKey<Set<Integer>> BALANCED =
       new StateKey<>(BalancerConfig.KNOWN, BROKERS);
 
@@ -50,7 +53,10 @@ public final class ClusterState {
   public static final StateKey<Long> SEQUENCE =
       new StateKey<>(BucketClaim.SEQUENCE, LONG.orElse(0L));
 
-  /** How often the topic {@code _schemas} was deleted. Records may still use the ids it had. */
+  /**
+   * The number of times {@code _schemas} was deleted. Existing records may still use its old schema
+   * ids.
+   */
   public static final StateKey<Integer> SCHEMA_DELETIONS =
       new StateKey<>(PREFIX + "schemas.deletions", INT.orElse(0));
 
@@ -59,7 +65,7 @@ public final class ClusterState {
 
   private ClusterState() {}
 
-  /** Whether a config record of this name holds state. */
+  /** Whether a config record with this name holds cluster state rather than a config. */
   public static boolean holds(ConfigResource resource, String name) {
     return isReserved(name) || (resource.equals(ConfigResource.ALL_BROKERS) && isSetting(name));
   }
@@ -69,7 +75,7 @@ public final class ClusterState {
     return name.startsWith(PREFIX) || name.startsWith(LinkSettings.STORED);
   }
 
-  /** These entries are cluster-wide settings too: a request that names one changes it. */
+  /** Whether an entry is also a cluster-wide setting, which config requests can change. */
   static boolean isSetting(String name) {
     return FOR_OPERATORS.contains(name)
         || name.equals(OWNER_ID.name())
@@ -85,21 +91,26 @@ public final class ClusterState {
     return !ConfigTable.BROKER.usable(Map.of(setting, value)).isEmpty();
   }
 
-  /** A copy of a resource's entries that are settings too. */
+  /** Returns a copy of a resource's state entries that are also settings. */
   public static Map<String, String> settings(ClusterImage image, ConfigResource resource) {
     Map<String, String> settings = new TreeMap<>(image.state(resource));
     settings.keySet().removeIf(it -> !isSetting(it));
     return settings;
   }
 
-  /** A copy of all that config requests see of a resource. */
+  /**
+   * Returns a copy of a resource's configs, plus the state entries that config requests can see.
+   */
   public static Map<String, String> withConfigs(ClusterImage image, ConfigResource resource) {
     Map<String, String> all = settings(image, resource);
     all.putAll(image.configs(resource));
     return all;
   }
 
-  /** With ZooKeeper no controller registers, and any broker may be the active one. */
+  /**
+   * With ZooKeeper this checks the brokers, because controllers don't register and any broker may
+   * be the controller.
+   */
   public static boolean isKnownToControllers(ClusterImage image) {
     return image.controllers().isEmpty()
         ? image.brokers().values().stream()

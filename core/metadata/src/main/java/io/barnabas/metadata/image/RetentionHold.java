@@ -4,11 +4,10 @@ import io.barnabas.environment.Internal;
 import java.util.Map;
 
 /**
- * Keeps retention from deleting what a restore has just brought back. An entry of a topic's {@link
- * ClusterState}.
+ * Keeps retention from deleting newly restored records. Stored in the topic's {@link ClusterState}.
  *
- * @param restoredBytes of the largest partition
- * @param limits the topic's own retention configs at the restore
+ * @param restoredBytes the size of the largest restored partition
+ * @param limits the topic's retention overrides at the time of the restore
  */
 @Internal
 public record RetentionHold(long restoredMs, long restoredBytes, String limits) {
@@ -22,7 +21,8 @@ public record RetentionHold(long restoredMs, long restoredBytes, String limits) 
               .orElse(new RetentionHold(0, 0, "")));
 
   /**
-   * The inherited limits at the restore. 0.4.0 compares {@link #limits} as text, so they are apart.
+   * The default retention limits at the time of the restore. Stored separately, because 0.4.0
+   * compares {@link #limits} as text.
    */
   private static final StateKey<String> DEFAULTS =
       new StateKey<>(ClusterState.PREFIX + "restored.defaults", StateFormat.WORD.orElse(""));
@@ -30,7 +30,7 @@ public record RetentionHold(long restoredMs, long restoredBytes, String limits) 
   /**
    * Adds a hold to a new topic's configs.
    *
-   * @param defaults what a topic without its own configs has
+   * @param defaults the retention configs of a topic without overrides
    */
   public static void addTo(
       Map<String, String> configs, Map<String, String> defaults, long nowMs, long restoredBytes) {
@@ -40,7 +40,7 @@ public record RetentionHold(long restoredMs, long restoredBytes, String limits) 
     }
   }
 
-  /** Its time is 0 for a topic that was never restored. */
+  /** Returns a topic's hold, whose {@code restoredMs} is 0 if the topic was never restored. */
   public static RetentionHold of(ClusterImage image, String topic) {
     return KEY.read(image.state(ConfigResource.ofTopic(topic)));
   }
@@ -51,22 +51,25 @@ public record RetentionHold(long restoredMs, long restoredBytes, String limits) 
         + configs.getOrDefault("retention.bytes", "");
   }
 
-  /** Restored records count as new, and stay for a day at least. -1 if there is no hold. */
+  /**
+   * Returns when the hold ends, or -1 if there is none. Restored records get a full retention
+   * period, and at least one day.
+   */
   public long untilMs(long retentionMs) {
     return restoredMs > 0 ? restoredMs + Math.clamp(retentionMs, MIN_MS, Long.MAX_VALUE / 2) : -1;
   }
 
   /**
-   * Whether the topic sets {@code retention.ms} or {@code retention.bytes} lower than it was at the
-   * restore. The operator then wants records deleted, so that limit applies at once. A restore by
-   * 0.4.0 has not noted the limits that the topic inherited, so none is lower than those.
+   * Whether the topic sets {@code retention.ms} or {@code retention.bytes} lower than at the
+   * restore. The operator then wants records deleted, so that limit applies immediately. Restores
+   * by 0.4.0 did not record default limits, so for them only a lowered override is detected.
    */
   public boolean isLowered(String limit, ClusterImage image, String topic) {
     ConfigResource resource = ConfigResource.ofTopic(topic);
     String now = image.configs(resource).get(limit);
     String own = limitIn(limits, limit);
     String before = own.isEmpty() ? limitIn(DEFAULTS.read(image.state(resource)), limit) : own;
-    // -1 is no limit, and so the largest.
+    // Compare unsigned, so that -1 (unlimited) is the largest value.
     return now != null
         && !before.isEmpty()
         && Long.compareUnsigned(valueOf(now), valueOf(before)) < 0;
@@ -84,7 +87,10 @@ public record RetentionHold(long restoredMs, long restoredBytes, String limits) 
     }
   }
 
-  /** Beyond this a partition's retention goes on, or a busy topic would fill the disk. */
+  /**
+   * Returns the partition size at which retention resumes, so that a busy topic can't fill the
+   * disk.
+   */
   public long maxBytes() {
     return 2 * restoredBytes + SLACK_BYTES;
   }

@@ -17,16 +17,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The schema of one value of the {@link ClusterState}. Reader and writer follow from it.
+ * The text format of one {@link ClusterState} value, with its parser and writer.
  *
- * @param words how many words it takes as the field of a record
- * @param fallback the default, which is not stored; null for a value that is required
+ * @param words the number of space-separated words that the value takes as a record field
+ * @param fallback the default, which is not stored; null if the value is required
  */
 @Internal
 public record StateFormat<T>(
     Function<String, T> reader, Function<T, String> writer, int words, @Nullable T fallback) {
 
-  /** Any text, so not for the field of a record. */
+  /** Arbitrary text. It may contain spaces, so it can't be a record field. */
   public static final StateFormat<String> TEXT = of(it -> it);
 
   public static final StateFormat<String> WORD =
@@ -35,7 +35,7 @@ public record StateFormat<T>(
   public static final StateFormat<Long> LONG = of(it -> Long.valueOf(it.strip()));
   public static final StateFormat<Boolean> BOOLEAN = flag("true", "false");
 
-  /** For a type whose {@code toString} the reader understands. */
+  /** Creates a format that writes with {@code toString} and parses with {@code reader}. */
   public static <T> StateFormat<T> of(Function<String, T> reader) {
     return new StateFormat<>(reader, String::valueOf, 1, null);
   }
@@ -45,7 +45,7 @@ public record StateFormat<T>(
         it -> require(it.equals(yes) || it.equals(no), it.equals(yes)), it -> it ? yes : no);
   }
 
-  /** An element is parsed when it is asked for. */
+  /** Creates a list format whose elements are parsed lazily. */
   public static <T> StateFormat<List<T>> list(
       StateFormat<T> element, String separator, String end) {
     return TEXT.map(
@@ -67,8 +67,8 @@ public record StateFormat<T>(
   }
 
   /**
-   * A record's components in their order, separated by spaces. Trailing ones that have their
-   * default are left out, so a field can be appended without changing the values that lack it.
+   * Creates a format that writes a record's components in order, separated by spaces. Trailing
+   * defaults are omitted, so a field can be appended without changing existing values.
    */
   public static <T extends Record> StateFormat<T> record(Class<T> type, StateFormat<?>... fields) {
     int words = Stream.of(fields).mapToInt(StateFormat::words).sum();
@@ -84,7 +84,7 @@ public record StateFormat<T>(
     return new StateFormat<>(reader, writer, words, value);
   }
 
-  /** Null stands for a value that is not stored. */
+  /** Parses a value. A null text means that no value is stored. */
   T parse(@Nullable String text) {
     if (text == null && fallback != null) {
       return fallback;

@@ -11,17 +11,21 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Reads and writes one entry of the {@link ClusterState}, or a family that begins with its name.
+ * Reads and writes one {@link ClusterState} entry, or a family of entries with this name as their
+ * prefix.
  */
 @Internal
 public record StateKey<T>(String name, StateFormat<T> format) {
 
-  /** For an entry of the whole cluster. */
+  /** Reads a cluster-wide entry. */
   public T get(ClusterImage image) {
     return read(image.state(ConfigResource.ALL_BROKERS));
   }
 
-  /** A setting with a bad value, which a Kafka controller may commit, has its default. */
+  /**
+   * Returns the default for a setting with an invalid value, which a Kafka controller may have
+   * committed.
+   */
   public T read(Map<String, String> entries) {
     String text = entries.get(name);
     boolean isBad =
@@ -29,7 +33,7 @@ public record StateKey<T>(String name, StateFormat<T> format) {
     return format.parse(isBad ? null : text);
   }
 
-  /** The members of the family, by the rest of their names. */
+  /** Returns all entries with this prefix, keyed by the rest of their names. */
   public SortedMap<String, T> readAll(Map<String, String> entries) {
     SortedMap<String, T> found = new TreeMap<>();
     entries.forEach(
@@ -45,12 +49,15 @@ public record StateKey<T>(String name, StateFormat<T> format) {
     entries.compute(name, (_, _) -> format.print(value));
   }
 
-  /** The record that sets an entry of the whole cluster. */
+  /** Returns the record that sets a cluster-wide entry. */
   public ConfigRecord record(T value) {
     return ConfigResource.ALL_BROKERS.record(name, format.print(value));
   }
 
-  /** The request that sets an entry that is a setting too. Earlier controllers take it as well. */
+  /**
+   * Returns a request to set an entry that is also a setting. Controllers of earlier releases
+   * accept it too.
+   */
   public IncrementalAlterConfigsRequest request(T value) {
     var cluster =
         new AlterConfigsResource()
@@ -60,7 +67,7 @@ public record StateKey<T>(String name, StateFormat<T> format) {
     return new IncrementalAlterConfigsRequest().resources(List.of(cluster));
   }
 
-  /** A member of the family. */
+  /** Returns the key of one entry with this prefix. */
   public StateKey<T> at(Object member) {
     return new StateKey<>(name + member, format);
   }

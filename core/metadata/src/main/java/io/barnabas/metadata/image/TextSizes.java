@@ -11,16 +11,16 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The bytes of heap that names and values take in an image, for each kind of metadata whose length
- * clients choose. Kept up as records are replayed, so that a limit costs no walk over the image.
+ * The heap used by names and values in an image, for each kind of metadata whose length clients
+ * control. Updated during replay, so that checking a limit needs no scan of the image.
  */
 public final class TextSizes {
-  /** For each config and renewer, of which one entry may have any number. */
+  /** The overhead per config or token renewer, since one entry may have any number of them. */
   private static final int ELEMENT_BYTES = 32;
 
   private final Map<Kind, Long> bytes = new EnumMap<>(Kind.class);
 
-  /** Each is bounded apart, so that one that is full does not block the others. */
+  /** Each kind has its own limit, so that a full kind does not block the others. */
   public enum Kind {
     ACLS,
     USERS,
@@ -85,7 +85,7 @@ public final class TextSizes {
         .sum();
   }
 
-  /** With the resource's name: each record of a snapshot repeats it. */
+  /** Includes the resource name, because every record in a snapshot repeats it. */
   static long ofConfig(ConfigResource resource, String name, @Nullable String value) {
     return value == null ? 0 : ELEMENT_BYTES + of(resource.name()) + of(name) + of(value);
   }

@@ -6,11 +6,15 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Tells the topics that this cluster tiers from those that Apache Kafka does, in another format.
+ * Distinguishes topics tiered by Barnabas from topics tiered by Apache Kafka, which uses another
+ * format.
  */
 @Internal
 public record Tiering(ClusterImage image) {
-  /** Brokers that can tier register with it, and controllers that keep the others out. */
+  /**
+   * Registered by brokers that support tiering, and by controllers that can reject brokers without
+   * it.
+   */
   public static final FeatureRange FEATURE =
       new FeatureRange("barnabas.tiered.storage", (short) 0, (short) 1);
 
@@ -20,15 +24,15 @@ public record Tiering(ClusterImage image) {
     return Boolean.parseBoolean(topicConfigs.getOrDefault("remote.storage.enable", "").trim());
   }
 
-  /** Tiered by either. */
+  /** Returns the topics tiered by either Barnabas or Kafka. */
   public Stream<TopicImage> topics() {
     return image.topics().all().stream()
         .filter(it -> isEnabled(image.configs(ConfigResource.ofTopic(it.name()))));
   }
 
   /**
-   * Before the bucket is claimed only registrations tell. With ZooKeeper, Kafka's brokers have
-   * none.
+   * Whether Barnabas tiers the topic. Until the bucket is claimed, only broker registrations show
+   * this; with ZooKeeper, Kafka's brokers have no registration.
    */
   public boolean isOwn(TopicImage tiered) {
     return (!BucketClaim.of(image).ownerId().isEmpty()
@@ -39,7 +43,10 @@ public record Tiering(ClusterImage image) {
                 .anyMatch(image.brokers()::containsKey));
   }
 
-  /** Those that are down count too: they must be able to come back. */
+  /**
+   * Returns the brokers without tiering support, including those that are down, since they must be
+   * able to rejoin.
+   */
   public List<Integer> unableBrokers() {
     return image.brokers().values().stream()
         .filter(it -> !it.features().contains(FEATURE))

@@ -7,8 +7,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Marks a topic that a takeover has given unlimited retention, until the operator sets one. An
- * entry of the topic's {@link ClusterState}.
+ * Marks a topic that got unlimited retention in a takeover, until the operator chooses its
+ * retention. Stored in the topic's {@link ClusterState}.
  */
 @Internal
 public final class UndecidedRetention {
@@ -18,17 +18,17 @@ public final class UndecidedRetention {
 
   private UndecidedRetention() {}
 
-  /** The records that keep all of a topic for now. */
+  /** Returns the records that set unlimited retention and add the mark. */
   public static List<Message> begin(String topic) {
     ConfigResource resource = ConfigResource.ofTopic(topic);
     return List.of(resource.record(RETENTION, UNLIMITED), resource.record(KEY, "1"));
   }
 
   /**
-   * The record that ends it, if a change of configs decides the retention. Naming the same value
-   * does.
+   * Returns the record that removes the mark if a config change sets the retention, even to the
+   * same value.
    *
-   * @param wanted all that will be set for the resource
+   * @param wanted the resource's complete configs after the change
    */
   public static Optional<Message> end(
       ClusterImage image, ConfigResource resource, List<String> named, Map<String, String> wanted) {
@@ -41,7 +41,7 @@ public final class UndecidedRetention {
         : Optional.empty();
   }
 
-  /** A sentence for the operator, while there is such a topic. */
+  /** Returns a warning for the operator while any topic is marked. */
   public static Optional<String> warning(ClusterImage image) {
     long topics =
         image.topics().all().stream()

@@ -9,9 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/**
- * Notes the mirror topics that one request deletes, so that their links don't create them again.
- */
+/** Records the mirror topics that one request deletes, so that their links don't recreate them. */
 public final class DeletedMirrors {
   private final ClusterImage image;
   private final Map<String, Predicate<String>> chosen = new HashMap<>();
@@ -22,7 +20,7 @@ public final class DeletedMirrors {
     bytes = LinkChange.bytesOf(image.state(ConfigResource.ALL_BROKERS));
   }
 
-  /** The records that go with a topic's deletion. */
+  /** Returns the records to commit with a topic's deletion. */
   public List<Message> note(String topic) {
     String link = MirrorTopic.of(image, topic).map(MirrorTopic::link).orElse(null);
     if (link == null

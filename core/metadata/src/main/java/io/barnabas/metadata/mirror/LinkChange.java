@@ -31,12 +31,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Decides a command on a link. Each method gives its records, or throws {@link RefusedException}.
+ * Handles a command on a mirror link. Each method returns the metadata records to write, or throws
+ * {@link RefusedException}.
  */
 public final class LinkChange {
   private static final int MAX_LINKS = 100;
 
-  /** All links are in one znode. */
+  /** All links must fit in one znode. */
   static final int MAX_BYTES = 768 << 10;
 
   private static final int MAX_ACLS = 20_000;
@@ -58,7 +59,10 @@ public final class LinkChange {
     wanted = new TreeMap<>(before);
   }
 
-  /** Whether a broker may register: one that can't mirror would take writes to mirror topics. */
+  /**
+   * Whether a broker may register. A broker without mirroring support would accept writes to mirror
+   * topics.
+   */
   public static boolean admits(ClusterImage image, BrokerRegistrationRequest broker) {
     return broker.features().stream().anyMatch(it -> it.name().equals(MirrorLink.FEATURE.name()))
         || MirrorLink.all(image).isEmpty();
@@ -93,13 +97,15 @@ public final class LinkChange {
         "A cluster has at most " + MAX_LINKS + " mirrors.");
     SHARES_IDS.write(wanted, image.nextProducerId() != 0);
     List<Message> records = revised();
-    // Both clusters count from 0, and an id that both give makes records look like duplicates.
+    // Both clusters allocate producer ids from 0. Skip ahead, because a shared id would make
+    // records look like duplicates.
     if (image.nextProducerId() < Long.MAX_VALUE / 2) {
       long gap = (1L << 40) + Math.floorMod(randomness.nextLong(), (1L << 48) - (1L << 40));
       records.addFirst(
           new ProducerIdsRecord().brokerId(-1).nextProducerId(image.nextProducerId() + gap));
     }
-    // No other node could keep an earlier release out, but that refuses an unknown feature.
+    // A single node has no other controller to reject a downgrade. Set a feature level instead,
+    // since earlier releases refuse unknown features.
     if (cluster.isAlone()) {
       records.add(featureLevel(1));
     }
@@ -121,7 +127,8 @@ public final class LinkChange {
     MirrorLink next = new MirrorLink(name, wanted);
     boolean isMoved =
         !old.list(LinkSettings.BOOTSTRAP_SERVERS).equals(next.list(LinkSettings.BOOTSTRAP_SERVERS));
-    // Else whoever may alter a link could have its password sent to a server of their own.
+    // Require the credentials again, or anyone who may alter the link could send its password to
+    // their own server.
     if (wanted.containsKey(LinkChecks.JAAS)
         && (isMoved || !old.security().equals(next.security()))) {
       LinkChecks.require(
@@ -241,7 +248,10 @@ public final class LinkChange {
     }
   }
 
-  /** By the clock, a link that is created again does not repeat its predecessor's revisions. */
+  /**
+   * Revisions are based on the clock, so that a recreated link does not reuse its predecessor's
+   * revisions.
+   */
   private List<Message> revised() {
     MirrorLink link = new MirrorLink(name, wanted);
     LinkChecks.check(link, cluster.zooKeeper().isPresent());

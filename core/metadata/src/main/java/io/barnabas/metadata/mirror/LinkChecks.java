@@ -17,8 +17,8 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * Checks a link's settings. They come from a client, so they must not reach the broker's own keys,
- * tickets or tokens. No message quotes a secret.
+ * Validates a link's settings. They come from a client, so they must not give access to the
+ * broker's own keys, tickets or tokens. Error messages never quote secrets.
  */
 final class LinkChecks {
   static final String JAAS = "sasl.jaas.config";
@@ -30,7 +30,8 @@ final class LinkChecks {
   private LinkChecks() {}
 
   /**
-   * Returns whether a link uses a setting. Of a client's other settings only the names are kept.
+   * Validates a setting, and returns whether links use it. For unused client settings, only the
+   * name is stored.
    */
   static boolean checkSetting(String key, String value) {
     require(

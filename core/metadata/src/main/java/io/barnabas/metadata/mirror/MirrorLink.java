@@ -32,19 +32,19 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A link to a source cluster. Its entries of the cluster's state are named {@code
+ * A link to a source cluster. Its cluster state entries are named {@code
  * barnabas.mirror.<link>/<key>}.
  *
- * @param stored by key: settings, and the entries of {@link MirrorSchema}
+ * @param stored the link's settings and {@link MirrorSchema} entries, by key
  */
 public record MirrorLink(String name, Map<String, String> stored) {
   public static final FeatureRange FEATURE = FeatureRange.mirroring();
 
-  /** The security settings that a broker does not have. */
+  /** The security settings that exist only for clients. */
   static final List<String> CLIENTS_ONLY =
       List.of("security.protocol", "sasl.mechanism", LinkSettings.SECURITY_FILE);
 
-  /** In the order of their names. */
+  /** Returns all links, sorted by name. */
   public static List<MirrorLink> all(ClusterImage image) {
     String suffix = "/" + REVISION.name();
     return image.state(ConfigResource.ALL_BROKERS).keySet().stream()
@@ -73,12 +73,12 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return LinkSettings.STORED + name + "/";
   }
 
-  /** Rises with each change of the settings. */
+  /** Returns the revision, which increases with each change of the settings. */
   public long revision() {
     return REVISION.read(stored);
   }
 
-  /** Empty before the first contact. */
+  /** Returns an empty string until the link first reaches its source. */
   public String sourceClusterId() {
     return SOURCE.read(stored);
   }
@@ -88,7 +88,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return SHARES_IDS.read(stored);
   }
 
-  /** Unresolved. */
+  /** Returns unresolved addresses. */
   public List<InetSocketAddress> bootstrapServers() {
     return list(LinkSettings.BOOTSTRAP_SERVERS).stream().map(MirrorLink::address).toList();
   }
@@ -101,7 +101,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
         Integer.parseInt(bare.substring(colon + 1)));
   }
 
-  /** A client's settings for TLS and SASL, with their secrets. */
+  /** Returns the TLS and SASL client settings, including secrets. */
   public Map<String, String> security() {
     Map<String, String> security = new TreeMap<>(stored);
     security.keySet().removeIf(it -> !isSecurity(it));
@@ -113,7 +113,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
     LinkChecks.checkSecurity(security());
   }
 
-  /** The names of its settings that others must not read. Trusted certificates are public. */
+  /** Returns the names of the link's secret settings. Trusted certificates are not secret. */
   public List<String> credentials() {
     return security().keySet().stream()
         .filter(it -> isSecret(it) && !it.equals("ssl.truststore.certificates"))
@@ -127,7 +127,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
         || key.equals(LinkSettings.SECURITY_FILE);
   }
 
-  /** Whether connections that were made for the other serve this one too. */
+  /** Whether this link can reuse connections opened for {@code other}. */
   public boolean connectsAs(MirrorLink other) {
     return bootstrapServers().equals(other.bootstrapServers())
         && security().equals(other.security())
@@ -136,7 +136,8 @@ public record MirrorLink(String name, Map<String, String> stored) {
   }
 
   /**
-   * Which topics get a mirror. It leaves out those deleted here. Each call compiles the patterns.
+   * Returns the filter for topics to mirror, excluding those deleted in this cluster. Each call
+   * compiles the patterns.
    */
   public NameFilter topics() {
     return new NameFilter(
@@ -145,7 +146,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
             .toList());
   }
 
-  /** The topics that its settings ask for, deleted ones too. */
+  /** Returns the topics that the link's settings select, including deleted topics. */
   public Predicate<String> chosenTopics() {
     return new NameFilter(list(LinkSettings.TOPICS_INCLUDE), list(LinkSettings.TOPICS_EXCLUDE))
         .or(it -> copiesSchemas() && it.equals(SchemasTopic.NAME));
@@ -155,7 +156,10 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return new NameFilter(list(LinkSettings.TOPICS_EXCLUDE), List.of()).test(topic);
   }
 
-  /** A link that lists no topics leaves the choice to the failback. */
+  /**
+   * Whether a failback may include a topic. A link with an empty include list allows any topic that
+   * is not excluded.
+   */
   public boolean failsBack(String topic) {
     return !excludes(topic)
         && (list(LinkSettings.TOPICS_INCLUDE).isEmpty() || chosenTopics().test(topic));
@@ -173,7 +177,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return Boolean.parseBoolean(text(LinkSettings.ACLS_ENABLE));
   }
 
-  /** The hashes of the ACLs that it has copied. */
+  /** Returns the hashes of the ACLs that the link has copied. */
   public Set<Long> copiedAcls() {
     return ACLS.readAll(stored).values().stream()
         .flatMap(List::stream)
@@ -196,7 +200,7 @@ public record MirrorLink(String name, Map<String, String> stored) {
     return Integer.parseInt(text(LinkSettings.REQUEST_TIMEOUT_MS));
   }
 
-  /** For each broker; -1 for no limit. */
+  /** Returns the per-broker limit, or -1 for no limit. */
   public long throttleBytesPerSecond() {
     return Long.parseLong(text(LinkSettings.THROTTLE));
   }

@@ -21,7 +21,7 @@ import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 
-/** Mirroring's entries of the cluster's state. */
+/** The cluster state entries used by mirroring. */
 final class MirrorSchema {
   private static final StateFormat<Boolean> MARK = flag("", "false").orElse(false);
   private static final StateFormat<Long> HASH =
@@ -33,7 +33,7 @@ final class MirrorSchema {
           record(End.class, LONG, LONG, INT).orElse(End.NONE),
           record(Cut.class, LONG, INT).orElse(Cut.NONE));
 
-  // Of the whole cluster, below a link's prefix and beside its settings.
+  // Cluster-wide entries, stored with a link's settings under its prefix.
   static final StateKey<Long> REVISION = new StateKey<>("@revision", LONG.orElse(0L));
   static final StateKey<String> SOURCE = new StateKey<>("@source.cluster.id", TEXT.orElse(""));
   static final StateKey<Boolean> SHARES_IDS =
@@ -42,7 +42,7 @@ final class MirrorSchema {
   static final StateKey<Boolean> IGNORED = new StateKey<>("@ignored/", MARK);
   static final StateKey<List<Long>> ACLS = new StateKey<>("@acls/", list(HASH, " ", ""));
 
-  // Of a topic.
+  // Per-topic entries.
   static final StateKey<Topic> TOPIC =
       new StateKey<>(
           STORED + "state",

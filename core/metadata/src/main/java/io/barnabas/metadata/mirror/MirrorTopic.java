@@ -20,8 +20,8 @@ import java.util.TreeMap;
 import java.util.stream.IntStream;
 
 /**
- * A topic that is or was a mirror; see {@link MirrorTopicDescription}. One entry of the topic holds
- * its state, and one more each 64 partitions, which are parsed on demand.
+ * A current or former mirror topic; see {@link MirrorTopicDescription}. It is stored as one state
+ * entry for the topic, plus one lazily parsed entry per 64 partitions.
  */
 public record MirrorTopic(
     TopicImage topic,
@@ -56,7 +56,7 @@ public record MirrorTopic(
             stored));
   }
 
-  /** In the order of their names, promoted ones too. */
+  /** Returns all mirror topics, including promoted ones, sorted by name. */
   public static List<MirrorTopic> all(ClusterImage image) {
     return image.state().keySet().stream()
         .filter(it -> it.type() == ConfigResource.Type.TOPIC)
@@ -87,7 +87,7 @@ public record MirrorTopic(
     return state == MirrorState.PROMOTED;
   }
 
-  /** When it was promoted; -1 if it is not. */
+  /** Returns the promotion time, or -1 if the topic is not promoted. */
   public long promotedMs() {
     return PROMOTED_MS.read(stored);
   }
@@ -117,7 +117,7 @@ public record MirrorTopic(
     return MirrorSchema.GAPS.at(partition).read(stored);
   }
 
-  /** Of the partitions that have any, by their numbers. */
+  /** Returns the gaps by partition number, omitting partitions without gaps. */
   public Map<String, Gaps> gaps() {
     return MirrorSchema.GAPS.readAll(stored);
   }

@@ -14,11 +14,11 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
- * Chooses topics or groups by lists of names and RE2 patterns. An entry that could be a topic's
- * name is no pattern: {@code a.b} does not match {@code a-b}.
+ * Selects topics or groups by lists of names and RE2 patterns. An entry that is a valid topic name
+ * matches literally: {@code a.b} does not match {@code a-b}.
  */
 public final class NameFilter implements Predicate<String> {
-  /** Instructions of all patterns in one list. */
+  /** The maximum number of RE2 instructions for all patterns in one list. */
   private static final int MAX_SIZE = 5_000;
 
   private final Entries included;
@@ -35,14 +35,14 @@ public final class NameFilter implements Predicate<String> {
     return included.match(name) && !excluded.match(name);
   }
 
-  /** What is included by its name, and not excluded. */
+  /** Returns the names that are included literally and not excluded. */
   public List<String> names() {
     return included.names.stream().filter(this).toList();
   }
 
   /**
-   * As {@link #names}, with those that no topic could have: an entry without a wildcard, or one
-   * between {@code \\Q} and {@code \\E}.
+   * Like {@link #names}, plus literals that are not valid topic names: entries without a wildcard,
+   * or quoted between {@code \\Q} and {@code \\E}.
    */
   public List<String> literals() {
     return included.literals.stream().filter(this).toList();

@@ -9,12 +9,12 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Marks a topic that was created automatically under a name that a link selects. Should the source
- * get that name, the link may take the topic over while it is empty. In CreateTopics the mark is a
- * tagged field, which a controller of 0.4.0 ignores.
+ * Marks an auto-created topic whose name a link selects. If the source later gets a topic of that
+ * name, the link may take over this topic while it is empty. In CreateTopics the mark is a tagged
+ * field, which a 0.4.0 controller ignores.
  */
 public final class Placeholder {
-  /** Far above what Kafka will number. */
+  /** Far above any tag that Kafka will assign. */
   private static final int TAG = 10_020;
 
   private Placeholder() {}
@@ -24,7 +24,7 @@ public final class Placeholder {
         List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(link))));
   }
 
-  /** Adds a new topic's mark, if it has one, to its entries. */
+  /** Copies the mark, if any, from a CreateTopics request to the new topic's state entries. */
   public static void addTo(Map<String, String> stored, CreatableTopic topic, ClusterImage image) {
     topic.unknownTaggedFields().stream()
         .filter(it -> it.tag() == TAG)

@@ -4,9 +4,9 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.ConfigResource;
 import java.util.Map;
 
-/** The topic setting by which a cutover keeps producers away from its source. */
+/** The topic setting that a cutover uses to block producers on the source cluster. */
 public final class TopicLock {
-  /** It has no broker synonym, so a topic's own configs tell its value. */
+  /** This setting has no broker default, so only the topic's own configs need checking. */
   public static final String SETTING = "read.only";
 
   private TopicLock() {}

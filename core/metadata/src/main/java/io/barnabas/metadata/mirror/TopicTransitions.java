@@ -35,13 +35,16 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Decides commands on the topics of one link. Each method gives its records, or throws {@link
- * RefusedException}.
+ * Handles commands on the topics of one link. Each method returns the metadata records to write, or
+ * throws {@link RefusedException}.
  */
 public record TopicTransitions(ClusterImage image, String link, long nowMs) {
   private static final Set<MirrorState> FOLLOWING = Set.of(MIRRORING, PAUSED, DRAINING);
 
-  /** Of a topic's partitions. All its entries are in one znode. */
+  /**
+   * The most partitions per topic whose gaps are stored, because a topic's entries must fit in one
+   * znode.
+   */
   private static final int MAX_WITH_GAPS = 1_000;
 
   /** The entries that make a new topic a mirror. */
@@ -78,7 +81,10 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
     }
   }
 
-  /** In the states {@code done} there is nothing left to do, and all others refuse. */
+  /**
+   * A state transition. It is a no-op in the {@code done} states, and is rejected in any other
+   * state outside {@code from}.
+   */
   private record Rule(Set<MirrorState> from, MirrorState to, Set<MirrorState> done, String verb) {}
 
   public List<Message> change(MirrorCommand.Change command) {
@@ -125,7 +131,10 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
                     "The mirror " + link + " has no topic " + name + "."));
   }
 
-  /** The topic, if it is as it was seen and still follows its source. */
+  /**
+   * Returns the topic if it is still at the caller's revision and still follows its source; throws
+   * otherwise.
+   */
   public TopicImage following(Seen seen) {
     return find(seen, 0)
         .filter(it -> FOLLOWING.contains(it.state()))
@@ -274,7 +283,10 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
             .allMatch(it -> topic.cut(it.getKey()).offset() == it.getValue());
   }
 
-  /** Completes the cuts that broke off before their elections, as a write to ZooKeeper may. */
+  /**
+   * Completes truncations whose leader epoch bumps were never written, which an interrupted
+   * ZooKeeper write can cause.
+   */
   public static List<Message> completeCuts(ClusterImage image) {
     return MirrorTopic.all(image).stream()
         .flatMap(it -> epochsUpTo(it.topic(), it.partitions()).stream())
@@ -326,7 +338,8 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
     keepGaps(old, stored);
     List<Message> records = replace(old.name(), stored);
     if (state == PROMOTED) {
-      // A topic that has failed back still has the lock of the cutover that took it away.
+      // After a failback, the topic still has the read-only lock from the original cutover. Remove
+      // it.
       ConfigResource topic = ConfigResource.ofTopic(old.name());
       Map<String, String> lock = new TreeMap<>(image.configs(topic));
       lock.keySet().retainAll(Set.of(TopicLock.SETTING));
@@ -339,7 +352,10 @@ public record TopicTransitions(ClusterImage image, String link, long nowMs) {
     old.gaps().forEach((number, gaps) -> MirrorSchema.GAPS.at(number).write(stored, gaps));
   }
 
-  /** The topic's other state stays, also what a later release has added. */
+  /**
+   * Replaces only the topic's mirror entries. Other state is kept, including entries added by later
+   * releases.
+   */
   private List<Message> replace(String topic, Map<String, String> stored) {
     ConfigResource resource = ConfigResource.ofTopic(topic);
     Map<String, String> own = new TreeMap<>(image.state(resource));

@@ -7,12 +7,12 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * What a plan begins with.
+ * The cluster layout from which a balancing plan starts.
  *
- * @param brokers all that are registered
- * @param down those of them that are not in service
- * @param leaving those that are to have nothing in the end
- * @param roomBytes what more each broker can take, where that is known; negative if it is cordoned
+ * @param brokers all registered brokers
+ * @param down the brokers that are not in service
+ * @param leaving the brokers to drain
+ * @param roomBytes each broker's free space, if known; negative if the broker is cordoned
  */
 @Internal
 public record Layout(

@@ -12,7 +12,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 
-/** Shares out each topic's preferred leaders, which copies nothing. */
+/** Balances each topic's preferred leaders across brokers, without moving data. */
 record LeaderSpread(Placement placement) {
   void run() {
     for (boolean isChanging = true; isChanging; ) {
@@ -30,7 +30,10 @@ record LeaderSpread(Placement placement) {
     }
   }
 
-  /** The cluster's totals decide only where the topic's spread gets no worse. */
+  /**
+   * Moves leadership to a less loaded replica. Cluster-wide leader counts matter only if the
+   * topic's balance gets no worse.
+   */
   private boolean pass(Part part) {
     Host leader = placement.host(part.replicas.getFirst());
     if (leader == null || !part.isMovable()) {
@@ -45,7 +48,10 @@ record LeaderSpread(Placement placement) {
     return isBetter;
   }
 
-  /** For brokers that share no partition. Those between them lead as many as before. */
+  /**
+   * Shifts leadership between brokers that share no partition, through a chain of brokers whose
+   * leader counts stay the same.
+   */
   private boolean passAlongAChain(List<Part> parts) {
     String topic = parts.getFirst().topic();
     if (parts.size() < 2) {
@@ -56,7 +62,8 @@ record LeaderSpread(Placement placement) {
             .filter(it -> it.of(topic).leads > 1)
             .sorted(Comparator.<Host>comparingInt(it -> it.of(topic).leads).reversed())
             .toList();
-    // What a broker that leads more has reached in vain is of no use to the next one.
+    // Shared across searches: a broker that was a dead end for a busier leader is also a dead end
+    // for the next.
     Set<Host> seen = new HashSet<>();
     return leaders.stream().anyMatch(first -> seen.add(first) && passFrom(first, topic, seen));
   }

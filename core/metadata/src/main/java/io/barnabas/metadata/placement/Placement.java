@@ -18,7 +18,7 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** Where the replicas are while a plan is made, and which moves the hard goals allow. */
+/** Tracks replica placement during planning, and checks moves against the hard goals. */
 final class Placement {
   private static final Comparator<Part> BY_SHARE =
       Comparator.<Part>comparingDouble(it -> it.share).thenComparingInt(it -> it.order);
@@ -31,11 +31,14 @@ final class Placement {
   private final Set<Integer> working = new HashSet<>();
   private int copies;
 
-  /** A partition. */
+  /** A partition and its planned replicas. */
   static final class Part {
     final PartitionLoad load;
 
-    /** What a replica is of all there is; the number of replicas decides between empty ones. */
+    /**
+     * One replica's fraction of the total load, plus a small constant so that empty partitions are
+     * balanced by count.
+     */
     final double share;
 
     List<Integer> replicas;
@@ -64,7 +67,7 @@ final class Placement {
     }
   }
 
-  /** What a broker has of one topic. */
+  /** A broker's replicas of one topic. */
   static final class Holding {
     private static final Holding NONE = new Holding();
 
@@ -73,7 +76,7 @@ final class Placement {
     int leads;
   }
 
-  /** A broker that is in service and stays. */
+  /** A broker that is in service and not draining. */
   static final class Host {
     final int id;
     final String rack;
@@ -83,7 +86,7 @@ final class Placement {
     private final Map<String, Holding> byTopic = new HashMap<>();
     private long roomBytes;
 
-    /** Hosts are sorted by one topic again and again. */
+    /** Caches the last lookup, because hosts are repeatedly sorted by the same topic. */
     private String lastTopic = "";
 
     private Holding last = Holding.NONE;
@@ -145,7 +148,8 @@ final class Placement {
     int order = 0;
     for (PartitionLoad it : layout.partitions()) {
       Part part = new Part(it, it.bytes() / bytes + it.bytesPerSecond() / rate + least, order++);
-      // A move needs a replica to copy from, and ends only when all that stay are in sync.
+      // A reassignment needs a live replica to copy from, and completes only when all remaining
+      // replicas are in sync.
       part.isMovable =
           it.replicas().stream().anyMatch(working::contains)
               && it.replicas().stream().allMatch(id -> working.contains(id) || isLeaving(id));
@@ -188,12 +192,15 @@ final class Placement {
     return layout.leaving().contains(broker);
   }
 
-  /** How many partitions have got a new replica. */
+  /** Returns the number of partitions that were given a new replica. */
   int copies() {
     return copies;
   }
 
-  /** The possible one whose share is nearest to the wanted one, and below a limit. */
+  /**
+   * Returns the eligible partition whose share is closest to {@code wanted} and below {@code
+   * limit}.
+   */
   static @Nullable Part nearest(
       NavigableSet<Part> parts, double wanted, double limit, Predicate<Part> isPossible) {
     if (parts.isEmpty()) {
@@ -239,7 +246,10 @@ final class Placement {
     return replicas;
   }
 
-  /** The giver's room is not counted: it is free only when the move has ended. */
+  /**
+   * Does not credit the source broker with the space, which is freed only when the reassignment
+   * completes.
+   */
   void move(Part part, int from, Host to, String reason) {
     countLead(part, -1);
     Host giver = hosts.get(from);
@@ -260,7 +270,10 @@ final class Placement {
     changed.add(part);
   }
 
-  /** Of its topic, then of all. */
+  /**
+   * Returns the replica's broker that leads the fewest partitions of this topic. Ties go to the
+   * lowest total leader count.
+   */
   Host leastLeading(Part part) {
     List<Host> candidates = hostsOf(part);
     Host least = candidates.getFirst();
@@ -297,7 +310,10 @@ final class Placement {
     }
   }
 
-  /** Without those that keep a leaving broker that is down: they would never end. */
+  /**
+   * Omits moves that keep a replica on a draining broker that is down, because they would never
+   * complete.
+   */
   List<Move> moves() {
     return changed.stream()
         .filter(it -> !it.replicas.equals(it.load.replicas()) && working.containsAll(it.replicas))

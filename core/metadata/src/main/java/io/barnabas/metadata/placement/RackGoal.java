@@ -9,8 +9,9 @@ import java.util.Map;
 import java.util.Set;
 
 /**
- * A partition is to lie in as many racks as it has replicas, or in all. A broker that is down keeps
- * its rack among them. One whose rack is unknown may be in any.
+ * Requires a partition to span as many racks as it has replicas, or all racks if there are fewer.
+ * Racks of brokers that are down still count. A broker without a known rack counts as a distinct
+ * rack.
  */
 @Internal
 public final class RackGoal {
@@ -18,9 +19,9 @@ public final class RackGoal {
   private final int rackCount;
 
   /**
-   * Of these registered brokers.
+   * Creates the goal for the registered brokers.
    *
-   * @param leaving those that are to be emptied
+   * @param leaving the brokers to drain
    */
   public RackGoal(Collection<Place> brokers, Set<Integer> leaving) {
     for (Place place : brokers) {
@@ -31,12 +32,15 @@ public final class RackGoal {
     rackCount = Set.copyOf(racks.values()).size();
   }
 
-  /** Whether any placement could break it. */
+  /** Whether any placement could violate this goal. */
   public boolean applies() {
     return rackCount > 1;
   }
 
-  /** In how many more racks the replicas should be. One that leaves may still go anywhere. */
+  /**
+   * Returns how many more racks the replicas should span. A replica on a draining broker counts as
+   * a distinct rack, since it can still move anywhere.
+   */
   public int lacking(List<Integer> replicas) {
     if (!applies()) {
       return 0;

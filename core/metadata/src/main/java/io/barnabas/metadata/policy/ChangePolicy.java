@@ -3,9 +3,12 @@ package io.barnabas.metadata.policy;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Decides about proposals, away from the controller's shard. */
+/** Validates proposed changes off the controller's shard. */
 @FunctionalInterface
 public interface ChangePolicy {
-  /** Completes later, by {@code back}; fails with {@link RefusedException} to refuse. */
+  /**
+   * Completes asynchronously on {@code back}. Fails with {@link RefusedException} to reject the
+   * proposal.
+   */
   CompletionStage<?> validate(Proposal proposal, Executor back);
 }

@@ -13,19 +13,23 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The policy's verdicts on one command. The controller can't wait, so it decides on trial: while
- * that leaves proposals open, it drops the result, has them reviewed, and decides again. What is
- * committed is thus exactly what was reviewed, whatever happened meanwhile. One shard.
+ * The policy's verdicts for one command. The controller can't block, so it runs the command
+ * tentatively. If that produces unreviewed proposals, it discards the result, has them reviewed,
+ * and runs the command again. Only reviewed changes are committed, even if the cluster changed in
+ * between. Confined to one shard.
  */
 public final class PolicyReview {
-  /** Bounds the queue behind a slow policy, which clients fill with retries after this time. */
+  /**
+   * Bounds the queue behind a slow policy. After this long, clients would fill the queue with
+   * retries.
+   */
   private static final long MAX_WAIT_NS = TimeUnit.SECONDS.toNanos(30);
 
   private final Optional<ChangePolicy> policy;
   private final Map<Proposal, Optional<RefusedException>> verdicts = new HashMap<>();
   private final Queue<Proposal> open = new ArrayDeque<>();
 
-  /** After one missed deadline, the rest of the command does not wait for more. */
+  /** Set after a timeout, so that the command's remaining proposals fail without waiting. */
   private @Nullable RefusedException timeout;
 
   /**
@@ -40,7 +44,7 @@ public final class PolicyReview {
     }
   }
 
-  /** Throws the policy's refusal; false while the proposal is open. */
+  /** Returns false if the proposal still needs review, and throws if the policy rejected it. */
   public boolean check(Proposal proposal) {
     Optional<RefusedException> verdict =
         verdicts.getOrDefault(proposal, Optional.ofNullable(timeout));
@@ -58,7 +62,7 @@ public final class PolicyReview {
     return !open.isEmpty();
   }
 
-  /** Asks about the open proposals, one after the other. */
+  /** Submits the unreviewed proposals to the policy, one at a time. */
   public void settle(Shard shard, Runnable then) {
     Proposal next = open.poll();
     if (next == null) {

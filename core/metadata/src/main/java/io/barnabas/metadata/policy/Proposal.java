@@ -21,9 +21,9 @@ public sealed interface Proposal {
       implements Proposal {}
 
   /**
-   * New configs of a resource.
+   * A config change for a resource.
    *
-   * @param values those that change; null for one that is deleted
+   * @param values the changed configs; a null value means deletion
    */
   record Configs(ConfigResource resource, Map<String, @Nullable String> values)
       implements Proposal {}

@@ -1,4 +1,4 @@
-/** Has an operator's policy review new topics and config changes. */
+/** Runs an operator's policy on new topics and config changes. */
 @Internal
 @NullMarked
 package io.barnabas.metadata.policy;

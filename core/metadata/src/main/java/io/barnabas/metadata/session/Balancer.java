@@ -33,9 +33,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Gives new brokers their share, empties draining ones and repairs the spread over racks, by the
- * steps of {@link BalancerPlan}. It sets no throttle: brokers limit replicas that arrive by
- * themselves. To be used on the controller's shard.
+ * Runs the steps of {@link BalancerPlan} to fill new brokers, empty draining brokers and repair
+ * rack placement. Sets no throttle, because brokers limit incoming replicas themselves. Confined to
+ * the controller's shard.
  */
 @Internal
 public final class Balancer {
@@ -43,7 +43,7 @@ public final class Balancer {
 
   private static final long BUSY_PAUSE_MS = 100;
 
-  /** A step reads all partitions, so the pause grows with them. */
+  /** A step scans all partitions, so the pause grows with the partition count. */
   private static final int PARTITIONS_PER_PAUSE_MS = 10;
 
   private final Tasks tasks;
@@ -58,7 +58,6 @@ public final class Balancer {
   /** The last image in which there was nothing to do. */
   private @Nullable ClusterImage atRest;
 
-  /** A partition of a topic. */
   public record PartitionName(String topic, int partition) {
     @Override
     public String toString() {
@@ -84,7 +83,8 @@ public final class Balancer {
   }
 
   /**
-   * To be called before the controller opens. Works while it is enabled and the controller leads.
+   * Must be called before the controller opens. The balancer runs while it is enabled and the
+   * controller is active.
    */
   public static Balancer start(
       Shard shard,
@@ -150,12 +150,13 @@ public final class Balancer {
         && one.state(ConfigResource.ALL_BROKERS).equals(other.state(ConfigResource.ALL_BROKERS));
   }
 
-  /** Plans off the shard, so the cluster may have changed when the step is known. */
+  /** Plans off the shard, so the cluster may have changed by the time the plan is ready. */
   private CompletionStage<Boolean> take(Supplier<BalancerPlan.Step> planning, ClusterImage image) {
     return lane.submit(_ -> planning.get())
         .thenCompose(
             step ->
-                // An operator's reassignment that is not yet committed would be overwritten.
+                // Act only while the controller is idle, or an operator's uncommitted reassignment
+                // could be overwritten.
                 isWorking() && controller.isIdle() && hasSameBrokers(image, controller.image())
                     ? take(step, image)
                     : CompletableFuture.completedStage(true));

@@ -27,10 +27,14 @@ import java.util.function.Predicate;
 
 /** Decides the balancer's next step from one image, so any controller can take the work over. */
 final class BalancerPlan {
-  /** Of one commit, with those that only change the preferred leader. */
+  /**
+   * The most partition changes per commit, including those that only change the preferred leader.
+   */
   private static final int MAX_CHANGES = 1_000;
 
-  /** What a partition weighs at least, or a few records would outweigh all the empty ones. */
+  /**
+   * A partition's minimum weight. Without it, a few records would outweigh all empty partitions.
+   */
   private static final long MIN_BYTES = 1 << 20;
 
   private final ClusterImage image;
@@ -42,14 +46,17 @@ final class BalancerPlan {
 
   sealed interface Step {}
 
-  /** The partitions' sizes are needed to go on. */
+  /** Planning needs the partition sizes to continue. */
   record Measure(Function<Balancer.Disks, Step> then) implements Step {}
 
   record Reassign(List<Move> moves) implements Step {}
 
   record Cancel(List<PartitionName> partitions) implements Step {}
 
-  /** Stores who has had a share, after the preferred leaders of some partitions are elected. */
+  /**
+   * Elects the preferred leaders of some partitions, then stores which brokers have received their
+   * share.
+   */
   record Remember(Set<Integer> known, List<PartitionName> elections) implements Step {}
 
   record AwaitMoves() implements Step {}
@@ -87,7 +94,7 @@ final class BalancerPlan {
   }
 
   private Step next(int maxMoves) {
-    // Turning the balancer on does not even out brokers that are in use.
+    // When the balancer is first enabled, brokers that already hold replicas count as balanced.
     Set<Integer> served = without(known.isEmpty() ? holders : known, draining);
     if (!served.equals(known)) {
       return new Remember(served, List.of());
@@ -160,14 +167,17 @@ final class BalancerPlan {
     return new Layout(places(image), down, draining, loads, roomBytes);
   }
 
-  /** A reassignment ends only when all replicas that stay are in sync. */
+  /** A reassignment completes only when all remaining replicas are in sync. */
   private boolean isMovable(PartitionImage partition) {
     return Drains.hasLiveLeader(image, partition)
         && partition.replicas().stream()
             .allMatch(id -> partition.isr().contains(id) || draining.contains(id));
   }
 
-  /** Never one whose new replicas alone are in sync: taking that back would lose records. */
+  /**
+   * Whether a reassignment is stuck on a draining broker that is down. False if only the adding
+   * replicas are in sync, because cancelling would then lose records.
+   */
   private boolean awaitsAbandonedBroker(PartitionImage partition) {
     ReplicaPlan plan = ReplicaPlan.of(partition);
     return plan.isUnderWay()

@@ -4,19 +4,25 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.HashSet;
 import java.util.Set;
 
-/** What the active controller knows of the life of one registration of a broker. */
+/** The active controller's liveness state for one broker registration. */
 final class BrokerSession {
-  /** In place of a connection's id, for the broker in the controller's own process. */
+  /** The connection id of the broker in the controller's own process. */
   static final long IN_PROCESS = Long.MIN_VALUE;
 
   private static final long NO_CONNECTION = Long.MIN_VALUE + 1;
 
-  /** Further ones are treated as any other process that asks for the id. */
+  /**
+   * Incarnations beyond this limit are treated like any other process that tries to register this
+   * broker id.
+   */
   static final int MAX_DUPLICATES = 16;
 
   private final long epoch;
 
-  /** Incarnations that asked for the id, and those of them that ran beside this one. */
+  /**
+   * Incarnations whose registration was rejected. They become duplicates once a later heartbeat
+   * shows that this broker was still running.
+   */
   private final Set<Uuid> rejected = new HashSet<>();
 
   private final Set<Uuid> duplicates = new HashSet<>();
@@ -25,7 +31,7 @@ final class BrokerSession {
   private long appliedOffset = -1;
   private long handOverOffset = Long.MAX_VALUE;
 
-  /** Since the last heartbeat, or the last attempt to fence it. */
+  /** Time since the last heartbeat or fencing attempt. */
   private long silentMs;
 
   private long sinceHeartbeatMs;
@@ -33,7 +39,7 @@ final class BrokerSession {
   private long heartbeats;
   private int unansweredHeartbeats;
 
-  /** By which the last heartbeat came, while it is open. */
+  /** The connection that carried the last heartbeat, while it is open. */
   private long connection = NO_CONNECTION;
 
   private boolean isFencing;
@@ -41,7 +47,7 @@ final class BrokerSession {
   private boolean isProbed;
   private boolean isProbedAlive;
 
-  /** Its listener did not always refuse this controller, as one behind NAT does. */
+  /** False if the broker's listener has refused every probe, as it may behind NAT. */
   private boolean isReachable;
 
   /** A probe was refused, and no heartbeat has come since. */
@@ -63,17 +69,20 @@ final class BrokerSession {
     return sinceHeartbeatMs;
   }
 
-  /** The silence between its last two heartbeats. */
+  /** Returns the time between the last two heartbeats. */
   long lastIntervalMs() {
     return lastIntervalMs;
   }
 
-  /** Whether it has sent a heartbeat to this controller. */
+  /** Whether the broker has sent a heartbeat to this controller. */
   boolean isHeard() {
     return heartbeats > 0;
   }
 
-  /** It serves clients, and may not have learnt of this controller's election yet. */
+  /**
+   * Whether the broker responds to probes but has sent no heartbeat, perhaps because it has not yet
+   * learned of this controller's election.
+   */
   boolean isLookingForController() {
     return isProbedAlive && !isHeard();
   }
@@ -91,17 +100,23 @@ final class BrokerSession {
     return isRefused;
   }
 
-  /** Whether it shows that this controller's probes reach other machines. */
+  /** Whether this broker shows that the controller's probes can reach other machines. */
   boolean provesProbes() {
     return isProbedAlive && connection >= 0;
   }
 
-  /** A listener that worked refuses, and the connection for heartbeats has closed too. */
+  /**
+   * A broker is dead if its previously reachable listener refuses connections and its heartbeat
+   * connection has closed.
+   */
   boolean isDead() {
     return isReachable && isRefused && connection == NO_CONNECTION;
   }
 
-  /** At ever longer intervals, for a listener that refuses may do so for good. */
+  /**
+   * Probes an unreachable listener at doubling intervals, because it may refuse connections
+   * permanently.
+   */
   boolean isDueForProbe() {
     return !isReachable && connection >= 0 && Long.bitCount(heartbeats) == 1;
   }
@@ -117,13 +132,13 @@ final class BrokerSession {
     isRefused |= result == BrokerProbe.Result.GONE;
   }
 
-  /** A listener of its process refuses, which this node reached before it was elected. */
+  /** Called when a listener that this node reached before its election now refuses connections. */
   void onListenerGone() {
     isReachable = true;
     isRefused = true;
   }
 
-  /** Returns whether its heartbeats came by that connection. */
+  /** Returns whether the closed connection carried the broker's heartbeats. */
   boolean onConnectionClosed(long closed) {
     boolean wasUsed = connection == closed;
     if (wasUsed) {
@@ -164,17 +179,19 @@ final class BrokerSession {
     isFencing = true;
   }
 
-  /** Whether fencing it was asked for since its last heartbeat. */
+  /** Whether fencing was requested since the last heartbeat. */
   boolean isFencing() {
     return isFencing;
   }
 
-  /** Brings fencing closer, but not the time at which its id is free. */
+  /**
+   * Makes the broker get fenced sooner, without freeing its id for a new registration any sooner.
+   */
   void shortenBy(long ms) {
     silentMs += ms;
   }
 
-  /** Notes how far the broker has applied the metadata log, and how far that is committed. */
+  /** Records the broker's applied metadata offset, given the current committed offset. */
   void onMetadataOffset(long applied, long committed) {
     if (applied != appliedOffset || applied >= committed) {
       appliedOffset = applied;
@@ -186,7 +203,10 @@ final class BrokerSession {
     return appliedOffset >= offset;
   }
 
-  /** The committed offset at the first call, by which the broker had handed over its partitions. */
+  /**
+   * Returns the committed offset from the first call, at which point the broker had handed over its
+   * partitions.
+   */
   long handOverOffset(long committed) {
     handOverOffset = Math.min(handOverOffset, committed);
     return handOverOffset;
@@ -197,7 +217,10 @@ final class BrokerSession {
     return ageMs - progressAtMs;
   }
 
-  /** A broker sends no heartbeat while its last one waits for the controller's disk. */
+  /**
+   * Advances time. Silence is not counted while a heartbeat waits for the controller's disk,
+   * because the broker sends no other heartbeat meanwhile.
+   */
   void pass(long ms, boolean isFenced) {
     ageMs += isFenced ? 0 : ms;
     if (unansweredHeartbeats == 0) {

@@ -7,17 +7,17 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How soon a silent node is given up. Short times hold between nodes that have both agreed to them:
- * not for Apache Kafka's nodes, earlier releases, ZooKeeper mode, or where the operator set a time.
+ * The timeouts for detecting a failed node. Fast timeouts apply only if both nodes opt in, which
+ * excludes Apache Kafka nodes, earlier releases, ZooKeeper mode and explicitly configured timeouts.
  */
 public record FailureDetection(BrokerConfig config) {
-  /** The session of a broker that has agreed to it. */
+  /** The session timeout of a broker that has opted in. */
   static final int FAST_SESSION_MS = 2_000;
 
   static final int FAST_HEARTBEAT_MS = 250;
   private static final String HEARTBEAT = "broker.heartbeat.interval.ms";
 
-  /** By this a broker agrees. No cluster ever finalizes it. */
+  /** A broker opts in by registering this feature. The feature is never finalized. */
   private static final FeatureRange FEATURE =
       new FeatureRange("barnabas.fast.heartbeat", (short) 0, (short) 1);
 
@@ -25,7 +25,7 @@ public record FailureDetection(BrokerConfig config) {
     return broker != null && broker.features().contains(FEATURE);
   }
 
-  /** What this broker adds to its registration. */
+  /** Returns the features that this broker adds to its registration. */
   public List<FeatureRange> features() {
     return agrees() ? List.of(FEATURE) : List.of();
   }
@@ -34,17 +34,17 @@ public record FailureDetection(BrokerConfig config) {
     return isLeftToUs(HEARTBEAT) ? FAST_HEARTBEAT_MS : config.cluster().heartbeatIntervalMs();
   }
 
-  /** The silence after which this broker may have been fenced. */
+  /** Returns how long this broker can go without a heartbeat before it may be fenced. */
   public int ownSessionMs() {
     return agrees() ? FAST_SESSION_MS : config.cluster().sessionTimeoutMs();
   }
 
-  /** Whether this controller gives the short session to brokers that agree. */
+  /** Whether this controller uses the fast session timeout for brokers that opt in. */
   public boolean shortensSessions() {
     return isLeftToUs("broker.session.timeout.ms");
   }
 
-  /** Whether this voter may give up a silent quorum leader before the fetch timeout. */
+  /** Whether this voter may treat a silent quorum leader as failed before the fetch timeout. */
   public boolean shortensFetchTimeout() {
     return isLeftToUs("controller.quorum.fetch.timeout.ms");
   }

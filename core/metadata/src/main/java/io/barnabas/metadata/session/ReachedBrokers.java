@@ -6,8 +6,8 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Probes each registration once, on standby controllers too. Only a listener that did not refuse
- * this node then shows by a later refusal that its process is dead. To be used on one shard.
+ * Probes each broker registration once, including on standby controllers. A later refused
+ * connection proves a broker dead only if this first probe was not refused. Confined to one shard.
  */
 final class ReachedBrokers {
   private final BrokerProbe probe;

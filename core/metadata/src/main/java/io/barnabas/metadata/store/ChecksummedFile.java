@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /**
- * A few bytes that are overwritten in place with one sync. They only repeat what another file says,
- * so content that is torn or corrupt counts as none. Blocking.
+ * A small checksummed file, overwritten in place with one sync. Its content is redundant, so a torn
+ * or corrupt file is treated as absent. All I/O is blocking.
  */
 public record ChecksummedFile(Volume volume, Path folder, String name) {
   /** The length of the content, and its CRC-32C. */
@@ -42,7 +42,7 @@ public record ChecksummedFile(Volume volume, Path folder, String name) {
     }
   }
 
-  /** CRC-32C; the position does not move. */
+  /** Computes the CRC-32C without changing the buffer's position. */
   public static int checksum(ByteBuffer content) {
     CRC32C crc = new CRC32C();
     crc.update(content.duplicate());

@@ -1,10 +1,10 @@
 package io.barnabas.metadata.store;
 
 /**
- * Where a metadata log ends. Ordered as Raft compares logs: by epoch, then by offset.
+ * The end of a metadata log. Ordered as Raft compares logs: by epoch, then by offset.
  *
- * @param epoch of the last record
- * @param offset behind the last record
+ * @param epoch the epoch of the last record
+ * @param offset the offset after the last record
  */
 public record LogEnd(int epoch, long offset) {
   public static final LogEnd EMPTY = new LogEnd(0, 0);

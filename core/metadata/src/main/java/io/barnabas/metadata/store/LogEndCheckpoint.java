@@ -7,8 +7,8 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /**
- * Says how much of the metadata log was synced, which tells a torn write from a loss. It is written
- * after the log's sync and before any acknowledgement.
+ * Records how much of the metadata log was synced, to distinguish a torn write from data loss.
+ * Written after the log's sync and before any acknowledgement.
  *
  * @param isReplicated whether other controllers have the log too
  */

@@ -30,7 +30,10 @@ public final class MetadataLogCheck {
     this.synced = LogEndCheckpoint.read(volume, folder).map(LogEndCheckpoint::end).orElse(null);
   }
 
-  /** What is corrupt or missing, for the operator. A write that a crash has torn is neither. */
+  /**
+   * Describes any corrupt or missing data for the operator. A write torn by a crash is not
+   * reported.
+   */
   public static Optional<String> findCorruption(Volume volume, Path folder) throws IOException {
     try {
       if (volume.exists(folder)) {
@@ -42,7 +45,7 @@ public final class MetadataLogCheck {
     }
   }
 
-  /** Stops a node that can't fetch its metadata from another. */
+  /** Returns the startup error for a node that can't fetch its metadata from another node. */
   public static MetadataStoreException refusal(String corruption, Path folder) {
     return new MetadataStoreException(
         "%s. This node can't repair that from another, and has truncated nothing: restore %s from a backup. If only its end is lost, deleting log-end-checkpoint there starts the node without the last changes"
@@ -66,7 +69,7 @@ public final class MetadataLogCheck {
     return last != null && SnapshotBatches.isFooter(last);
   }
 
-  /** Null where no whole batch with the right checksum begins. */
+  /** Returns null unless a complete batch with a valid checksum starts at the position. */
   public static @Nullable RecordBatch intactBatchAt(ByteBuffer content, int position) {
     long sizeBytes = claimedBytes(content, position);
     if (sizeBytes < RecordBatch.HEADER_BYTES || sizeBytes > content.limit() - position) {
@@ -118,7 +121,10 @@ public final class MetadataLogCheck {
     snapshot = new LogEnd(id.epoch(), id.endOffset());
   }
 
-  /** A segment that the snapshot stands for may be left from a copy made during a write. */
+  /**
+   * Tolerates damage in a segment that the snapshot covers, since the segment may have been copied
+   * during a write.
+   */
   private void checkSegment(VolumeFile file, boolean isLast, boolean isInSnapshot)
       throws IOException {
     long position = 0;
@@ -136,7 +142,10 @@ public final class MetadataLogCheck {
     }
   }
 
-  /** In pieces, of at least one batch: a segment of Kafka's may be larger than the heap. */
+  /**
+   * Reads a chunk of at least one batch, because a segment written by Kafka may be larger than the
+   * heap.
+   */
   private static ByteBuffer read(VolumeFile file, long position) throws IOException {
     ByteBuffer prefix = ByteBuffer.allocate(LENGTH_END);
     file.read(prefix, position);
@@ -149,7 +158,7 @@ public final class MetadataLogCheck {
     return window.flip();
   }
 
-  /** Without a checkpoint, only an intact batch behind the bad one shows that it was synced. */
+  /** Without a checkpoint, a bad batch counts as torn unless an intact batch follows it. */
   private boolean mayBeTorn(ByteBuffer rest) {
     return synced != null
         ? !lacksSyncedRecords()
@@ -179,7 +188,7 @@ public final class MetadataLogCheck {
     return position;
   }
 
-  /** A batch's checksum covers neither its offset nor its epoch. */
+  /** Checks a batch's offset and epoch, which its checksum does not cover. */
   private boolean follows(RecordBatch batch) {
     int epoch = batch.partitionLeaderEpoch();
     return (end.offset() == 0

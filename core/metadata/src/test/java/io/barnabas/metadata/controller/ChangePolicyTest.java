@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** A controller whose policy takes 9 simulated seconds to refuse anything. */
+/** Tests a controller whose policy rejects every change after 9 simulated seconds. */
 class ChangePolicyTest {
   private static final String KNOWN = "balancer.known.brokers";
   private final ControllerFixture fixture = new ControllerFixture();

@@ -75,7 +75,7 @@ class ClusterStateTest extends MirrorFixture {
     }
   }
 
-  /** Returns the refusal, or null. */
+  /** Returns the error message, or null on success. */
   private String change(ConfigResource resource, int operation, String name, String value) {
     var one =
         new IncrementalAlterConfigsRequest.AlterConfigsResource()
@@ -226,7 +226,10 @@ class ClusterStateTest extends MirrorFixture {
     assertThat(image().state(ALL_BROKERS)).containsEntry("barnabas.mirror.old/@deleted/orders", "");
   }
 
-  /** A cut, a failover and a promotion at fixed times; gives the topic's entries after each. */
+  /**
+   * Runs a truncation, a failover and a promotion at fixed times, and returns the topic's state
+   * entries after each step.
+   */
   private static List<Map<String, String>> cutAndFailOver(ClusterImage first) {
     List<Map<String, String>> entries = new ArrayList<>();
     var ends = List.of(new MirrorPartition.End(5, 6, 2), new MirrorPartition.End(9, 8, 0));
@@ -287,7 +290,7 @@ class ClusterStateTest extends MirrorFixture {
 
   @Test
   void aLinkOfAClusterThatHasGivenProducerIdsIsStoredAsInRelease030() {
-    // The first link has moved the next producer id.
+    // Creating the first link advanced the next producer id.
     send(
         "next",
         new MirrorCommand.Create(Map.of("bootstrap.servers", "localhost:2", "acks", "all")));

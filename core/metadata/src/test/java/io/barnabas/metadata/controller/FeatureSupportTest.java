@@ -17,7 +17,10 @@ import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A setting and a broker that would ignore it never meet, whichever comes first. */
+/**
+ * A cluster never has both a setting and a broker that would ignore it: whichever comes second is
+ * rejected.
+ */
 class FeatureSupportTest {
   private final ControllerFixture cluster = new ControllerFixture();
 

@@ -140,7 +140,7 @@ class MetadataLimitTest {
     assertThat(topic("b", replicas)).isEqualTo(OK);
   }
 
-  /** It would fail the commands of others that are committed with it. */
+  /** An oversized record would fail the other commands in the same commit. */
   @Test
   void whatNoRecordCanHoldIsRefusedOnAnyHeap() {
     cluster.simulation.world.useBudget(ResourceBudget.DEFAULT);

@@ -62,7 +62,7 @@ abstract class MirrorFixture {
     return MirrorTopic.of(image(), "orders").orElseThrow();
   }
 
-  /** Returns the refusal, or null. */
+  /** Returns the error message, or null on success. */
   String mirror(String topic, int partitions) {
     return cluster
         .create(
@@ -82,7 +82,7 @@ abstract class MirrorFixture {
         cluster.run(new Command.IncrementalAlterConfigs(MirrorWire.request(link, command))));
   }
 
-  /** Every command survives a crash, and changes nothing when it is repeated. */
+  /** Runs a command, and checks that it survives a crash and is idempotent. */
   void run(MirrorCommand command) {
     send("old", command);
     ClusterImage once = image();

@@ -22,8 +22,8 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 /**
- * The entries that 0.4.0 added to the cluster's state, and the tagged fields that its brokers send
- * to a controller. Neither ever changes.
+ * Pins the cluster state entries that 0.4.0 added, and the tagged fields that its brokers send to a
+ * controller. These must never change.
  */
 class ReleasedStateTest {
   @Test

@@ -18,7 +18,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** The brokers that are to be emptied, and what the controller refuses because of them. */
+/** The draining brokers, and the controller's checks related to draining. */
 @Internal
 public record Drains(Set<Integer> brokers) {
   public static Drains of(ClusterImage image) {
@@ -34,7 +34,10 @@ public record Drains(Set<Integer> brokers) {
         .toList();
   }
 
-  /** A broker that was reported empty has to stay so, for it may be stopped at any time. */
+  /**
+   * Rejects new replicas on a draining broker, which may be stopped at any time once it is reported
+   * empty.
+   */
   public void checkNewReplicas(List<Integer> replicas) {
     for (int broker : replicas) {
       if (brokers.contains(broker)) {
@@ -46,7 +49,7 @@ public record Drains(Set<Integer> brokers) {
     }
   }
 
-  /** Refuses new cluster-wide settings with a drain that could not keep every replica. */
+  /** Rejects a cluster-wide config change that starts a drain whose replicas can't all be moved. */
   public static void checkChange(
       ClusterImage image, Map<String, String> wanted, BrokerConfig controller) {
     Drains after = new Drains(ClusterState.DRAINING.read(wanted));
@@ -78,7 +81,10 @@ public record Drains(Set<Integer> brokers) {
     }
   }
 
-  /** A partition's only replica stays its leader in name while the broker is down. */
+  /**
+   * Also checks the broker's state, because a partition's only replica remains its leader while the
+   * broker is down.
+   */
   public static boolean hasLiveLeader(ClusterImage image, PartitionImage partition) {
     BrokerRegistration leader = image.brokers().get(partition.leader());
     return leader != null && leader.isInService();
@@ -103,7 +109,10 @@ public record Drains(Set<Integer> brokers) {
         "Brokers %s can't be drained: %s.".formatted(brokers, why));
   }
 
-  /** The records by which an unregistered id counts as new if it returns. */
+  /**
+   * Returns the records that remove an unregistered broker from the balancer's lists, so that it
+   * counts as new if it returns.
+   */
   public static List<Message> forget(ClusterImage image, int broker) {
     List<Message> records = new ArrayList<>();
     for (var key : List.of(ClusterState.DRAINING, ClusterState.BALANCED)) {

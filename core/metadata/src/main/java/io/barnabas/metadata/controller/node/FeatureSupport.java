@@ -11,7 +11,7 @@ import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** Keeps a setting and the nodes that would ignore it out of one cluster. */
+/** Ensures that a setting is not used in a cluster with nodes that would ignore it. */
 @Internal
 public record FeatureSupport(FeatureRange feature, ClusterImage image) {
   /** Why the feature can't be used yet; empty if all registered nodes have it. */
@@ -29,8 +29,8 @@ public record FeatureSupport(FeatureRange feature, ClusterImage image) {
   }
 
   /**
-   * While another broker lacks the feature too, the setting is older than it, and a migration must
-   * go on.
+   * Whether a broker may register. A broker without the feature is admitted if another broker lacks
+   * it too: the setting then predates the feature, and a migration must not be blocked.
    */
   public boolean admits(BrokerRegistrationRequest broker, BooleanSupplier isUsed) {
     return broker.features().stream().anyMatch(it -> it.name().equals(feature.name()))

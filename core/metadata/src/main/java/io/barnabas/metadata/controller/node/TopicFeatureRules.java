@@ -16,13 +16,13 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Refuses topic settings that the cluster would not honour. Mirrors and restores copy theirs
- * unchecked.
+ * Rejects topic settings that the cluster would not honour. Mirroring and restores bypass these
+ * checks.
  */
 @Internal
 public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, String topic) {
   /**
-   * Adds a schedule topic's fixed configs to the wanted ones. Throws an {@link
+   * Validates {@code wanted}, and adds a schedule topic's fixed configs to it. Throws an {@link
    * InvalidConfigException} that names the remedy.
    */
   public void check(Map<String, String> before, Map<String, String> wanted) {
@@ -115,7 +115,7 @@ public record TopicFeatureRules(ClusterImage image, BrokerConfig controller, Str
     }
   }
 
-  /** Whether a broker would honour the settings that topics have. */
+  /** Whether a registering broker supports the features that topics use. */
   public static boolean admit(ClusterImage image, BrokerRegistrationRequest broker) {
     return new FeatureSupport(FeatureRange.schemaValidation(), image)
             .admits(
