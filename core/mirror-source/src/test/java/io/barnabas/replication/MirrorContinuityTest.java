@@ -20,9 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/**
- * Whether the source's log continues the copy, where compaction or retention hides the evidence.
- */
+/** Tests divergence detection when compaction or retention has removed the batches to compare. */
 class MirrorContinuityTest extends MirrorFixture {
   @BeforeEach
   void linkACompactedTopic() {
@@ -35,7 +33,7 @@ class MirrorContinuityTest extends MirrorFixture {
     return cluster.process.shards().getFirst().clock().wallMs();
   }
 
-  /** Gets a batch after each pause, as a follower. */
+  /** Makes the replica a follower that receives a batch after each pause. */
   private void follow(long... pausesMs) {
     leader = 2;
     elect();

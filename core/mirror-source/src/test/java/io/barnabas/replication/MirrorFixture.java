@@ -119,7 +119,7 @@ abstract class MirrorFixture {
         .containsExactly(Phase.COPYING, endOffset, 0L, "");
   }
 
-  /** The next leader finds the same. */
+  /** Asserts the failure, and that the next leader detects it too. */
   void assertFailed(String why, long endOffset) {
     for (int round = 0; round < 2; round++) {
       cluster.passMs(12_000);

@@ -4,8 +4,8 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How far the source's log is known to continue the copy. Any error leads back to Comparing, and a
- * failed write to Loading.
+ * The state of a mirror partition's check that the source's log continues its own. Any error leads
+ * back to Comparing, and a failed write to Loading.
  *
  * <pre>{@code
  * Unread -> Loading -> Comparing <-> Copying      any -> Sealing
@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
  */
 sealed interface CopyState {
   /**
-   * The end of the copy. It holds while the log ends there.
+   * The end of the mirror's log. Valid only while the log still ends at this offset.
    *
-   * @param last null where the log has none on this disk
-   * @param sourceEpoch of the last batch; -1 if unknown
+   * @param last the last batch, or null if the local log has none
+   * @param sourceEpoch the last batch's leader epoch at the source; -1 if unknown
    */
   record Tail(long endOffset, @Nullable LastBatch last, int sourceEpoch) {}
 
@@ -36,7 +36,7 @@ sealed interface CopyState {
   }
 
   /**
-   * Asks for the last batch again.
+   * Refetches the last batch to compare it.
    *
    * @param sourceStartOffset 0 unless the source has deleted that batch
    */
@@ -47,7 +47,9 @@ sealed interface CopyState {
     }
   }
 
-  /** Asks at the copy's end, which is out of range only if the source's log is shorter. */
+  /**
+   * Fetches at the mirror's end offset, which is out of range only if the source's log is shorter.
+   */
   record Measuring(Tail tail) implements Fetching {}
 
   /**

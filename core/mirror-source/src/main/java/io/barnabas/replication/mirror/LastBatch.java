@@ -3,7 +3,9 @@ package io.barnabas.replication.mirror;
 import io.barnabas.record.RecordBatch;
 import java.util.List;
 
-/** What tells a log's last batch from any other at its offset. */
+/**
+ * A fingerprint of a log's last batch, to distinguish it from any other batch at the same offset.
+ */
 record LastBatch(
     long baseOffset,
     long nextOffset,
@@ -13,7 +15,7 @@ record LastBatch(
     long maxTimestampMs,
     boolean isCleaned) {
   /**
-   * @param batch in the format v2
+   * @param batch a batch in format v2
    */
   static LastBatch of(RecordBatch batch) {
     return new LastBatch(
@@ -27,8 +29,8 @@ record LastBatch(
   }
 
   /**
-   * An old wrapper spans only the records that compaction has left, which differ among the source's
-   * replicas. Cuts the first of the batches to this one's bounds.
+   * Splits the first fetched batch at this batch's bounds if it is a v0 or v1 wrapper. Such a
+   * wrapper spans only the records left by compaction, which differ between the source's replicas.
    */
   void align(List<RecordBatch> fetched) {
     if (!fetched.isEmpty() && fetched.getFirst().isLegacy()) {
@@ -38,14 +40,18 @@ record LastBatch(
     }
   }
 
-  /** Compaction on either side changes the checksum, but neither offsets nor producer. */
+  /**
+   * Whether a fetched batch is this batch. Compaction in either cluster can change the checksum,
+   * but not the offsets or the producer.
+   */
   boolean matches(RecordBatch fetched, boolean isCompacted) {
     LastBatch other = of(SourceBatches.asV2(fetched));
     if (nextOffset != other.nextOffset) {
       return false;
     }
     if (baseOffset != other.baseOffset) {
-      // An old wrapper begins at its first record that is left, also where compaction made it v2.
+      // A v0 or v1 wrapper starts at its first remaining record, even if compaction converted it to
+      // v2.
       return other.baseOffset > baseOffset
           && (fetched.isLegacy() || (isCompacted && producerId < 0 && !fetched.hasProducerId()))
           && maxTimestampMs >= other.maxTimestampMs;

@@ -29,13 +29,18 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the source's leaders of a link's partitions on one shard, and has one fetcher for each. */
+/**
+ * Finds the source leaders of a link's partitions on one shard, and keeps one fetcher per leader.
+ */
 final class LinkFetchers {
   private static final Logger LOG = LoggerFactory.getLogger(LinkFetchers.class);
   private static final long TICK_MS = 500;
   private static final long SOON_MS = 40;
 
-  /** Without a batch for a partition that is behind. Where others get some, it waits its turn. */
+  /**
+   * How long a lagging partition may receive no batch before it counts as stalled. {@code TURN_MS}
+   * applies instead while the link is busy.
+   */
   private static final long STALL_MS = 30_000;
 
   private static final long TURN_MS = 300_000;
@@ -60,7 +65,10 @@ final class LinkFetchers {
     @Nullable SourceFetcher fetcher;
     int leaderEpoch = -1;
 
-    /** Before 2.4, metadata may keep an old epoch during a reassignment (KAFKA-9212). */
+    /**
+     * The leader epoch that the source last fenced. Before Kafka 2.4, metadata may keep a stale
+     * epoch during a reassignment (KAFKA-9212).
+     */
     int fencedEpoch = -1;
   }
 
@@ -83,7 +91,7 @@ final class LinkFetchers {
     }
   }
 
-  /** Takes a partition in, or its changed terms over. */
+  /** Adds a partition, or applies its changed settings. */
   void put(PartitionMirror partition) {
     Place place = places.computeIfAbsent(partition, _ -> new Place());
     if (!partition.terms().isFetching()) {
@@ -162,7 +170,7 @@ final class LinkFetchers {
     return nowNs < busyUntilNs;
   }
 
-  /** Once for each outage, not for each partition. */
+  /** Logs once per outage rather than once per partition. */
   private void logProblem() {
     Optional<PartitionMirror> first =
         places.keySet().stream()
@@ -268,7 +276,10 @@ final class LinkFetchers {
     }
   }
 
-  /** A fetcher that works knows better than metadata, which may be old. */
+  /**
+   * Ignores a routing problem if the partition has a working fetcher, because the metadata may be
+   * stale.
+   */
   private void unrouted(PartitionMirror partition, String why) {
     if (Objects.requireNonNull(places.get(partition)).fetcher == null) {
       partition.setbacks().retry(why);

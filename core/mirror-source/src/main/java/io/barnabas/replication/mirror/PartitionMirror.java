@@ -39,12 +39,11 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Copies one partition for its leader: says what is to be fetched, and appends what continues the
- * log.
+ * Mirrors one partition on its leader: chooses the fetch offset, and appends the batches that
+ * continue the local log.
  *
- * <p>The source's log can change only by an election or a restart, and each shows as an error.
- * After any error the last batch is fetched again and compared. To be used on the partition's
- * shard.
+ * <p>The source's log can diverge only after an election or restart, and both cause an error. After
+ * any error, the last batch is refetched and compared. Confined to the partition's shard.
  */
 final class PartitionMirror {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionMirror.class);
@@ -55,15 +54,15 @@ final class PartitionMirror {
   private MirrorTerms terms;
   private CopyState state = new Unread();
 
-  /** The source's start when its log last continued this one. It holds after fetching ends. */
+  /** The source's log start offset when the logs last matched. Still valid after fetching stops. */
   private long verifiedStartOffset;
 
-  /** Of the source's leader that is asked, and of the latest whose log continued this one. */
+  /** The source leader epoch being fetched from, and the latest whose log matched the mirror. */
   private int askedEpoch = -1;
 
   private int verifiedEpoch = -1;
 
-  /** The state that the last response left. A session may leave the partition out only in that. */
+  /** The state after the last fetch response; see {@link #needsResponse}. */
   private @Nullable CopyState answered;
 
   private long copiedBytes;
@@ -100,18 +99,18 @@ final class PartitionMirror {
     terms = next;
   }
 
-  /** Whether it is to have a fetcher now. */
+  /** Whether the partition should be fetching now. */
   boolean isDue() {
     return terms.isFetching() && setbacks.isDue();
   }
 
-  /** Whether a session must not leave it out of a response as unchanged. */
+  /** Whether the next fetch response must include this partition, even if it is unchanged. */
   @SuppressWarnings("ReferenceEquality") // an equal state after an error needs a response too
   boolean needsResponse() {
     return state != answered;
   }
 
-  /** What is to be fetched; null while there is a reason to wait. */
+  /** Returns the next fetch for this partition, or null if it must wait. */
   @Nullable FetchPartition next(FetchKey key, int sourceLeaderEpoch, int maxBytes) {
     if (!isDue() || !canAppend()) {
       return null;
@@ -123,20 +122,20 @@ final class PartitionMirror {
         && state instanceof Copying copying
         && copying.isExtended()
         && contact.ageMs() > Setbacks.GRACE_MS) {
-      doubt(); // no error would tell what has happened meanwhile
+      doubt(); // Without a topic id and leader epoch, no error would reveal a change at the source.
     }
     Fetching now = fetching();
     if (now == null) {
       return null;
     }
-    // Compaction may have removed the last batch; then only its epoch tells.
+    // If compaction removed the last batch, only its epoch can reveal divergence.
     boolean asksEpoch = !(now instanceof Copying) && hasId && isCompacted();
     askedEpoch = sourceLeaderEpoch;
     int lastEpoch = asksEpoch ? now.tail().sourceEpoch() : -1;
     return new FetchPartition(key, sourceLeaderEpoch, now.fetchOffset(), lastEpoch, -1, maxBytes);
   }
 
-  /** Null unless the end of the log is known. */
+  /** Returns the fetching state, or null if the log's current tail is not loaded. */
   private @Nullable Fetching fetching() {
     return state instanceof Fetching it && it.tail().endOffset() == log().logEndOffset()
         ? it
@@ -191,14 +190,14 @@ final class PartitionMirror {
     return new Tail(endOffset, last, sourceEpoch);
   }
 
-  /** The source's log may be another one than before. */
+  /** Forces a new comparison, because the source's log may have changed. */
   void doubt() {
     if (state instanceof Fetching it) {
       state = new Comparing(it.tail(), 0);
     }
   }
 
-  /** A session has left it out of a response. */
+  /** Called when an incremental fetch response omits this partition. */
   void onUnchanged() {
     if (state instanceof Copying it) {
       contact.onResponse(contact.endOffset(), verifiedStartOffset, log());
@@ -206,7 +205,7 @@ final class PartitionMirror {
     }
   }
 
-  /** Works a response in; completes when its memory is free. Never fails. */
+  /** Processes a fetch response, and completes when its buffer can be released. Never fails. */
   CompletionStage<?> take(FetchPartition asked, PartitionData answer, LongConsumer onCopied) {
     Fetching now = fetching();
     if (!canAppend() || now == null || asked.fetchOffset() != now.fetchOffset()) {
@@ -232,14 +231,14 @@ final class PartitionMirror {
     return state instanceof Comparing it ? it.sourceStartOffset() : 0;
   }
 
-  /** Whether the batches continue the log. Leaves those that are new, in the format v2. */
+  /** Whether the batches continue the log. Keeps only the new batches, converted to v2. */
   private boolean continues(Fetching now, List<RecordBatch> batches, PartitionData answer) {
     Tail tail = now.tail();
     if (answer.divergingEpoch().epoch() >= 0) {
       if (answer.divergingEpoch().endOffset() < tail.endOffset()) {
         return diverged();
       }
-      // A replica that copied a compacted log lacks the epochs of which no batch was left.
+      // No divergence: a replica of a compacted log lacks epochs that have no batches left.
       state = new Comparing(new Tail(tail.endOffset(), tail.last(), -1), 0);
       return false;
     }
@@ -276,7 +275,7 @@ final class PartitionMirror {
     return areSound(matched, batches, answer, true);
   }
 
-  /** Whether the batches behind the tail may be appended. */
+  /** Whether the batches after the tail may be appended. */
   private boolean areSound(
       Tail tail, List<RecordBatch> batches, PartitionData answer, boolean isMatch) {
     long endOffset = tail.endOffset();
@@ -290,14 +289,17 @@ final class PartitionMirror {
               .formatted(endOffset));
     }
     if (hasFailed() && isMatch && batches.isEmpty() && answer.highWatermark() > endOffset) {
-      // A response ends with its segment, and the failure may lie in the next batch.
+      // Stay failed: a response stops at a segment's end, and the cause may be in the next batch.
       state = answered = new Copying(tail, false);
       return false;
     }
     return !hasFailed() || isMatch || isFailureVoid(answer, endOffset) || fail(setbacks.failure());
   }
 
-  /** Without a batch to compare, a log that lost records and grew again looks like a sound one. */
+  /**
+   * Whether a failure can be cleared with no batch to compare. This is restricted, because a source
+   * log that lost records and grew again looks healthy.
+   */
   private boolean isFailureVoid(PartitionData answer, long endOffset) {
     boolean isEmpty = Math.max(target.startOffset(), verifiedStartOffset) >= endOffset;
     return (isEmpty && answer.logStartOffset() >= endOffset)
@@ -308,7 +310,7 @@ final class PartitionMirror {
     return askedEpoch >= 0 && askedEpoch < verifiedEpoch;
   }
 
-  /** A recreated topic has lower epochs too, and only its id tells it apart. */
+  /** Requires a topic id, because a recreated topic also has lower epochs. */
   private boolean asksDeposedLeader() {
     return !terms.sourceTopicId().equals(Uuid.ZERO) && hasLowerEpoch();
   }
@@ -320,7 +322,7 @@ final class PartitionMirror {
     long endOffset = tail.endOffset();
     long resumeOffset =
         batches.isEmpty() ? startOffset : Math.min(startOffset, batches.getFirst().baseOffset());
-    // A marker that the source has deleted would leave its transaction open here for ever.
+    // Abort open transactions at a gap, or a deleted marker would leave them open forever.
     List<RecordBatch> aborts = resumeOffset > endOffset ? target.aborts() : List.of();
     if (aborts.size() > Math.max(0, resumeOffset - endOffset)) {
       stop(
@@ -359,7 +361,7 @@ final class PartitionMirror {
     return Stages.settled(written);
   }
 
-  /** Where a copy begins, nothing was skipped. */
+  /** Records a gap. Offsets that the source deleted before mirroring began don't count. */
   private void noteGap(long fromOffset, long toOffset) {
     if (toOffset > fromOffset && (fromOffset > 0 || terms.hasBegun())) {
       gaps = gaps.orLater(terms.gaps()).and(fromOffset, toOffset);
@@ -377,14 +379,12 @@ final class PartitionMirror {
     setbacks.clearProblem();
   }
 
-  /**
-   * The source lacks the offset that was asked for; returns whether there is another to ask for.
-   */
+  /** Handles OFFSET_OUT_OF_RANGE, and returns whether another offset can be fetched. */
   boolean onOutOfRange(long askedOffset, long logStartOffset) {
     if (!(state instanceof Fetching now)) {
       return true;
     }
-    // Following the start of a recreated topic would delete the only copy of the old one.
+    // Following a recreated topic's start offset would delete the only copy of the old topic.
     if (logStartOffset <= askedOffset
         || (logStartOffset > now.tail().endOffset() && hasLowerEpoch())) {
       return diverged();
@@ -432,9 +432,9 @@ final class PartitionMirror {
   }
 
   /**
-   * Does what needs no response.
+   * Does the periodic work that needs no fetch response.
    *
-   * @param patienceMs how long it may be behind without a batch
+   * @param patienceMs the time without a batch after which a lagging partition is stalled
    */
   void maintain(long patienceMs) {
     if (!hasFailed()) {

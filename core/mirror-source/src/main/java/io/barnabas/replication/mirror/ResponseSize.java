@@ -3,8 +3,8 @@ package io.barnabas.replication.mirror;
 import io.barnabas.protocol.message.FetchResponse;
 
 /**
- * Keeps fetches within the source's quota. An old Kafka withholds every response that is larger
- * than the quota's whole window (KAFKA-9677), and pauses the client for all of it.
+ * Keeps fetch sizes within the source's quota. Older Kafka brokers withhold any response larger
+ * than the whole quota window, and still throttle the client for it (KAFKA-9677).
  */
 public final class ResponseSize {
   private static final int MIN_BYTES = 4 << 10;

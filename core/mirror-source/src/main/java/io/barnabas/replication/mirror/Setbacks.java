@@ -3,9 +3,9 @@ package io.barnabas.replication.mirror;
 import io.barnabas.environment.task.Backoff;
 import java.util.function.LongSupplier;
 
-/** What keeps a partition from being copied, and when it tries again. */
+/** A mirror partition's errors and retry back-off. */
 final class Setbacks {
-  /** An election on either side is no problem to tell of. */
+  /** Shorter problems, such as a leader election in either cluster, are not reported. */
   static final long GRACE_MS = 3_000;
 
   private static final Backoff BACKOFF = new Backoff(25, 1_000);
@@ -13,12 +13,12 @@ final class Setbacks {
 
   private final LongSupplier nowMs;
 
-  /** Why the source's log does not continue the copy. */
+  /** Why the source's log does not continue the mirror's log. */
   private String failure = "";
 
   private boolean isConfirmed;
 
-  /** What a retry may cure. */
+  /** The current retriable error. */
   private String problem = "";
 
   private String stall = "";
@@ -39,18 +39,21 @@ final class Setbacks {
     problem = why;
   }
 
-  /** Without jitter, so that partitions which failed together share their next request. */
+  /** Backs off without jitter, so that partitions that failed together share their next request. */
   void retry(String why) {
     note(why);
     notBeforeMs = nowMs.getAsLong() + BACKOFF.nominalMs(++retries);
   }
 
-  /** Empty unless it has lasted for a while. */
+  /**
+   * Returns the retriable error once it has outlasted the grace period, and otherwise the stall
+   * message, if any.
+   */
   String problem() {
     return problem.isEmpty() || nowMs.getAsLong() - problemSinceMs < GRACE_MS ? stall : problem;
   }
 
-  /** Is told where no error explains it. Empty if the copy moves. */
+  /** Sets the message for a stall that no error explains. Empty while mirroring makes progress. */
   void noteStall(String why) {
     stall = why;
   }
@@ -66,7 +69,7 @@ final class Setbacks {
     notBeforeMs = nowMs.getAsLong() + RECHECK_MS;
   }
 
-  /** Empty if there is none. */
+  /** Returns an empty string if the partition has not failed. */
   String failure() {
     return failure;
   }

@@ -16,7 +16,7 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The mirror partitions that are led on one shard. To be used on it. */
+/** The mirror partitions led on one shard. Confined to that shard. */
 public final class ShardMirrors implements Mirrors {
   private static final int MIN_RESPONSE_BYTES = 64 << 10;
 
@@ -30,7 +30,7 @@ public final class ShardMirrors implements Mirrors {
     this.shard = shard;
   }
 
-  /** To be told of new metadata before the replicas are. */
+  /** Must be called with new metadata before the replicas receive it. */
   public void configure(
       Map<String, SourceLink> links, Function<LogIdentity, @Nullable MirrorTerms> terms) {
     this.links = links;
@@ -76,7 +76,9 @@ public final class ShardMirrors implements Mirrors {
     }
   }
 
-  /** All fetchers together hold half as much as producers' requests may. */
+  /**
+   * Sizes responses so that all fetchers together use half the memory allowed for produce requests.
+   */
   private int responseBytes() {
     int fetchers = byLink.values().stream().mapToInt(LinkFetchers::fetcherCount).sum();
     return Math.clamp(

@@ -16,19 +16,22 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 
-/** Makes a source's batches fit for this log. Batches that need no change are not copied. */
+/** Converts a source's batches for the local log. Batches that need no change are not copied. */
 public final class SourceBatches {
-  /** Each 2^31 offsets of a gap take a segment, until they are deleted. */
+  /** Gaps are limited because every 2^31 offsets need their own segment until they are deleted. */
   static final long MAX_GAP = 1L << 43;
 
   private SourceBatches() {}
 
-  /** Messages of the formats v0 and v1 have no field for the leader epoch. */
+  /** Converts v0 and v1 messages, which have no field for the leader epoch. */
   public static RecordBatch asV2(RecordBatch batch) {
     return batch.isLegacy() ? part(batch, Long.MIN_VALUE, Long.MAX_VALUE).orElseThrow() : batch;
   }
 
-  /** An old message's records between two offsets as a v2 batch; empty if it has none there. */
+  /**
+   * Returns a v0 or v1 message's records in an offset range as a v2 batch, or empty if the range
+   * has none.
+   */
   static Optional<RecordBatch> part(RecordBatch message, long fromOffset, long toOffset) {
     BatchChecker.checkCrc(message);
     BitSet kept = new BitSet();
@@ -53,12 +56,13 @@ public final class SourceBatches {
   }
 
   /**
-   * Leaders never begin a log anew, so empty batches bridge the offsets below the source's start.
-   * They also bridge a gap that is wider than an index reaches.
+   * Fills the offsets below the source's log start with empty batches, because a leader never
+   * resets its log. Also fills any gap too wide for a segment's index.
    *
-   * @param markers take the first of those offsets
-   * @param batches in the format v2, from the log's end on
-   * @param firstOffset the source's start, or that of the batch which has it
+   * @param markers placed at the first of the filled offsets
+   * @param batches v2 batches at or after the log end offset
+   * @param firstOffset the source's log start offset, or the base offset of the batch that contains
+   *     it
    */
   static ByteBuffer bridged(
       List<RecordBatch> markers, List<RecordBatch> batches, long endOffset, long firstOffset) {
@@ -106,7 +110,7 @@ public final class SourceBatches {
     return batch.recordCount() <= batch.lastOffsetDelta();
   }
 
-  @SuppressWarnings("ReferenceEquality") // batches of one buffer lie end to end
+  @SuppressWarnings("ReferenceEquality") // batches in the same buffer are contiguous
   private static ByteBuffer join(List<RecordBatch> batches) {
     int sizeBytes = batches.stream().mapToInt(RecordBatch::sizeBytes).sum();
     if (sizeBytes > 0

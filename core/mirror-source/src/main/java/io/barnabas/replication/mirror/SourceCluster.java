@@ -28,13 +28,16 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Asks the brokers of a source cluster, as a client. Failures name the broker and the cause. One
- * shard.
+ * A client for the brokers of a source cluster. Failures name the broker and the cause. Confined to
+ * one shard.
  */
 public final class SourceCluster {
   public static final int ANY = -1;
 
-  /** A broker that is cut off from its controller has old metadata, so none is asked for longer. */
+  /**
+   * Rotates to another broker after this long, because a broker isolated from its controller serves
+   * stale metadata.
+   */
   private static final long TURN_NS = 10_000_000_000L;
 
   private static final int MAX_TRIES = 4;
@@ -56,9 +59,9 @@ public final class SourceCluster {
   }
 
   /**
-   * Learns the brokers, and creates no topic.
+   * Fetches metadata and updates the broker list, without auto-creating topics.
    *
-   * @param topics null for all
+   * @param topics null for all topics
    */
   public CompletionStage<MetadataResponse> metadata(@Nullable Collection<String> topics) {
     MetadataRequest request =
@@ -100,7 +103,7 @@ public final class SourceCluster {
             .formatted(found, link.clusterId(), LinkSettings.SOURCE_CLUSTER_ID, found));
   }
 
-  /** The highest that a broker serves; -1 for none. */
+  /** Returns the highest version of an API that a broker supports, or -1. */
   public static int versionOf(ApiKey api, ApiVersionsResponse served) {
     return served.apiKeys().stream()
         .filter(it -> it.apiKey() == api.id())
@@ -113,7 +116,7 @@ public final class SourceCluster {
     return brokers.get(broker);
   }
 
-  /** Asks a broker of the last metadata, or {@link #ANY}. */
+  /** Sends a request to a broker from the last metadata response, or to {@link #ANY} broker. */
   public <R extends Message> CompletionStage<R> ask(
       int broker, Message request, short highestVersion, Class<R> answerType) {
     Function<RequestChannel, CompletionStage<R>> question =

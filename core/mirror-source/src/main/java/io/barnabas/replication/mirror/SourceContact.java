@@ -7,9 +7,12 @@ import io.barnabas.replication.Arrivals;
 import io.barnabas.replication.MirrorTerms;
 import java.util.List;
 
-/** What a partition has heard of its source's end, and when. */
+/** Tracks a partition's source end offset, last contact time and lag. */
 final class SourceContact {
-  /** A copy that goes on is as good as any consumer, unless it lags for this long. */
+  /**
+   * A running mirror is as safe from missed tombstones as any consumer, unless it lags for at least
+   * this long.
+   */
   private static final long MIN_LAG_MS = 3_600_000;
 
   private final Clock clock;
@@ -18,12 +21,16 @@ final class SourceContact {
   private long caughtUpMs;
   private long progressMs;
 
-  /** The source's end at some moment: a copy that reaches it has all from before then. */
+  /**
+   * The source's end offset at {@code goalMs}. A mirror that reaches it is caught up to that time.
+   */
   private long goalOffset = Long.MAX_VALUE;
 
   private long goalMs;
 
-  /** What earlier leaders add to {@link #ageMs} and {@link #lagMs}. */
+  /**
+   * The outage and lag inherited from earlier leaders, on top of {@link #ageMs} and {@link #lagMs}.
+   */
   private long earlierOutageMs;
 
   private long earlierLagMs;
@@ -38,7 +45,7 @@ final class SourceContact {
     return clock.monotonicNs() / 1_000_000;
   }
 
-  /** -1 before the first response. */
+  /** Returns the source's high watermark, or -1 before the first response. */
   long endOffset() {
     return endOffset;
   }
@@ -51,7 +58,7 @@ final class SourceContact {
     return nowMs() - caughtUpMs;
   }
 
-  /** Since the copy last grew, or had everything. */
+  /** Returns the time since the mirror last appended a batch or was caught up. */
   long stalledMs() {
     return nowMs() - Math.max(caughtUpMs, progressMs);
   }
@@ -60,7 +67,9 @@ final class SourceContact {
     progressMs = nowMs();
   }
 
-  /** Takes over from earlier leaders, unless this one has had a response. */
+  /**
+   * Inherits the outage and lag of earlier leaders, unless this leader has already had a response.
+   */
   void inherit(Arrivals arrivals, long lastTimestampMs, MirrorTerms terms) {
     if (endOffset < 0) {
       Arrivals.Past past = arrivals.past(lastTimestampMs, terms, clock.wallMs());
@@ -77,12 +86,14 @@ final class SourceContact {
         nowMs - contactMs + earlierOutageMs > Arrivals.maxOutageMs(log)
             || nowMs - caughtUpMs + earlierLagMs > Math.max(keptMs, MIN_LAG_MS);
     if (Math.max(log.logStartOffset(), startOffset) >= log.logEndOffset()) {
-      unsafeEndOffset = 0; // no value stays here whose tombstone could be missed
+      // No earlier record remains in the mirror, so a missed tombstone is harmless.
+      unsafeEndOffset = 0;
       if (isLate) {
         caughtUpAt(nowMs);
       }
     } else if (isLate) {
-      // Whatever the cleanup policy here: a consumer may not read the source's.
+      // Ignore the local cleanup policy: the link may not be authorized to read the source's
+      // policy.
       unsafeEndOffset = Math.max(unsafeEndOffset, highWatermark);
     }
     endOffset = highWatermark;

@@ -41,11 +41,11 @@ import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fetches from one broker of a source, as a consumer of uncommitted records. The next fetch is
- * under way while the last one is written. One shard.
+ * Fetches from one source broker as a {@code read_uncommitted} consumer. The next fetch is in
+ * flight while the previous response is written. Confined to one shard.
  */
 final class SourceFetcher {
-  /** Responses in memory, or on their way. */
+  /** The maximum number of responses in memory or in flight. */
   static final int MAX_RESPONSES = 3;
 
   private static final short LAST_VERSION_WITH_NAMES = 12;
@@ -63,17 +63,20 @@ final class SourceFetcher {
   private final Map<TopicPartition, Route> routes = new LinkedHashMap<>();
   private final Map<Uuid, String> names = new HashMap<>();
 
-  /** New, or named by the last response. The others are looked at only now and then. */
+  /**
+   * Partitions that are new or were in the last response. The rest are checked only periodically.
+   */
   private final SequencedSet<Route> active = new LinkedHashSet<>();
 
-  /** Outside the session. The more they are, the less often they are looked at. */
+  /** Partitions outside the fetch session. Their check interval grows with their number. */
   private final Set<Route> waiting = new LinkedHashSet<>();
 
   private final Task fetches;
   private final ResponseSize size = new ResponseSize();
 
   /**
-   * The highest of Fetch; -1 until the broker has told. Some tell of topic ids in Metadata only.
+   * The broker's highest Fetch version, or -1 until known. Some brokers support topic ids in
+   * Metadata but not in Fetch.
    */
   private int servedVersion = -1;
 
@@ -88,7 +91,7 @@ final class SourceFetcher {
     final FetchKey key;
     final int leaderEpoch;
 
-    /** Null unless its response is awaited. */
+    /** The pending fetch, or null if no response is expected. */
     @Nullable FetchPartition asked;
 
     Route(PartitionMirror partition, FetchKey key, int leaderEpoch) {
@@ -99,7 +102,7 @@ final class SourceFetcher {
   }
 
   /**
-   * @param onLost takes a partition away, to find its leader again
+   * @param onLost removes a partition from this fetcher, so that its leader is looked up again
    */
   SourceFetcher(
       Shard shard,
@@ -153,7 +156,10 @@ final class SourceFetcher {
     return routes.isEmpty();
   }
 
-  /** Whether the broker may be gone without a word; its partitions then say so. */
+  /**
+   * Returns whether the broker has stopped responding, and if so records that problem on its
+   * partitions.
+   */
   boolean checkSilence() {
     boolean isSilent = shard.clock().monotonicNs() > silentAfterNs;
     if (isSilent) {
@@ -216,7 +222,7 @@ final class SourceFetcher {
     return 0;
   }
 
-  /** Between two looks at so many partitions that have no news. */
+  /** Returns the interval between checks of idle partitions, which grows with their number. */
   static int idlePauseMs(int partitions) {
     return Math.clamp(partitions / 4, 400, 2_400);
   }
@@ -225,7 +231,7 @@ final class SourceFetcher {
     return Math.min(waiting.size() / 20, MAX_WAIT_MS);
   }
 
-  /** Returns the routes that it looked at. */
+  /** Updates the fetch session, and returns the routes that were checked. */
   private List<Route> updateSession(long nowNs, int bytes) {
     if (nowNs >= lookAtAllNs || !session.isOpen()) {
       active.addAll(routes.values());

@@ -12,10 +12,10 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * How a source cluster is reached.
+ * The connection settings for a source cluster.
  *
- * @param clusterId that it must have; empty before the first contact
- * @param limit of this broker, at {@code bytesPerSecond}
+ * @param clusterId the expected cluster id; empty before the first contact
+ * @param limit this broker's rate limiter, set to {@code bytesPerSecond}
  */
 public record SourceLink(
     String name,
@@ -34,7 +34,7 @@ public record SourceLink(
         () -> clusterId.isEmpty() ? null : new NodeIdentity(clusterId, NodeIdentity.ANY_NODE));
   }
 
-  /** For the operator. */
+  /** Formats a failure for the operator. */
   static String describe(InetSocketAddress address, Throwable failure) {
     return "source broker %s:%d: %s"
         .formatted(address.getHostString(), address.getPort(), messageOf(failure));
