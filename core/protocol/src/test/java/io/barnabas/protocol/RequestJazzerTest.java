@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Locale;
 import org.junit.jupiter.api.Test;
 
-/** A target of {@code proof/fuzz/run}: a request is read or called malformed. */
+/** A target of {@code proof/fuzz/run}: every request is either parsed or rejected as malformed. */
 public class RequestJazzerTest {
 
   /** An empty request of each API and version. */

@@ -1,4 +1,4 @@
-/** What brokers tell each other to make a restore point, generated from schemas of our own. */
+/** Inter-broker messages for creating a restore point, generated from Barnabas's own schemas. */
 @Internal
 @NullMarked
 package io.barnabas.protocol.backup;

@@ -15,15 +15,19 @@ import java.util.Objects;
 import java.util.Set;
 
 /**
- * The fetching side of a fetch session (KIP-227), for followers, mirrors and consumers. A request
- * names, and costs, only what has changed since the one before. One shard.
+ * The client side of a fetch session (KIP-227), for followers, mirrors and consumers. A request's
+ * size and cost depend only on what changed since the previous request. Confined to one shard.
  */
 @Internal
 public final class ClientFetchSession {
-  /** A changed partition goes to the end: without a session, the first would fill each response. */
+  /**
+   * A changed partition moves to the end. Otherwise, without a session, the first partition could
+   * fill every response.
+   */
   private final Map<Key, FetchPartition> wanted = new LinkedHashMap<>();
 
-  // Replaced after each request: clearing a table takes as long as it once was large.
+  // Replaced rather than cleared after each request, because clearing a hash table costs time
+  // proportional to its peak size.
   private Set<Key> changed = new LinkedHashSet<>();
   private Set<Key> forgotten = new LinkedHashSet<>();
   private int id;
@@ -36,8 +40,8 @@ public final class ClientFetchSession {
   }
 
   /**
-   * Adds or updates a partition; false if the session has it so already. One with a high watermark
-   * is named even then, as a session keeps none.
+   * Adds or updates a partition, and returns false if it is unchanged. A partition with a high
+   * watermark is sent even if unchanged, because sessions don't cache that field.
    */
   public boolean want(Uuid topicId, String topic, FetchPartition partition) {
     Key key = new Key(topicId, topic, partition.partition());
@@ -73,12 +77,15 @@ public final class ClientFetchSession {
     return wanted.size();
   }
 
-  /** Whether the broker remembers what it was told. */
+  /** Whether the broker has an open session, so that requests can be incremental. */
   public boolean isOpen() {
     return epoch > 0;
   }
 
-  /** Completes a request. {@link #answered} or {@link #replace} must follow before the next. */
+  /**
+   * Fills in a request's session fields and partitions. Call {@link #answered} or {@link #replace}
+   * before the next request.
+   */
   public FetchRequest fill(FetchRequest request) {
     List<FetchTopic> topics = new ArrayList<>();
     for (Key key : isOpen() ? changed : wanted.keySet()) {
@@ -104,13 +111,13 @@ public final class ClientFetchSession {
     return topics;
   }
 
-  /** Goes on in the session that a response named, 0 where there is none. */
+  /** Continues with the session id from a response; 0 means no session. */
   public void answered(int sessionId) {
     id = sessionId;
     epoch = sessionId == 0 ? 0 : Math.max(1, epoch + 1);
   }
 
-  /** The next request names everything, and closes the session that the broker may still have. */
+  /** Makes the next request a full fetch, which also closes any existing session on the broker. */
   public void replace() {
     epoch = 0;
   }

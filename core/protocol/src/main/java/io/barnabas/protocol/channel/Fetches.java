@@ -9,8 +9,9 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Builds Fetch requests outside of a {@link ClientFetchSession}. They read uncommitted records too
- * and do not wait, unless the caller changes that. A version sends the topic's id or its name.
+ * Builds Fetch requests without a {@link ClientFetchSession}. By default they are {@code
+ * read_uncommitted} and don't wait. The request version decides whether the topic id or name is
+ * sent.
  */
 @Internal
 public final class Fetches {
@@ -29,7 +30,7 @@ public final class Fetches {
     return new FetchRequest().maxBytes(partition.partitionMaxBytes()).topics(topics);
   }
 
-  /** Keeps the order, in which a broker fills its response. */
+  /** Appends a partition, preserving order because a broker fills its response in request order. */
   public static void add(
       List<FetchTopic> topics, Uuid topicId, String topic, FetchPartition partition) {
     if (topics.isEmpty()

@@ -4,7 +4,7 @@ import io.barnabas.environment.Internal;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/** An address leads to another node than the expected one. No request has been sent to it. */
+/** Thrown when an address leads to an unexpected node. No request has been sent to that node. */
 @Internal
 public final class MisroutedException extends IOException {
   private final @Nullable String foundClusterId;
@@ -17,7 +17,7 @@ public final class MisroutedException extends IOException {
     this.foundClusterId = foundClusterId;
   }
 
-  /** Null where the other side has only said that it is not the expected one. */
+  /** Returns null if the peer reported only that it is not the expected node. */
   public @Nullable String foundClusterId() {
     return foundClusterId;
   }

@@ -3,9 +3,9 @@ package io.barnabas.protocol.channel;
 import io.barnabas.environment.Internal;
 
 /**
- * Says whom a connection is meant for.
+ * The node that a connection is expected to reach.
  *
- * @param nodeId {@link #ANY_NODE} where every broker of the cluster will do
+ * @param nodeId {@link #ANY_NODE} to accept any broker of the cluster
  */
 @Internal
 public record NodeIdentity(String clusterId, int nodeId) {

@@ -6,11 +6,11 @@ import io.barnabas.protocol.message.DescribeConfigsRequest;
 import io.barnabas.protocol.message.FetchRequest;
 import io.barnabas.protocol.message.OffsetFetchRequest;
 
-/** Leaves out what a request asks for only where the broker has it, as Kafka's clients do. */
+/** Drops optional request fields that an older broker does not support, as Kafka's clients do. */
 final class OlderVersions {
   private OlderVersions() {}
 
-  /** Returns a copy where the request's next try may reach a newer broker. */
+  /** Returns a copy instead of modifying the request, if a retry may send it to a newer broker. */
   static Message fit(Message request, short version) {
     return switch (request) {
       case OffsetFetchRequest it when it.requireStable() && version < 7 ->
@@ -26,7 +26,9 @@ final class OlderVersions {
     };
   }
 
-  /** A Fetch is made for one broker, and anew for each try. */
+  /**
+   * Modifies the request in place, because a Fetch request is rebuilt for each broker and attempt.
+   */
   private static FetchRequest withoutLastEpochs(FetchRequest request) {
     request.topics().forEach(topic -> topic.partitions().forEach(it -> it.lastFetchedEpoch(-1)));
     return request;

@@ -9,9 +9,15 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Splits a JAAS configuration into tokens. No message has any of the text: it holds passwords. */
+/**
+ * Splits a JAAS configuration into tokens. Error messages never quote the text, which contains
+ * passwords.
+ */
 final class JaasTokens {
-  /** Possessive throughout: backtracking would take stack for each character of a long value. */
+  /**
+   * Uses possessive quantifiers, because backtracking would use stack space for each character of a
+   * long value.
+   */
   private static final Pattern LENIENT =
       Pattern.compile(
           "[\\s\\h]++|(?://|#)[^\r\n]*+|/\\*.*?\\*/"
@@ -20,7 +26,7 @@ final class JaasTokens {
           Pattern.DOTALL);
 
   /**
-   * @param text of a word or quoted string, null for anything else
+   * @param text the content of a word or quoted string; null for other tokens
    */
   private record Token(@Nullable String text, int sign, int line) {}
 
@@ -29,7 +35,10 @@ final class JaasTokens {
 
   private JaasTokens() {}
 
-  /** As Kafka and the JDK do it, which differ in the signs that are part of a word. */
+  /**
+   * Tokenizes like Kafka and the JDK, which differ in the punctuation allowed in a word ({@code
+   * wordSigns}).
+   */
   static JaasTokens strict(String text, String wordSigns) {
     StreamTokenizer source = new StreamTokenizer(new StringReader(text));
     source.slashSlashComments(true);
@@ -43,12 +52,13 @@ final class JaasTokens {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     } catch (StackOverflowError e) {
-      throw read.error("too many comments in a row"); // the JDK recurses for each
+      // The JDK's tokenizer recurses once per comment.
+      throw read.error("too many comments in a row");
     }
     return read;
   }
 
-  /** Also takes {@code #} comments, and numbers, paths and addresses without quotes. */
+  /** Also accepts {@code #} comments, and unquoted numbers, paths and addresses. */
   static JaasTokens lenient(String text) {
     JaasTokens read = new JaasTokens();
     Matcher next = LENIENT.matcher(text);

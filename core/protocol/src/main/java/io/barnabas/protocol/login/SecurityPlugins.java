@@ -8,9 +8,9 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Refuses security settings that need code which is not here. Going on without it would let in whom
- * it keeps out. A broker's file may name some of them all the same: those are loaded as plugins.
- * Kafka's built-in classes stand for behaviour that is built in here too.
+ * Rejects security settings that name an unavailable class, because ignoring them could admit
+ * clients that the class would reject. Some may still be set in a broker's properties file, and are
+ * then loaded as plugins. Kafka's built-in class names map to built-in behaviour.
  */
 public final class SecurityPlugins {
   private static final String KAFKA = "org.apache.kafka.common.security.";
@@ -82,7 +82,10 @@ public final class SecurityPlugins {
     return Map.entry(setting, Arrays.stream(classes).map(name -> KAFKA + name).toList());
   }
 
-  /** Why a broker can't have a setting, whose name may begin with a listener and a mechanism. */
+  /**
+   * Returns why a broker setting is rejected, if it is. The name may have a listener and mechanism
+   * prefix.
+   */
   public static Optional<String> refusal(String name, @Nullable String value) {
     if (value == null || value.isBlank()) {
       return Optional.empty();
@@ -104,7 +107,9 @@ public final class SecurityPlugins {
         || (name.startsWith("listener.name.") && name.endsWith("." + setting));
   }
 
-  /** Why a client can't have its settings whose names begin with a prefix. */
+  /**
+   * Returns the first reason to reject any of a client's settings that start with {@code prefix}.
+   */
   public static Optional<String> refusalAmong(
       String prefix, Function<String, @Nullable String> settings) {
     return BUILT_IN.keySet().stream()

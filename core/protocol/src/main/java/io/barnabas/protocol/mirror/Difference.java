@@ -1,28 +1,32 @@
 package io.barnabas.protocol.mirror;
 
 /**
- * Something in which this cluster and a link's source do not agree.
+ * A difference between this cluster and a link's source.
  *
- * @param topic by which it can be excluded; empty if it is about a whole group
- * @param text a line for the operator
+ * @param topic the affected topic, which the operator can exclude; empty if the difference concerns
+ *     a whole group
+ * @param text a one-line description for the operator
  */
 public record Difference(Severity severity, String topic, String text) {
-  /** In rising order. */
+  /** In increasing order of severity. */
   public enum Severity {
-    /** Applications lose nothing by it. */
+    /** A warning: applications lose nothing. */
     REMARK,
-    /** The link may yet mend it. */
+    /** A temporary difference that mirroring may still reconcile. */
     PASSING,
-    /** The link leaves it out, perhaps on purpose. It refuses a cutover, and raises no alert. */
+    /**
+     * Something that the link does not mirror, perhaps on purpose. It blocks a cutover but raises
+     * no alert.
+     */
     OMITTED,
-    /** It takes an operator. */
+    /** A permanent difference that an operator must resolve. */
     LASTING
   }
 
-  /** The tool knows stranded records by these words, which brokers of 0.4.0 use too. */
+  /** The CLI recognizes stranded records by this text, which 0.4.0 brokers also send. */
   private static final String STRANDED = " are stranded at the source";
 
-  /** Of records that the source has taken since the promotion. */
+  /** Describes records that the source accepted after the promotion. */
   public static Difference stranded(OffsetSpan span) {
     return new Difference(
         Severity.LASTING,
@@ -40,7 +44,7 @@ public record Difference(Severity severity, String topic, String text) {
     return severity == Severity.REMARK;
   }
 
-  /** Whether waiting is of no use. */
+  /** Whether waiting can't resolve the difference. */
   public boolean isFinal() {
     return severity.compareTo(Severity.OMITTED) >= 0;
   }

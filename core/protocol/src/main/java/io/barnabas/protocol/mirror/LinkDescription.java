@@ -4,13 +4,15 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A link, without its secrets.
+ * A link's description, without its secrets.
  *
- * @param revision rises with each change of its settings
- * @param settings with defaults; secrets are {@link LinkSettings#HIDDEN}
- * @param ignoredSettings client settings that were given, and mean nothing to a link
+ * @param revision increases with each change of the settings
+ * @param settings the settings including defaults, with secrets shown as {@link
+ *     LinkSettings#HIDDEN}
+ * @param ignoredSettings client settings that were given but have no effect on a link
  * @param sourceClusterId empty before the first contact
- * @param deletedTopics were deleted here, and are not mirrored until they are started again
+ * @param deletedTopics topics deleted in this cluster, which are not mirrored until they are
+ *     started again
  */
 public record LinkDescription(
     String name,

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * What a link's coordinator knows.
+ * The status report of a link's coordinator.
  *
- * @param revision of the link that it worked with
- * @param syncedAtMs when a round last succeeded; -1 if none has
- * @param problem why the last round failed; empty if it did not
- * @param waitsFor what holds a cutover back
- * @param differences those that the link will not mend
+ * @param revision the link revision that the coordinator used
+ * @param syncedAtMs when a sync last succeeded; -1 if never
+ * @param problem why the last sync failed; empty if it succeeded
+ * @param waitsFor the conditions that block a cutover
+ * @param differences the differences that mirroring will not reconcile
  */
 public record LinkReport(
     String link,
@@ -21,7 +21,7 @@ public record LinkReport(
     List<String> waitsFor,
     List<Difference> differences) {
 
-  /** What raises an alert although the link works. */
+  /** Returns the differences that raise an alert even if the link is healthy. */
   public List<String> alerts() {
     return differences.stream()
         .filter(it -> it.severity() == Difference.Severity.LASTING)
@@ -29,7 +29,7 @@ public record LinkReport(
         .toList();
   }
 
-  /** Without the differences of other topics. */
+  /** Returns a copy without the differences of topics that don't match. */
   public LinkReport only(Predicate<String> topics) {
     List<Difference> theirs =
         differences.stream().filter(it -> it.topic().isEmpty() || topics.test(it.topic())).toList();

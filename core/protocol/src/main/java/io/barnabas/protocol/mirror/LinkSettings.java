@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
-/** The names of a link's own settings. Its security settings are a client's. */
+/** The names of a link's own settings. Security settings use the standard client names. */
 public final class LinkSettings {
   public static final String BOOTSTRAP_SERVERS = "bootstrap.servers";
   public static final String REQUEST_TIMEOUT_MS = "request.timeout.ms";
@@ -20,7 +20,10 @@ public final class LinkSettings {
   public static final String SYNC_INTERVAL_MS = "mirror.sync.interval.ms";
   public static final String THROTTLE = "mirror.throttle.bytes.per.second";
 
-  /** An alteration with it accepts a source that was restored under another id. It is not kept. */
+  /**
+   * Set this when altering a link, to accept a source that was restored under a new cluster id. It
+   * is not stored as a setting.
+   */
   public static final String SOURCE_CLUSTER_ID = "mirror.source.cluster.id";
 
   /** Names a file in each broker's {@code mirror.config.dir} that has the security settings. */
@@ -40,7 +43,7 @@ public final class LinkSettings {
           entry(SYNC_INTERVAL_MS, "5000"),
           entry(THROTTLE, "-1"));
 
-  /** Config records whose names begin so hold the state of mirroring, and are no settings. */
+  /** Config records with this name prefix hold mirroring state rather than settings. */
   public static final String STORED = "barnabas.mirror.";
 
   /** Stands for a secret in a description. */
@@ -48,7 +51,9 @@ public final class LinkSettings {
 
   private LinkSettings() {}
 
-  /** Splits a list of names and patterns at its commas, but for those in {@code {n,m}}. */
+  /**
+   * Splits a list of names and patterns at commas, except the comma in a {@code {n,m}} quantifier.
+   */
   public static List<String> split(String list) {
     return Stream.of(list.split(",(?!\\d*})"))
         .map(String::strip)

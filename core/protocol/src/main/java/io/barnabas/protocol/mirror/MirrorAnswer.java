@@ -2,7 +2,7 @@ package io.barnabas.protocol.mirror;
 
 import java.util.List;
 
-/** What a {@link MirrorQuestion} has found. */
+/** The response to a {@link MirrorQuestion}. */
 public sealed interface MirrorAnswer {
   /**
    * How the clusters differ.
@@ -13,39 +13,43 @@ public sealed interface MirrorAnswer {
       implements MirrorAnswer {}
 
   /**
-   * One step of a comparison of all records.
+   * The result of one step of a full record comparison.
    *
-   * @param differing each from its first record that differs
-   * @param left to be asked for next
-   * @param compacted records that only one cluster has, as compaction allows
+   * @param differing the spans that differ, each starting at its first mismatched record
+   * @param left the spans to request next
+   * @param compacted the number of records that compaction has left in only one cluster
    */
   record Records(List<OffsetSpan> differing, List<OffsetSpan> left, long compared, long compacted)
       implements MirrorAnswer {}
 
   /**
-   * What is committed at one coordinator.
+   * The committed offsets at one coordinator.
    *
-   * @param groups with offsets in the link's topics, and all share groups
+   * @param groups the groups that have members or offsets in the link's topics, and all share
+   *     groups
    */
   record Offsets(List<Group> groups) implements MirrorAnswer {}
 
-  /** From a consumer's first fetch offset to its last, in the partitions that it has read. */
+  /**
+   * The range from a consumer's first fetch offset to its last, for each partition that it has
+   * read.
+   */
   record Reads(List<OffsetSpan> spans) implements MirrorAnswer {}
 
-  /** Where a share group was last put; -1 if that is unknown. */
+  /** The start offset last set for a share group; -1 if unknown. */
   record ShareStart(long offset) implements MirrorAnswer {}
 
   record Group(String id, boolean isShareGroup, boolean hasMembers, List<Offset> offsets) {}
 
   record Offset(String topic, int partition, long offset, Origin origin) {}
 
-  /** Who has committed an offset. */
+  /** The origin of a committed offset. */
   enum Origin {
     LINK,
-    /** Anyone, before the topic became a mirror or was cut. */
+    /** Committed before the topic became a mirror, or before its last truncation. */
     EARLIER,
     CONSUMER,
-    /** Nothing shows that the group has read up to it. */
+    /** Committed locally, with no evidence that the group consumed up to the offset. */
     JUMP
   }
 }

@@ -5,8 +5,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A change of one link or its topics. It applies as a whole or not at all, and repeating it is no
- * error. Topics are exact names unless stated otherwise.
+ * A change to one link or its topics. Commands are atomic and idempotent. Topics are exact names
+ * unless stated otherwise.
  */
 public sealed interface MirrorCommand {
   record Create(Map<String, String> settings) implements MirrorCommand {
@@ -28,7 +28,10 @@ public sealed interface MirrorCommand {
 
   record Delete() implements MirrorCommand {}
 
-  /** Without topics, it means all of the link that the action applies to. */
+  /**
+   * Applies an action to topics. An empty list means all of the link's topics that are not
+   * promoted.
+   */
   record Change(Action action, List<String> topics) implements MirrorCommand {}
 
   enum Action {
@@ -39,13 +42,23 @@ public sealed interface MirrorCommand {
     FAILOVER
   }
 
-  /** The asked broker turns it into a {@link Cut}. Without topics: all that the source promoted. */
+  /**
+   * The receiving broker converts this command to a {@link Cut}. An empty list means all topics
+   * that the source has promoted.
+   */
   record Failback(List<String> topics) implements MirrorCommand {}
 
-  /** The asked broker turns it into a {@link Cut} of failed partitions. Without topics: all. */
+  /**
+   * The receiving broker converts this command to a {@link Cut} of the failed partitions. An empty
+   * list means all topics.
+   */
   record Recover(List<String> topics) implements MirrorCommand {}
 
-  /** Before a cut, has a broker that hosts so many coordinators move their groups back to it. */
+  /**
+   * Sent before a {@link Cut}, to rewind the groups on one broker to the truncation offsets.
+   *
+   * @param coordinators how many coordinators the broker is expected to host
+   */
   record Rewind(List<TopicCut> topics, int coordinators, boolean onlyChecks)
       implements MirrorCommand {}
 
@@ -62,22 +75,30 @@ public sealed interface MirrorCommand {
   /** Notes which ACLs the link has copied, by their hashes. */
   record NoteAcls(List<Long> add, List<Long> remove) implements MirrorCommand {}
 
-  /** Marks partitions as begun. It skips topics that have changed. */
+  /**
+   * Marks partitions as having begun mirroring. Skips topics that changed since the sender saw
+   * them.
+   */
   record Begin(List<Begun> topics) implements MirrorCommand {}
 
-  /** Keeps what leaders have skipped, by partition. A controller of 0.3.0 refuses it. */
+  /**
+   * Stores the offset gaps that leaders have skipped, by partition. A 0.3.0 controller rejects this
+   * command.
+   */
   record NoteGaps(Seen topic, Map<Integer, MirrorProgress.Gaps> gaps) implements MirrorCommand {}
 
-  /** From DRAINING to STOPPING. */
+  /** Moves topics from DRAINING to STOPPING. */
   record Stop(List<Seen> topics) implements MirrorCommand {}
 
-  /** From STOPPING to SEALING. */
+  /** Moves topics from STOPPING to SEALING. */
   record Seal(List<Ends> topics) implements MirrorCommand {}
 
-  /** From SEALING to PROMOTED. */
+  /** Moves topics from SEALING to PROMOTED. */
   record Promote(List<Seen> topics) implements MirrorCommand {}
 
-  /** Makes topics MIRRORING from their cuts on, for a failback or a recovery. */
+  /**
+   * Truncates topics and resumes MIRRORING from the truncation offsets, for a failback or recovery.
+   */
   record Cut(List<TopicCut> topics) implements MirrorCommand {}
 
   /**
@@ -89,12 +110,15 @@ public sealed interface MirrorCommand {
 
   record Begun(Seen topic, List<Integer> partitions) {}
 
-  /** The ends of all partitions, and the leader epochs of these reports, which must be current. */
+  /**
+   * The end offsets of all partitions, and the epochs of the leaders that reported them. The epochs
+   * must still be current.
+   */
   record Ends(Seen topic, List<MirrorPartition.End> ends, List<Integer> leaderEpochs) {}
 
   /**
-   * Offsets by partition. Other partitions stay as they are. The new revision is above the
-   * source's, so that revisions order a topic's history across clusters.
+   * A topic's truncation offsets by partition; unlisted partitions are unchanged. The new revision
+   * is higher than the source's, so that revisions order a topic's history across clusters.
    */
   record TopicCut(
       Seen topic, Uuid sourceTopicId, long sourceRevision, Map<Integer, Long> offsets) {}

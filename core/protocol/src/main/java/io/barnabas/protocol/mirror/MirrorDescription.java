@@ -3,11 +3,11 @@ package io.barnabas.protocol.mirror;
 import java.util.List;
 
 /**
- * What one broker knows of mirroring. Parts that were not asked for are empty.
+ * One broker's view of mirroring. Parts that were not requested are empty.
  *
- * @param topics promoted ones too, even of deleted links
- * @param progress of the partitions that it leads
- * @param reports of the links that it coordinates
+ * @param topics includes promoted topics, even those of deleted links
+ * @param progress the progress of the partitions that the broker leads
+ * @param reports the reports of the links that the broker coordinates
  */
 public record MirrorDescription(
     List<LinkDescription> links,

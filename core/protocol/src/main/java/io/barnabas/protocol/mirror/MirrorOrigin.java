@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * Makes a new topic a mirror. In CreateTopics it is a tagged field.
+ * A tagged field in CreateTopics that makes the new topic a mirror.
  *
- * @param sourceTopicId zero if the source has none
+ * @param sourceTopicId zero if the source has no topic ids
  */
 public record MirrorOrigin(String link, Uuid sourceTopicId) {
-  /** Far above what Kafka will number. */
+  /** Far above any tag that Kafka will assign. */
   private static final int TAG = 10_001;
 
   public static boolean isIn(CreatableTopic topic) {

@@ -1,9 +1,10 @@
 package io.barnabas.protocol.mirror;
 
 /**
- * What the metadata holds of a mirror partition. Unknown offsets and epochs are -1.
+ * The stored metadata of a mirror partition. Unknown offsets and epochs are -1.
  *
- * @param hasBegun its first offset is settled, so that a later start of the source is a gap
+ * @param hasBegun whether the mirror's first offset is fixed, after which any offsets that it skips
+ *     count as a gap
  */
 public record MirrorPartition(boolean hasBegun, End end, Cut cut) {
   public static final MirrorPartition NEW = new MirrorPartition(false, End.NONE, Cut.NONE);
@@ -17,7 +18,10 @@ public record MirrorPartition(boolean hasBegun, End end, Cut cut) {
     public static final End NONE = new End(-1, -1, 0);
   }
 
-  /** Records from the offset on are void if their leader epoch is below this one. */
+  /**
+   * A truncation point: records at or after {@code offset} are discarded if their leader epoch is
+   * below {@code leaderEpoch}.
+   */
   public record Cut(long offset, int leaderEpoch) {
     public static final Cut NONE = new Cut(-1, -1);
   }

@@ -1,15 +1,16 @@
 package io.barnabas.protocol.mirror;
 
 /**
- * What the leader of a mirror partition knows.
+ * A mirror partition's progress, as reported by its leader.
  *
- * @param highWatermark of the copy
- * @param sourceEndOffset the source's high watermark when it last responded; -1 if it has not, or
- *     after a failure
- * @param contactAgeMs since that response, or else since the election
- * @param lagMs since the copy last had all of the source's records, or else since the election
- * @param copiedBytes by this leader
- * @param problem why it does not go on; empty if it does
+ * @param highWatermark the mirror's high watermark
+ * @param sourceEndOffset the high watermark in the source's last response; -1 before the first
+ *     response or after a failure
+ * @param contactAgeMs the time since the source's last response, or else since the leader's
+ *     election
+ * @param lagMs the time since the mirror was last caught up, or else since the leader's election
+ * @param copiedBytes the bytes copied by this leader
+ * @param problem why mirroring is not progressing; empty if it is
  */
 public record MirrorProgress(
     String topic,
@@ -27,9 +28,9 @@ public record MirrorProgress(
     Gaps gaps) {
 
   /**
-   * What the source had deleted before it could be copied.
+   * Offsets that the source deleted before they could be copied.
    *
-   * @param lastToOffset exclusive
+   * @param lastToOffset the exclusive end of the last gap
    */
   public record Gaps(long offsets, long lastFromOffset, long lastToOffset) {
     public static final Gaps NONE = new Gaps(0, -1, -1);
@@ -38,7 +39,7 @@ public record MirrorProgress(
       return new Gaps(offsets + toOffset - fromOffset, fromOffset, toOffset);
     }
 
-    /** For the operator. */
+    /** Describes the gaps for the operator. */
     public String text() {
       return "the source deleted %d offsets before they were copied, last %d to %d"
           .formatted(offsets, lastFromOffset, lastToOffset - 1);
@@ -50,21 +51,21 @@ public record MirrorProgress(
   }
 
   public enum Phase {
-    /** It is not known yet whether the source's log continues this one. */
+    /** The source's log has not yet been verified to continue the mirror's log. */
     CHECKING,
     COPYING,
     PAUSED,
-    /** The source's log does not continue this one. */
+    /** The source's log does not continue the mirror's log. */
     FAILED,
     /** The topic is stopping or sealing, and this partition is not done. */
     FINISHING,
     /** The topic is stopping, and all that was copied is committed. */
     STOPPED,
-    /** The topic is sealing, and this partition may take writes. */
+    /** The topic is sealing, and this partition is ready for writes. */
     SEALED
   }
 
-  /** In offsets; -1 if unknown. */
+  /** Returns the lag in offsets, or -1 if unknown. */
   public long lag() {
     return sourceEndOffset < 0 ? -1 : Math.max(0, sourceEndOffset - highWatermark);
   }

@@ -3,13 +3,14 @@ package io.barnabas.protocol.mirror;
 import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 
-/** Asks a broker to look at a link's clusters. It changes nothing. */
+/** A read-only request to a broker about a link's clusters. */
 public sealed interface MirrorQuestion {
   /**
-   * Compares topics, the ends and last batches of their logs, and groups' offsets.
+   * Compares topics, log end offsets, last batches and group offsets.
    *
-   * @param topics names and patterns; the link's schemas count too unless they are excluded
-   * @param waits whether a running copy gets some seconds to reach what the source had at first
+   * @param topics names and patterns; the link's schemas topic is included unless excluded
+   * @param waits whether to wait a few seconds for the mirror to reach the source's initial end
+   *     offsets
    */
   record Compare(List<String> topics, List<String> excluded, boolean waits)
       implements MirrorQuestion {}
@@ -17,26 +18,26 @@ public sealed interface MirrorQuestion {
   /**
    * Compares records for a few seconds.
    *
-   * @param isForwarded whether the asked broker is taken to lead all these partitions
+   * @param isForwarded whether the receiving broker is expected to lead all these partitions
    */
   record CompareRecords(List<OffsetSpan> spans, boolean isForwarded) implements MirrorQuestion {}
 
   /**
-   * Reads the offsets in the link's topics.
+   * Reads the committed offsets in the link's topics.
    *
-   * @param coordinator a partition of {@code __consumer_offsets} that the asked broker leads
+   * @param coordinator a partition of {@code __consumer_offsets} that the receiving broker leads
    */
   record ReadOffsets(int coordinator) implements MirrorQuestion {}
 
   /**
-   * Asks where a consumer has begun to read at the asked broker. The link and the spans' offsets do
-   * not matter. A broker of 0.4.0 refuses it.
+   * Requests the offsets at which a consumer started fetching from the receiving broker. The link
+   * and the spans' offsets are ignored. A 0.4.0 broker rejects this request.
    */
   record FindReads(String clientId, List<OffsetSpan> partitions) implements MirrorQuestion {}
 
   /**
-   * Asks a share coordinator at which start offset a group was last put. A broker of 0.4.0 refuses
-   * it.
+   * Asks a share coordinator for the start offset last set for a group. A 0.4.0 broker rejects this
+   * request.
    */
   record FindShareStart(String group, Uuid topicId, int partition) implements MirrorQuestion {}
 }

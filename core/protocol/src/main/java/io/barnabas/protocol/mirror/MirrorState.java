@@ -1,7 +1,7 @@
 package io.barnabas.protocol.mirror;
 
 /**
- * The state of a mirror topic. Only a promoted one takes writes.
+ * The state of a mirror topic. Only a promoted topic accepts writes.
  *
  * <pre>{@code
  * PAUSED <-> MIRRORING <-> DRAINING -> STOPPING -> SEALING -> PROMOTED
@@ -11,11 +11,11 @@ package io.barnabas.protocol.mirror;
 public enum MirrorState {
   MIRRORING,
   PAUSED,
-  /** A cutover waits until nothing is missing. */
+  /** A cutover is waiting for the mirror to catch up. */
   DRAINING,
-  /** Nothing more is fetched, so that each partition's end can be noted. */
+  /** Fetching has stopped, so that each partition's end offset can be recorded. */
   STOPPING,
-  /** Leaders abort open transactions, and have replicas forget the source's producers. */
+  /** Leaders abort open transactions, and replicas drop the state of the source's producers. */
   SEALING,
   PROMOTED
 }

@@ -4,13 +4,13 @@ import io.barnabas.protocol.primitive.Uuid;
 import java.util.List;
 
 /**
- * A topic that is or was a mirror.
+ * A current or former mirror topic.
  *
- * @param link may be gone once the topic is promoted
- * @param revision rises with each change of state and each cut
- * @param sourceTopicId zero if the source has none
- * @param sinceMs when copying began, or began anew
- * @param partitions all, by number
+ * @param link the link's name; the link may be deleted after promotion
+ * @param revision increases with each state change and each truncation
+ * @param sourceTopicId zero if the source has no topic ids
+ * @param sinceMs when mirroring last started
+ * @param partitions all partitions, indexed by number
  */
 public record MirrorTopicDescription(
     String name,

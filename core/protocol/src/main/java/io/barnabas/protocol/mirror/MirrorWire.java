@@ -23,11 +23,11 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries commands in IncrementalAlterConfigs, and descriptions and questions in DescribeConfigs.
- * The resource is the link, and the values are pieces of one Base64 text.
+ * Encodes mirror commands in IncrementalAlterConfigs, and descriptions and queries in
+ * DescribeConfigs. The resource name is the link, and the values are chunks of one Base64 string.
  */
 public final class MirrorWire {
-  /** Kafka's resource types are powers of two. */
+  /** Can't collide with Kafka's resource types, which are powers of two. */
   public static final byte RESOURCE_TYPE = 109;
 
   public static final String ALL_LINKS = "";
@@ -35,7 +35,10 @@ public final class MirrorWire {
   private static final int OFFSET_TAG = 10_001;
   private static final String DESCRIPTION = "description";
 
-  /** Begins the first key of a request with a question. No part of a description does. */
+  /**
+   * The prefix of the first config key in a {@link MirrorQuestion} request. No description part's
+   * name starts with it.
+   */
   private static final String QUESTION = "?";
 
   private static final int PIECE_CHARS = 32_000;
@@ -58,7 +61,7 @@ public final class MirrorWire {
                             .toList())));
   }
 
-  /** Throws {@link RefusedException} if the resource holds none. */
+  /** Decodes a command. Throws {@link RefusedException} if the resource has no valid command. */
   public static MirrorCommand command(AlterConfigsResource resource) {
     String kind = resource.configs().isEmpty() ? "" : resource.configs().getFirst().name();
     return SizedFields.decode(
@@ -70,7 +73,7 @@ public final class MirrorWire {
   /** Throws {@link RefusedException} if the command was refused. */
   public static void check(IncrementalAlterConfigsResponse response) {
     var result = only(response.responses());
-    // A controller that knows the resource type notes an offset in every response.
+    // A controller that supports mirroring adds a metadata offset to every response.
     check(result.errorCode(), result.errorMessage(), offsetIn(response) >= 0);
   }
 
@@ -88,10 +91,10 @@ public final class MirrorWire {
   }
 
   /**
-   * Asks one broker.
+   * Builds a describe request for one broker.
    *
-   * @param link or {@link #ALL_LINKS}; an unknown one is no error
-   * @param parts none for all
+   * @param link a link name or {@link #ALL_LINKS}; an unknown name is not an error
+   * @param parts empty for all parts
    */
   public static DescribeConfigsRequest describe(String link, MirrorDescription.Part... parts) {
     return request(link, Stream.of(parts).map(Enum::name));
@@ -149,7 +152,7 @@ public final class MirrorWire {
             in -> MirrorCodec.readMirrorQuestion(in, kind)));
   }
 
-  /** Throws {@link RefusedException} if the question was refused. */
+  /** Throws {@link RefusedException} if the request was refused. */
   public static <A extends MirrorAnswer> A answer(DescribeConfigsResponse response, Class<A> type) {
     return decode(
         response,
@@ -174,7 +177,7 @@ public final class MirrorWire {
             reader.apply(in, result.configs().isEmpty() ? "" : result.configs().getFirst().name()));
   }
 
-  /** Has the response to a command tell the metadata offset that includes its effect. */
+  /** Adds to a command's response the metadata offset at which its effect is visible. */
   public static void noteOffset(IncrementalAlterConfigsResponse response, long offset) {
     if (response.responses().stream().anyMatch(it -> it.resourceType() == RESOURCE_TYPE)) {
       response.unknownTaggedFields(
@@ -182,7 +185,7 @@ public final class MirrorWire {
     }
   }
 
-  /** What {@link #noteOffset} noted, or -1. */
+  /** Returns the offset added by {@link #noteOffset}, or -1. */
   public static long offsetIn(IncrementalAlterConfigsResponse response) {
     return response.unknownTaggedFields().stream()
         .filter(it -> it.tag() == OFFSET_TAG)

@@ -1,7 +1,7 @@
 package io.barnabas.protocol.mirror;
 
 /**
- * Some offsets of a partition.
+ * An offset range in a partition.
  *
  * @param toOffset exclusive
  */
@@ -10,7 +10,7 @@ public record OffsetSpan(String topic, int partition, long fromOffset, long toOf
     return new OffsetSpan(topic, partition, offset, toOffset);
   }
 
-  /** As a line for the operator, if its first record differs. */
+  /** Describes a mismatch at the span's first offset, for the operator. */
   public String mismatch() {
     return "partition %s-%d: the record at offset %d is not the source's"
         .formatted(topic, partition, fromOffset);

@@ -1,4 +1,4 @@
-/** What brokers and tools tell each other about mirroring. */
+/** The mirroring messages exchanged by brokers and tools. */
 @Internal
 package io.barnabas.protocol.mirror;
 

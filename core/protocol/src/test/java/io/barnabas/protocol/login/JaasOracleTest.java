@@ -17,7 +17,10 @@ import org.apache.kafka.common.security.JaasContext;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Compares with Kafka's parser of settings, and with the JDK's, which Kafka uses for files. */
+/**
+ * Compares our JAAS parser with Kafka's parser for settings, and with the JDK's parser, which Kafka
+ * uses for files.
+ */
 class JaasOracleTest {
   private static final String[] PIECES = {
     "a",
@@ -91,7 +94,7 @@ class JaasOracleTest {
       } catch (IllegalArgumentException refused) {
         continue;
       }
-      // Kafka takes a stray sign for an option without a name.
+      // Kafka parses stray punctuation as an option with a null name.
       if (!expected.containsKey(null)) {
         assertThat(JaasText.parseEntry(text).options()).as(text).isEqualTo(expected);
         compared++;

@@ -34,9 +34,9 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
- * What the mirror tool and the brokers of 0.3.0 and 0.4.0 send and expect. Later tools and brokers
- * talk to both, so these bytes never change. No two fields have the same value, so that a swap
- * shows.
+ * Pins the wire format of the mirror tool and brokers of 0.3.0 and 0.4.0. Later releases talk to
+ * both, so these bytes must never change. All fields have distinct values, to detect swapped
+ * fields.
  */
 class ReleasedMirrorWireTest {
   private static final byte LINK = 109;
@@ -93,7 +93,7 @@ class ReleasedMirrorWireTest {
               .toList(),
           List.of(new LinkReport("a", 1, 2, "b", List.of("c"), List.of("d"), List.of())));
 
-  /** With the fields that 0.4.0 has appended. */
+  /** Includes the fields that 0.4.0 appended. */
   private static final MirrorDescription LATER_DESCRIPTION =
       new MirrorDescription(
           List.of(),
@@ -229,7 +229,8 @@ class ReleasedMirrorWireTest {
     ByteBuffer expected = ByteBuffer.wrap(Base64.getDecoder().decode(theirs.value()));
     ours.getInt();
     expected.getInt();
-    // That tool skips what is appended to a record: each of its four lists has the same beginnings.
+    // The released tool skips appended fields, so each element of the four lists only has to start
+    // with the released bytes.
     for (int list = 0; list < 4; list++) {
       int count = expected.getInt();
       assertThat(ours.getInt()).isEqualTo(count);
