@@ -6,7 +6,7 @@ import org.junit.jupiter.api.Test;
 import org.springframework.kafka.test.EmbeddedKafkaKraftBroker;
 
 /**
- * Prints what it takes to start a broker with one topic and stop it. Run by {@code
+ * Prints the time taken to start and stop a broker with one topic. Run it with {@code
  * -Dtest=StartBenchmark}.
  */
 class StartBenchmark {

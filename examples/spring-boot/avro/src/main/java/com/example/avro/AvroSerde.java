@@ -21,8 +21,8 @@ import org.apache.kafka.common.serialization.Deserializer;
 import org.apache.kafka.common.serialization.Serializer;
 
 /**
- * Stands in for Confluent's Avro serializers, which Maven Central does not have. It has their
- * setting, subjects and bytes, and no cache.
+ * A stand-in for Confluent's Avro serializers, which are not on Maven Central. It uses the same
+ * setting, subject names and wire format, but has no cache.
  */
 public class AvroSerde implements Serializer<GenericRecord>, Deserializer<GenericRecord> {
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -60,7 +60,8 @@ public class AvroSerde implements Serializer<GenericRecord>, Deserializer<Generi
     try {
       JsonNode found = call(request("/schemas/ids/" + ByteBuffer.wrap(bytes).getInt(1)));
       var in =
-          DecoderFactory.get().binaryDecoder(bytes, HEADER_BYTES, bytes.length - HEADER_BYTES, null);
+          DecoderFactory.get()
+              .binaryDecoder(bytes, HEADER_BYTES, bytes.length - HEADER_BYTES, null);
       Schema schema = new Schema.Parser().parse(found.get("schema").asText());
       return new GenericDatumReader<GenericRecord>(schema).read(null, in);
     } catch (IOException e) {

@@ -16,7 +16,7 @@ import org.springframework.kafka.core.KafkaTemplate;
 import org.springframework.kafka.test.EmbeddedKafkaBroker;
 import org.springframework.kafka.test.utils.KafkaTestUtils;
 
-/** But for the annotation's name, a test for Spring's embedded Kafka. */
+/** The same as a test for Spring's embedded Kafka, except for the annotation's name. */
 @SpringBootTest
 @EmbeddedBarnabas(
     topics = {"${shop.orders}", "invoices"},
