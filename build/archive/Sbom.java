@@ -62,14 +62,19 @@ record Sbom(Path checkout, Path archive, ArrayNode components) {
     }
   }
 
-  /** By the archive's table of licences, where a star stands for any end. The longest name wins. */
+  /**
+   * Looks the jar up in the archive's table of licences. A trailing star matches any suffix, and
+   * the longest matching name wins.
+   */
   private String licenceOf(String jar) throws IOException {
     String best = "";
     String licence = null;
     for (MatchResult row : find(LICENCES, "(?m)^\\| (`[^|]+) \\| ([^|]+) \\|").toList()) {
-      for (MatchResult quoted : Pattern.compile("`(.+?)`").matcher(row.group(1)).results().toList()) {
+      for (MatchResult quoted :
+          Pattern.compile("`(.+?)`").matcher(row.group(1)).results().toList()) {
         String name = quoted.group(1);
-        boolean fits = name.endsWith("*") ? jar.startsWith(name.replace("*", "")) : jar.equals(name);
+        boolean fits =
+            name.endsWith("*") ? jar.startsWith(name.replace("*", "")) : jar.equals(name);
         if (fits && name.length() > best.length()) {
           best = name;
           licence = row.group(2);
