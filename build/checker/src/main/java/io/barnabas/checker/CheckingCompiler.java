@@ -23,7 +23,7 @@ import org.codehaus.plexus.compiler.javac.JavaxToolsCompiler;
  */
 @Named("checking")
 public final class CheckingCompiler extends JavacCompiler {
-  /** In tests that were added after it, warnings are errors. Other code has {@code -Werror}. */
+  /** Warnings are errors in tests added after this commit. Other code has {@code -Werror}. */
   private static final String EXEMPT_UP_TO = "63fca6a025a208e8a2455d0fccda0c62c97fc9d3";
 
   @Override
@@ -37,7 +37,10 @@ public final class CheckingCompiler extends JavacCompiler {
     return result;
   }
 
-  /** Else the next build would find nothing to compile, and pass. */
+  /**
+   * Deletes the output of a failed compilation. Otherwise the next build would find nothing to
+   * compile, and pass.
+   */
   private static void deleteClasses(Path folder) throws CompilerException {
     try (Stream<Path> files = Files.walk(folder)) {
       for (Path file : files.filter(it -> it.toString().endsWith(".class")).toArray(Path[]::new)) {

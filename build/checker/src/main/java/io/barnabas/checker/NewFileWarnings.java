@@ -15,7 +15,10 @@ import org.codehaus.plexus.compiler.CompilerResult;
 
 /** {@code -Werror} for the files that were added after a commit. A renamed file stays exempt. */
 final class NewFileWarnings {
-  /** By commit and checkout. Reading the history takes seconds, so all modules share the result. */
+  /**
+   * The added files, by commit and checkout. Reading the history takes seconds, so all modules
+   * share the result.
+   */
   private static final Map<String, Set<Path>> ADDED = new ConcurrentHashMap<>();
 
   private final Path module;
@@ -26,7 +29,10 @@ final class NewFileWarnings {
     this.exemptUpTo = exemptUpTo;
   }
 
-  /** Without the Git history no file is known to be new, and a warning says so. */
+  /**
+   * Turns the warnings in new files into errors. Without the Git history, it only adds a warning
+   * that new files cannot be identified.
+   */
   CompilerResult asErrors(CompilerResult result) {
     if (result.getCompilerMessages().stream().noneMatch(NewFileWarnings::isWarningInFile)) {
       return result;
@@ -41,7 +47,7 @@ final class NewFileWarnings {
         }
       }
       if (result.isSuccess()) {
-        // The remaining warnings are in exempt files, which nobody is to change for them.
+        // Hide the remaining warnings: they are in exempt files and should not be fixed.
         messages.removeIf(NewFileWarnings::isWarningInFile);
       }
     } catch (IOException e) {
