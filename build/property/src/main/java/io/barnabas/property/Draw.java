@@ -79,7 +79,7 @@ public final class Draw {
     return list;
   }
 
-  /** The distinct ones among up to {@code maxDraws} elements, in the order they were drawn. */
+  /** Draws up to {@code maxDraws} elements and returns the distinct ones, in drawing order. */
   public <T> Set<T> set(int maxDraws, Supplier<T> element) {
     return new LinkedHashSet<>(list(0, maxDraws, element));
   }
@@ -92,7 +92,7 @@ public final class Draw {
     return bytes;
   }
 
-  /** Well-formed text of up to so many code points, from all of Unicode. */
+  /** Well-formed text of up to {@code maxCodePoints} code points, from all of Unicode. */
   public String text(int maxCodePoints) {
     int highest = oneOf(0x7f, 0x7ff, 0xffff - SURROGATES, Character.MAX_CODE_POINT - SURROGATES);
     StringBuilder text = new StringBuilder();

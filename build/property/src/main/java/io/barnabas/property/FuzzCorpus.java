@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Writes what a fuzz target's static method {@code seeds()} returns into a folder, for Jazzer. */
+/** Writes the inputs from a fuzz target's static {@code seeds()} method to a folder for Jazzer. */
 public final class FuzzCorpus {
   private FuzzCorpus() {}
 

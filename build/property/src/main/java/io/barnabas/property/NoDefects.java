@@ -17,11 +17,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Fails every test during which the product reported a defect: in this JVM, or in a process that
- * logs into one of the test's temporary folders. A test that provokes one takes it with {@code
- * Defects.drain()} or {@link ProcessLogs#drain}.
+ * logs into one of the test's temporary folders. A test that provokes a defect on purpose clears it
+ * with {@code Defects.drain()} or {@link ProcessLogs#drain}.
  */
 public final class NoDefects implements AfterEachCallback, AfterAllCallback, InvocationInterceptor {
-  /** By name, since the tests of its module need this one. */
+  /**
+   * Loaded by reflection, because the module of {@code Defects} depends on this module for its
+   * tests.
+   */
   private static final String DEFECTS = "io.barnabas.environment.task.Defects";
 
   @Override
@@ -59,7 +62,7 @@ public final class NoDefects implements AfterEachCallback, AfterAllCallback, Inv
   private record Parameters(List<Object> folders) {}
 
   private static Parameters parametersOf(ExtensionContext context) {
-    // JUnit 5, which the test kit runs on, and 6 share no computeIfAbsent.
+    // JUnit 6 and JUnit 5 (used by the test kit) have no computeIfAbsent method in common.
     var store =
         context.getStore(ExtensionContext.Namespace.create(NoDefects.class, context.getUniqueId()));
     Parameters known = store.get(Parameters.class, Parameters.class);

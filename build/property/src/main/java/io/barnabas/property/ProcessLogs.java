@@ -22,16 +22,24 @@ import java.util.regex.Pattern;
  * temporary folders, so a harness needs this only for logs that are elsewhere, or deleted early.
  */
 public final class ProcessLogs {
-  /** As {@code Defects.LOG_PREFIX}, whose module needs this one for its tests. */
+  /**
+   * A copy of {@code Defects.LOG_PREFIX}. Importing it would create a cycle between the modules.
+   */
   public static final String PREFIX = "Unexpected failure in ";
 
-  /** Segments end in .log too, and start with a digit. */
+  /**
+   * Matches the names of process logs. Excludes segments, which also end in .log but start with a
+   * digit.
+   */
   private static final Pattern LOG_NAME =
       Pattern.compile("(std)?(out|err)(\\.\\d+)?|output|.*\\.out(\\.\\d+)?|\\D.*\\.log(\\..*)?");
 
   private static final int STACK_CHARS = 1_500;
 
-  /** A line has its time and its count, and may stand in several files. */
+  /**
+   * The lines already reported, since a line may appear in several files. The timestamp and count
+   * in a line make it unique.
+   */
   private static final Set<String> SEEN = ConcurrentHashMap.newKeySet();
 
   private static final Set<Path> SHARED = ConcurrentHashMap.newKeySet();
@@ -39,7 +47,7 @@ public final class ProcessLogs {
 
   private ProcessLogs() {}
 
-  /** Has every test search this file or folder, for what is logged from now on. */
+  /** Registers a file or folder to be searched after every test, for defects logged from now on. */
   public static void watch(Path path) {
     if (!SHARED.contains(path)) {
       drain(path);
@@ -47,14 +55,14 @@ public final class ProcessLogs {
     }
   }
 
-  /** Searches logs that are about to be deleted. What they have fails the next test that ends. */
+  /** Searches logs that are about to be deleted. Any defect found fails the next test that ends. */
   public static void collect(Path path) {
     COLLECTED.addAll(drain(path));
   }
 
   /**
-   * The defects in this file or folder that nobody has taken yet, each with the top of its stack. A
-   * test that provokes one takes it with this.
+   * Returns the defects in this file or folder that have not been returned before, each with the
+   * top of its stack trace. A test that provokes a defect calls this to clear it.
    */
   public static List<String> drain(Path path) {
     List<String> found = new ArrayList<>();
@@ -69,7 +77,7 @@ public final class ProcessLogs {
             return FileVisitResult.CONTINUE;
           }
 
-          // Running brokers delete files, and some tests make folders unreadable.
+          // Skips the file: running brokers delete files, and some tests make folders unreadable.
           @Override
           public FileVisitResult visitFileFailed(Path file, IOException e) {
             return FileVisitResult.CONTINUE;
@@ -88,7 +96,7 @@ public final class ProcessLogs {
     return found;
   }
 
-  /** Those of the processes that belong to no one test. */
+  /** Drains the defects logged by processes that do not belong to a single test. */
   static List<String> drainShared() {
     SHARED.forEach(ProcessLogs::collect);
     List<String> found = new ArrayList<>();
@@ -111,7 +119,7 @@ public final class ProcessLogs {
         }
       }
     } catch (IOException deleted) {
-      // As a file that the walk missed.
+      // The file was deleted during the search; skip it.
     }
   }
 }
