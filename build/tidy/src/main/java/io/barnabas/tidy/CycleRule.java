@@ -12,8 +12,8 @@ import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /**
- * Without the imports in {@link #LIST}, the product's packages form no cycle, and each listed
- * import is needed for that. A package that spans modules counts as one.
+ * Checks that the product's packages form no cycle apart from the imports in {@link #LIST}, and
+ * that each listed import still closes a cycle. A package that spans modules counts as one package.
  */
 final class CycleRule {
   static final Path LIST = Path.of("build/tidy/package-cycles.txt");
@@ -21,7 +21,7 @@ final class CycleRule {
   private static final String RELEASED = "[released signature]";
   private static final String TANGLED = "[not yet untangled]";
 
-  /** Each import, with the first place where it stands. */
+  /** Each import, with its first occurrence. */
   private final Map<PackageImport, Finding> imports = new TreeMap<>();
 
   CycleRule(List<JavaSource> sources) {
@@ -64,7 +64,10 @@ final class CycleRule {
     return findings;
   }
 
-  /** Keeps what stands before the last group, as far as it is needed, and updates that group. */
+  /**
+   * Regenerates the list's last section. Earlier sections only lose the entries that are no longer
+   * needed.
+   */
   String rewrite(String list) {
     List<String> lines = list.lines().toList();
     List<String> head = lines.stream().takeWhile(line -> !line.equals(TANGLED)).toList();
@@ -83,7 +86,10 @@ final class CycleRule {
     return written.stream().collect(Collectors.joining("\n", "", "\n"));
   }
 
-  /** Where either of two entries would do, the earlier one stays. */
+  /**
+   * Returns the listed imports that still close a cycle. If either of two entries would suffice,
+   * the earlier entry is kept.
+   */
   private Set<PackageImport> needed(List<PackageImport> known) {
     PackageGraph graph = new PackageGraph(without(known));
     Set<PackageImport> needed = new TreeSet<>();

@@ -9,7 +9,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
 
-/** Packages, and how many types each imports from each other. */
+/** The dependencies between packages, weighted by the number of imported types. */
 final class PackageGraph {
   private final Map<String, Map<String, Integer>> weights = new TreeMap<>();
 
@@ -43,7 +43,10 @@ final class PackageGraph {
     return List.of();
   }
 
-  /** Few imports without which the others form no cycle. A heuristic: the minimum is NP-hard. */
+  /**
+   * Returns a small set of imports whose removal breaks all cycles. Uses a heuristic, because
+   * finding the minimum is NP-hard.
+   */
   static List<PackageImport> feedback(Collection<PackageImport> imports) {
     PackageGraph all = new PackageGraph(imports);
     List<PackageImport> cyclic = imports.stream().filter(it -> !all.cycleOf(it).isEmpty()).toList();
@@ -53,7 +56,10 @@ final class PackageGraph {
         .toList();
   }
 
-  /** Importers first. Moves one package at a time, while fewer imports then point backwards. */
+  /**
+   * Orders the packages with importers first. Moves one package at a time for as long as that
+   * reduces the number of backward imports.
+   */
   private List<String> layers() {
     List<String> order = new ArrayList<>(weights.keySet());
     boolean improved = true;

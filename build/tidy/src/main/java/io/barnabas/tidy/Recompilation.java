@@ -26,8 +26,8 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Compiles the edited sources of several modules into Maven's folders. Where a type lost or changed
- * a member or a constant, the sources that use it follow.
+ * Compiles the edited sources of several modules into Maven's folders. If a member or constant of a
+ * type was removed or changed, the sources that use the type are recompiled too.
  */
 final class Recompilation {
   private final Map<Path, SourceFolder> sources = new LinkedHashMap<>();
@@ -35,7 +35,10 @@ final class Recompilation {
   private final List<SourceFolder> needed;
   private final String classPath;
 
-  /** Compiles in the needed folders. In the others it only marks what has become stale. */
+  /**
+   * Only the {@code needed} folders are compiled. In other folders, affected classes are only
+   * marked stale.
+   */
   Recompilation(List<SourceFolder> all, List<SourceFolder> needed, String classPath)
       throws IOException {
     this.all = all;
@@ -46,7 +49,7 @@ final class Recompilation {
     }
   }
 
-  /** Returns false after it has printed the compiler's errors. */
+  /** Returns false if compilation fails, after printing the errors. */
   boolean run() throws IOException {
     for (SourceFolder folder : needed) {
       folder.copyEditedResources();
@@ -68,7 +71,7 @@ final class Recompilation {
     }
     Set<Path> users = usersOf(changed);
     users.removeAll(edited.keySet());
-    // They stay stale until they compile, also for a later run.
+    // Mark the dependent classes stale, so that a later run compiles them if this run does not.
     for (Path user : users) {
       for (Path file : folder(user).classFiles(user)) {
         Files.setLastModifiedTime(file, FileTime.fromMillis(0));
@@ -78,7 +81,7 @@ final class Recompilation {
     return compile(users);
   }
 
-  /** What other classes were compiled against. */
+  /** Returns the signatures and constants that other classes may have been compiled against. */
   private Set<String> members(Path source) throws IOException {
     Set<String> members = new HashSet<>();
     for (Path file : folder(source).classFiles(source)) {
@@ -112,7 +115,10 @@ final class Recompilation {
     return members;
   }
 
-  /** A class file names each class whose members or constants it uses. */
+  /**
+   * Finds the dependent sources by searching class files, which name every class whose members or
+   * constants they use.
+   */
   private Set<Path> usersOf(Set<Path> changed) throws IOException {
     Set<Path> users = new HashSet<>();
     if (changed.isEmpty()) {

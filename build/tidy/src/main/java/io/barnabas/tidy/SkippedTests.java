@@ -18,7 +18,9 @@ import org.w3c.dom.Element;
 import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 
-/** Tells what a test run skipped, and fails CI for a skip that is not listed with a reason. */
+/**
+ * Reports the tests that a run skipped, and fails CI for a skip that is not listed with a reason.
+ */
 public final class SkippedTests {
   private SkippedTests() {}
 
@@ -54,7 +56,7 @@ public final class SkippedTests {
     return skips;
   }
 
-  /** One line for each reason, from the reports that were written since a time. */
+  /** Returns one line for each skip reason in the reports written since the given time. */
   static List<String> summary(Path root, FileTime since) throws IOException {
     Map<String, Set<String>> classes = new TreeMap<>();
     for (Path report : reports(root)) {
@@ -101,7 +103,7 @@ public final class SkippedTests {
     }
   }
 
-  /** A disabled test has a message, a failed assumption a stack trace. */
+  /** Takes the reason from a disabled test's message, or from a failed assumption's stack trace. */
   private static Skip skipOf(Element skipped) {
     Element test = (Element) skipped.getParentNode();
     String message = skipped.getAttribute("message") + " " + skipped.getTextContent().strip();

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** A module's {@code src/main} or {@code src/test}, and the folder that Maven builds it into. */
 record SourceFolder(Path module, Path root, Path classes) {
-  /** The main folder, then the tests'. */
+  /** Returns the module's main folder, then its test folder. */
   static List<SourceFolder> of(Path module) {
     return List.of(
         new SourceFolder(module, module.resolve("src/main"), module.resolve("target/classes")),
@@ -62,7 +62,7 @@ record SourceFolder(Path module, Path root, Path classes) {
     Path resources = root.resolve("resources");
     for (Path file : files(resources)) {
       Path copy = classes.resolve(resources.relativize(file));
-      // Maven fills in the version.
+      // Skip resources in which Maven fills in the version.
       if (isNewer(file, copy)
           && !Files.readString(file, StandardCharsets.ISO_8859_1).contains("${project.")) {
         Files.createDirectories(copy.getParent());
@@ -71,7 +71,7 @@ record SourceFolder(Path module, Path root, Path classes) {
     }
   }
 
-  /** Has Maven's next build compile this module again, and so apply the checkers. */
+  /** Forces Maven's next build to recompile this module, so that the checkers run. */
   void forgetMavensBuild() throws IOException {
     for (Path file : files(module.resolve("target/maven-status"))) {
       if (file.endsWith("inputFiles.lst")) {

@@ -32,7 +32,10 @@ record TierRule(Function<Path, String> files) implements JavaRule {
           "ForReleases",
           "ForAssignors");
 
-  /** An outside project that OutsideProjectTest builds, and the program behind keep-data. */
+  /**
+   * Exempt files: the outside project that OutsideProjectTest builds, and the program behind
+   * keep-data.
+   */
   private static final String RUN_BY_OTHERS = "examples/spring-boot/.*|.*/release/KeepData\\.java";
 
   @Override

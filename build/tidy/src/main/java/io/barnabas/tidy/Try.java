@@ -37,7 +37,7 @@ final class Try {
     List<SourceFolder> all = modules.stream().flatMap(m -> SourceFolder.of(m).stream()).toList();
     List<SourceFolder> folders =
         all.stream().filter(folder -> classPath.contains(folder.classes().toString())).toList();
-    // A module may use libraries that it does not pass on.
+    // Add each module's own class path, since not all of its libraries are transitive.
     for (SourceFolder folder : folders) {
       classPath.addAll(classPath(folder.module()));
     }
@@ -89,7 +89,10 @@ final class Try {
     return entries;
   }
 
-  /** After Maven has packaged, the brokers of tests would start from jars that lack the edits. */
+  /**
+   * Replaces our jars with class folders on the test brokers' class path. The jars that Maven
+   * packaged lack the latest edits.
+   */
   private static void startBrokersFromClasses(Path module) throws IOException {
     Path file = module.resolve("target/broker.class-path");
     if (Files.exists(file)) {
@@ -104,7 +107,7 @@ final class Try {
       throws IOException, InterruptedException {
     startBrokersFromClasses(module);
     List<String> classPath = classPath(module);
-    // First, because the test kit has an older JUnit than this launcher.
+    // The launcher goes first on the class path, because the test kit has an older JUnit.
     classPath.addFirst(ROOT.resolve("target/try/junit-platform-console-standalone.jar").toString());
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs mvnw where there is no Maven, with a pin of a local archive, and neither curl nor wget. */
+/** Runs mvnw on a PATH without Maven, curl or wget. The pinned download is a local archive. */
 @Tag("slow")
 class ToolchainTest {
   private static final String LAY_OUT =
@@ -34,7 +34,10 @@ class ToolchainTest {
       echo "maven any $(sha256sum < maven.tgz | cut -d ' ' -f 1) file://$PWD/maven.tgz" > build/toolchain/pins
       """;
 
-  /** A JDK of links to this one. Its home is the link that fetch makes. */
+  /**
+   * Pins a JDK made of symbolic links to the running JDK. Its java.home is the link that the fetch
+   * script creates.
+   */
   private static final String PIN_JDK =
       """
       cp -Rs "$JAVA_HOME" jdk; rm jdk/bin/java; ln -s "$CHECKOUT/app" .
@@ -43,7 +46,10 @@ class ToolchainTest {
       echo "jdk any $(sha256sum < jdk.tgz | cut -d ' ' -f 1) file://$PWD/jdk.tgz" > build/toolchain/pins
       """;
 
-  /** Writes where conda's clients do by default, unless their variables say otherwise. */
+  /**
+   * A fake micromamba that writes to conda's default locations unless environment variables
+   * override them.
+   */
   private static final String CONDA =
       """
       cat > path/micromamba <<'END'
@@ -66,7 +72,7 @@ class ToolchainTest {
     shell(0, LAY_OUT);
   }
 
-  /** JUnit would warn of each link. */
+  /** Otherwise JUnit would warn about each symbolic link when it deletes the folder. */
   @AfterEach
   void removeLinks() throws Exception {
     shell(0, "find . -type l -delete");
