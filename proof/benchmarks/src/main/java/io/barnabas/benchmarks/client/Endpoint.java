@@ -23,7 +23,7 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Makes Kafka's clients for a broker, with their defaults but for these settings. */
+/** Creates Kafka clients for a broker, with default configs except for these settings. */
 public record Endpoint(Map<String, Object> settings) {
   public static Endpoint of(BrokerProcess broker) {
     return new Endpoint(Map.of("bootstrap.servers", "localhost:" + broker.address().getPort()));
@@ -51,7 +51,7 @@ public record Endpoint(Map<String, Object> settings) {
         with(more), new ByteArrayDeserializer(), new ByteArrayDeserializer());
   }
 
-  /** Returns when every leader takes requests. */
+  /** Creates the topic and waits until every partition leader serves requests. */
   public void create(NewTopic topic) {
     var ends =
         partitions(topic).stream().collect(Collectors.toMap(it -> it, _ -> OffsetSpec.latest()));
@@ -73,7 +73,7 @@ public record Endpoint(Map<String, Object> settings) {
     }
   }
 
-  /** Reads the topic, and throws unless it has exactly so many committed records. */
+  /** Reads the topic, and throws unless it has exactly the expected number of committed records. */
   public void requireRecords(NewTopic topic, long expected) {
     try (var consumer =
         consumer(

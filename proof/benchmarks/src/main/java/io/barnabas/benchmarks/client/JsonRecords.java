@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.producer.ProducerRecord;
 
-/** Makes keyed orders in JSON of 1 KB. Each carries the time at which it was due to be sent. */
+/** Generates keyed JSON orders of 1 KB. Each order carries its scheduled send time. */
 public final class JsonRecords {
   static final int VALUE_BYTES = 1_000;
   private static final int KEYS = 1_000_000;
@@ -20,7 +20,7 @@ public final class JsonRecords {
   private static final List<String> WORDS =
       List.of("garden", "kitchen", "office", "outdoor", "toys", "books", "audio", "tools");
 
-  /** More than a batch holds, so that no codec finds a value twice. */
+  /** There are more values than fit in a batch, so that compression never sees a value twice. */
   private static final List<byte[]> VALUES =
       IntStream.range(0, 4_096).mapToObj(seed -> order(new SplittableRandom(seed))).toList();
 

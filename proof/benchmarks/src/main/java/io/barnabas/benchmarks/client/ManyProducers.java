@@ -30,7 +30,9 @@ public final class ManyProducers implements AutoCloseable {
             .start();
   }
 
-  /** Sends records of 1 KB for a while, waits for all responses, and gives the number sent. */
+  /**
+   * Sends records of 1 KB for the given time, waits for all responses, and returns the number sent.
+   */
   public long run(Duration time) throws IOException {
     process.outputWriter().append(time + "\n").flush();
     return process

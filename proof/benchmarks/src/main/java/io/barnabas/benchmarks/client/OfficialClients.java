@@ -17,8 +17,8 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * Kafka's producer and consumer with their defaults and acks=all, on a thread each. A record has 1
- * KB, of which half compresses, and begins with the time at which it was due.
+ * Kafka's producer and consumer with default configs and acks=all, each on its own thread. A record
+ * is 1 KB, half of it compressible, and starts with its scheduled send time.
  */
 public final class OfficialClients implements AutoCloseable {
   public static final int VALUE_BYTES = 1_000;
@@ -52,7 +52,7 @@ public final class OfficialClients implements AutoCloseable {
             new ByteArrayDeserializer());
     consumer.assign(
         IntStream.range(0, partitions).mapToObj(it -> new TopicPartition(topic, it)).toList());
-    consumer.assignment().forEach(consumer::position); // at the end, before anything is sent
+    consumer.assignment().forEach(consumer::position); // Resolve the log end before sending.
     SplittableRandom chance = new SplittableRandom(1);
     byte[] half = new byte[VALUE_BYTES / 2];
     for (byte[] value : values) {
@@ -62,9 +62,9 @@ public final class OfficialClients implements AutoCloseable {
   }
 
   /**
-   * Produces for a while, and waits until all is consumed.
+   * Produces for the given time, and waits until every record is consumed.
    *
-   * @param perSecond infinite for as many as go
+   * @param perSecond the record rate, or infinity for no limit
    */
   public Received run(Duration time, double perSecond) {
     long startNanos = System.nanoTime();

@@ -38,7 +38,7 @@ final class ReadingGroup {
         }
       }
     } catch (WakeupException stopped) {
-      // The only way out of a poll.
+      // wakeup() is the only way to stop the poll loop.
     }
   }
 

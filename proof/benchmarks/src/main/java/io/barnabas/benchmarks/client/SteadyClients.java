@@ -13,11 +13,12 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Kafka's producers at a fixed rate, and groups that read along. The schedule ignores responses,
- * and latency counts from when a record was due, so a stall is charged to all that it held up.
+ * Runs Kafka producers at a fixed rate while consumer groups read the records. Sending does not
+ * wait for responses, and latency counts from a record's scheduled send time, so a stall shows in
+ * every record that it delays.
  */
 public final class SteadyClients implements AutoCloseable {
-  /** Waking for each record of a high rate would take the cores from the broker. */
+  /** At high rates, waking up for each record would take CPU away from the broker. */
   private static final long MIN_PAUSE_NANOS = 500_000;
 
   private final String topic;
@@ -31,9 +32,10 @@ public final class SteadyClients implements AutoCloseable {
   private volatile @Nullable Exception failure;
 
   /**
-   * The figures of one run.
+   * The results of one run.
    *
-   * @param rateShare the rate until the last record was consumed, over the rate that was asked for
+   * @param rateShare the achieved rate, measured until the last record was consumed, divided by the
+   *     target rate
    */
   public record Outcome(double rateShare, Histogram ackNanos, Histogram endToEndNanos) {
     public boolean heldRate() {
@@ -41,7 +43,7 @@ public final class SteadyClients implements AutoCloseable {
     }
   }
 
-  /** Creates the topic, too. */
+  /** Creates the topic and the clients. */
   public SteadyClients(Endpoint endpoint, String topic, int replicas, Traffic traffic) {
     this.topic = topic;
     endpoint.create(new NewTopic(topic, traffic.partitions(), (short) replicas));
@@ -55,7 +57,10 @@ public final class SteadyClients implements AutoCloseable {
             .toList();
   }
 
-  /** Has each producer write to each partition, so that no window pays for a log's first record. */
+  /**
+   * Writes from each producer to each partition, so that no measurement includes the cost of a
+   * log's first record.
+   */
   public void prime() {
     for (var producer : producers) {
       for (var partition : producer.partitionsFor(topic)) {
@@ -71,7 +76,8 @@ public final class SteadyClients implements AutoCloseable {
   }
 
   /**
-   * Sends what is due in that time, for at most twice as long, and waits until every group has it.
+   * Sends the records scheduled within {@code time}, giving up after twice that time. Then waits
+   * until every group has consumed the sent records.
    */
   public Outcome run(Duration time, int perSecond) {
     long startNanos = System.nanoTime();

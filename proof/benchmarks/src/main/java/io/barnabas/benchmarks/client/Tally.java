@@ -18,7 +18,10 @@ final class Tally {
     return sum;
   }
 
-  /** False while records are outstanding; throws if others came than were sent. */
+  /**
+   * Returns false while records are outstanding. Throws if the received records differ from the
+   * sent records.
+   */
   boolean hasAllOf(Tally sent) {
     if (count() < sent.count()) {
       return false;

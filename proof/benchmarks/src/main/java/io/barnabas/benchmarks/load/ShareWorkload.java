@@ -17,8 +17,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A share consumer that accepts all it gets with its next fetch, as the Java client does by
- * default. Give it one request in flight.
+ * A share consumer that accepts all acquired records in its next fetch, as the Java client does by
+ * default. Must run with one request in flight.
  */
 public final class ShareWorkload implements Workload {
   private static final int MAX_RECORDS = 500;
@@ -26,7 +26,7 @@ public final class ShareWorkload implements Workload {
   private static final int MAX_BYTES = 1 << 20;
   private static final List<Byte> ACCEPT = List.of((byte) 1);
 
-  /** The acquired offsets follow the records, so all of a response is needed. */
+  /** The whole response must be read, because the acquired offsets come after the records. */
   private static final int RESPONSE_BYTES = 192 << 10;
 
   private final ShareCalls calls;
@@ -49,7 +49,7 @@ public final class ShareWorkload implements Workload {
     return accepted;
   }
 
-  /** The session's epoch counts requests, as the correlation id does. */
+  /** Uses the correlation id as the share session epoch, since both count requests. */
   @Override
   public ByteBuffer next(int correlationId) {
     List<FetchPartition> partitions = new ArrayList<>();

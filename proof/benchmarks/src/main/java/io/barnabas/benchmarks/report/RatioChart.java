@@ -3,7 +3,7 @@ package io.barnabas.benchmarks.report;
 import java.util.List;
 import java.util.Locale;
 
-/** Draws how many times better we do than another broker, a bar for each metric, as SVG. */
+/** Draws an SVG bar chart of the factor by which Barnabas beats another broker on each metric. */
 public record RatioChart(Results results, List<Metric> metrics, String theirs, String ours) {
   private static final int WIDTH = 860;
   private static final int LABEL_WIDTH = 420;
@@ -11,7 +11,7 @@ public record RatioChart(Results results, List<Metric> metrics, String theirs, S
   private static final int ROW_HEIGHT = 26;
   private static final int TOP = 34;
 
-  /** Leaves out what one of the two lacks. */
+  /** Drops the metrics for which either broker has no result. */
   public RatioChart {
     metrics =
         metrics.stream()

@@ -7,9 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The CPU that each thread takes for a GB, and the broker's rate at which it would fill a core. */
+/**
+ * A table of each thread's CPU time per GB, and the broker throughput at which that thread would
+ * saturate a core.
+ */
 public final class ThreadTable {
-  /** A thread that takes less would allow 100 GB/s. */
+  /** Threads that use less CPU are omitted, since they would allow over 100 GB/s. */
   private static final double MIN_SECONDS_PER_GB = 0.01;
 
   private final Map<String, Map<String, List<Double>>> works = new LinkedHashMap<>();

@@ -6,8 +6,9 @@ import io.barnabas.benchmarks.server.PageCache;
 import java.io.IOException;
 
 /**
- * Reads a backlog: right after it was produced, when the page cache has forgotten it, and beside a
- * producer. A broker that syncs each append reads no differently, and is left out.
+ * Measures reading a backlog: right after it was produced, after eviction from the page cache, and
+ * while a producer writes. Skips Kafka with an fsync per append, since that setting does not affect
+ * reads.
  */
 record BacklogRow(long bytes) implements Row {
   @Override

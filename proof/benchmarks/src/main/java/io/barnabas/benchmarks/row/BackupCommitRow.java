@@ -15,8 +15,9 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
 /**
- * The longest transaction of one producer on three nodes. It is timed whole, as a point that holds
- * the end of one commit delays the first record of the next.
+ * Measures the longest transaction of one producer on three nodes. The whole transaction is timed,
+ * because a restore point that holds back the end of one commit delays the first record of the next
+ * transaction.
  */
 record BackupCommitRow() implements Row {
   private static final int PARTITIONS = 3;
@@ -45,7 +46,7 @@ record BackupCommitRow() implements Row {
     }
   }
 
-  /** Returns when the measured window began, by the wall clock. */
+  /** Returns the wall-clock time at which the measurement window began. */
   private long run(Session session, Contestant contestant, Metric longest) throws IOException {
     try (ThreeNodes cluster = ThreeNodes.start(contestant, session.data());
         Tiering tiering = new Tiering(cluster.node(0));

@@ -9,7 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** Prices what {@link SimulatedBill} counts, for S3 Standard in us-east-1. Deletions are free. */
+/**
+ * Prices the requests and storage that {@link SimulatedBill} counts, for S3 Standard in us-east-1.
+ * Deletions are free.
+ */
 record BackupCostRow() implements Row {
   private static final double DOLLARS_PER_PUT_OR_LIST = 0.005 / 1000;
   private static final double DOLLARS_PER_GET = 0.0004 / 1000;

@@ -9,12 +9,12 @@ import io.barnabas.metadata.controller.PartitionLimit;
 import io.barnabas.protocol.primitive.Uuid;
 import java.io.IOException;
 
-/** The live heap that many partitions add, when each has several pieces in packs. */
+/** Measures the live heap of many partitions that each have several pieces in backup packs. */
 record BackupHeapRow() implements Row {
   private static final int PARTITIONS = 10_000;
   private static final int MAX_LAG_MS = 5_000;
 
-  /** With the next one, a partition's pieces become one. */
+  /** One more write would merge a partition's pieces into one. */
   private static final int WRITES = 7;
 
   @Override

@@ -15,14 +15,14 @@ import java.util.List;
 import java.util.function.LongSupplier;
 
 /**
- * Produces as fast as it goes, in turns to a broker without a bucket and to one with backup. The
- * disk's speed drifts by more than the difference, so the turns are short.
+ * Produces at full speed, alternating between a broker without a bucket and a broker with backup.
+ * The turns are short, because the disk's speed drifts by more than the difference being measured.
  */
 record BackupProduceRow(ProduceRow load) implements Row {
   private static final int MAX_LAG_MS = 2_500;
   private static final int TURNS = 6;
 
-  /** Until the uploads have begun. */
+  /** The unmeasured start of each turn, which gives the uploads time to begin. */
   private static final Duration LEAD = Duration.ofMillis(1_500);
 
   @Override

@@ -15,8 +15,8 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Produces a fifth more than the machine has memory, without a pause, until all is on the disk. The
- * disk's own rate for as many bytes stands beside it.
+ * Produces 1.2 times the machine's memory without a pause, timed until all data is on disk. Also
+ * measures the raw disk on the same number of bytes, for comparison.
  */
 record BeyondMemoryRow(ProduceRow load) implements Row {
   private static final long LIMIT_NANOS = TimeUnit.MINUTES.toNanos(30);

@@ -10,7 +10,7 @@ import io.barnabas.benchmarks.wire.AdminConnection;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Has 16 official producers fill a volume with the common cloud cap. */
+/** Measures 16 Kafka producers writing to a volume that is throttled like a common cloud volume. */
 record CappedRow() implements Row {
   private static final int MAX_WARM_UPS = 3;
 

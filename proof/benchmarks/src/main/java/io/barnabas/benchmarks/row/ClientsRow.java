@@ -12,12 +12,12 @@ import java.util.List;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures three nodes as users do: from Kafka's producer to Kafka's consumer. Syncing Kafka is
- * left out, as each warm-up takes minutes.
+ * Measures three nodes end to end, from Kafka's producer to Kafka's consumer. Skips Kafka with an
+ * fsync per append, because each warm-up takes minutes.
  */
 record ClientsRow() implements Row {
   /**
-   * @param warmUps at most
+   * @param warmUps the maximum number of warm-up windows
    */
   private record Metrics(
       String compression, int warmUps, Metric peak, Metric cpu, Metric p50, Metric p99) {}
@@ -45,7 +45,8 @@ record ClientsRow() implements Row {
     }
     try (ThreeNodes cluster = ThreeNodes.start(session.contestant(), session.data())) {
       for (Metrics codec : CODECS) {
-        // A producer whose first batch finds no leader may be refused as out of sequence for good.
+        // If a producer's first batch finds no leader, its batches may be rejected as out of
+        // sequence permanently.
         ReplicatedTopic.create(cluster, codec.compression()).writeToAll();
         String server = "localhost:" + cluster.node(0).address().getPort();
         try (OfficialClients clients =
@@ -78,7 +79,10 @@ record ClientsRow() implements Row {
     session.record(codec.cpu(), cpu / (bytes / 1e9));
   }
 
-  /** At half of Kafka's peak so far; of its own where Kafka takes no part. */
+  /**
+   * Measures at half of Kafka's peak rate so far, or at half of this broker's own peak if Kafka has
+   * no result.
+   */
   private static void measureLatency(Session session, OfficialClients clients, Metrics codec)
       throws IOException {
     Results results = session.results();

@@ -16,13 +16,13 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A partition of distinct keys, so that compaction writes all of it once more. */
+/** A partition whose keys are all distinct, so that compaction rewrites every record. */
 record CompactedTopic(Path folder) {
   private static final String NAME = "compacted";
   private static final int VALUE_BYTES = 10_000;
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(2);
 
-  /** One segment of about so many bytes is sealed. */
+  /** Creates the topic and writes until one segment of about {@code segmentBytes} has rolled. */
   static CompactedTopic fill(Session session, long segmentBytes) throws IOException {
     Map<String, Object> settings =
         Map.of(
@@ -56,7 +56,7 @@ record CompactedTopic(Path folder) {
     }
   }
 
-  /** Whether no compaction is writing. */
+  /** Returns true unless a compaction is in progress. */
   boolean isCleaned() {
     return !Files.exists(folder.resolve("0".repeat(20) + ".log.cleaned"));
   }

@@ -23,7 +23,7 @@ record CompactionRow() implements Row {
   private static final int KEYS = 1_000_000;
   private static final int WARM_UP_KEYS = 100_000;
 
-  /** With its key and framing, two million of these take 475 MB. */
+  /** Two million records with values of this size take 475 MB, including keys and framing. */
   private static final int VALUE_BYTES = 216;
 
   private static final Duration SEGMENT_AGE = Duration.ofHours(1);
@@ -63,7 +63,10 @@ record CompactionRow() implements Row {
     }
   }
 
-  /** Writes each key twice, shuffled. One more record, much younger, rolls the segment. */
+  /**
+   * Writes each key twice, in random order. A final record with a much later timestamp rolls the
+   * segment.
+   */
   private static NewTopic fill(BrokerProcess broker, String name, int keys) {
     NewTopic topic =
         new NewTopic(name, 1, (short) 1)
@@ -94,7 +97,10 @@ record CompactionRow() implements Row {
     return ("user-" + (KEYS + number)).getBytes(StandardCharsets.US_ASCII);
   }
 
-  /** Ends with the swap. A broker may write the cleaner's checkpoint seconds later. */
+  /**
+   * Enables compaction and waits until the cleaned segment is swapped in. Does not wait for the
+   * cleaner checkpoint, which a broker may write seconds later.
+   */
   private static void compact(BrokerProcess broker, NewTopic topic, int keys) {
     File segment =
         broker.folder().resolve("data/%s-0/%020d.log".formatted(topic.name(), 0)).toFile();

@@ -25,8 +25,9 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * Five open consoles on a cluster of 10,000 topics and 5,000 groups of 30 partitions. A quarter of
- * the groups lag, and one commits all the time, so that every lag check reads all groups anew.
+ * Measures five open consoles on a cluster with 10,000 topics and 5,000 groups of 30 partitions
+ * each. A quarter of the groups lag. One group commits constantly, so that every lag check rereads
+ * all groups.
  */
 record ConsoleRow() implements Row {
   private static final int TOPICS = 10_000;
@@ -36,7 +37,7 @@ record ConsoleRow() implements Row {
   private static final int TOPICS_AT_ONCE = 500;
   private static final int SECONDS = 60;
 
-  /** What each of the five pages asks for every five seconds. */
+  /** The requests that each of the five pages sends every five seconds. */
   private static final List<List<String>> PAGES =
       List.of(
           List.of("/api/overview?fold=true"),

@@ -6,13 +6,13 @@ import io.barnabas.benchmarks.server.DeviceFigures;
 import java.io.IOException;
 import java.util.Optional;
 
-/** Counts what the device writes for a load, from its making on. */
+/** Counts the block device's writes since this meter was created. */
 final class DeviceMeter {
   private final Session session;
   private final Optional<DeviceFigures> before;
   private final long startNanos = System.nanoTime();
 
-  /** Where the figures go: device bytes per acknowledged byte, and device writes a second. */
+  /** The metrics to record: device bytes per acknowledged byte, and device writes per second. */
   record Metrics(Metric amplification, Metric writes) {}
 
   DeviceMeter(Session session) throws IOException {
@@ -20,7 +20,7 @@ final class DeviceMeter {
     this.before = DeviceFigures.under(session.data());
   }
 
-  /** What the page cache still holds counts too. */
+  /** Flushes dirty pages first, so that they are counted too. */
   void record(Metrics metrics, long acknowledgedBytes) throws IOException {
     BrokerProcess.writeBackDirtyPages(session.data());
     double seconds = (System.nanoTime() - startNanos) / 1e9;

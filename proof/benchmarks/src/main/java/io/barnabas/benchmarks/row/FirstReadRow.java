@@ -6,14 +6,14 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Produces as fast as the broker takes it, and then has each connection read all of it once. */
+/** Produces at full speed, then reads the whole topic once on each connection. */
 record FirstReadRow(String name, long bytes, List<Pass> passes) implements Row {
   /**
-   * One reading of the topic.
+   * One pass over the topic.
    *
-   * @param isCold whether the page cache has to forget it first
-   * @param rate of all connections together
-   * @param deviceReads what the broker reads from the device, for each byte of the topic
+   * @param isCold whether to evict the topic from the page cache first
+   * @param rate the metric for the combined rate of all connections
+   * @param deviceReads the metric for the bytes read from the device per byte of the topic
    */
   record Pass(int connections, boolean isCold, Metric rate, Metric deviceReads) {}
 

@@ -3,8 +3,9 @@ package io.barnabas.benchmarks.row;
 import java.io.IOException;
 
 /**
- * A read row of the headline run. Only the brokers with default settings take part, as the others
- * differ in writing alone. Fetches are few and large, so their code gets longer to compile.
+ * A read row of the headline run. Measures only brokers with default settings, since the other
+ * settings affect only writes. The warm-up is longer, because few, large fetches are slow to
+ * trigger JIT compilation.
  */
 record HeadlineReadRow(Row row) implements Row {
   private static final int MAX_WARM_UPS = 3;

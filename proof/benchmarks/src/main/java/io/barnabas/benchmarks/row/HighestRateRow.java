@@ -39,7 +39,10 @@ record HighestRateRow() implements Row {
     }
   }
 
-  /** Doubles or halves until the limit is enclosed, then bisects. Returns 0 if no rate holds. */
+  /**
+   * Doubles or halves the rate until the limit is bracketed, then bisects. Returns 0 if no rate is
+   * sustained.
+   */
   static int search(int first, Trial trial) throws IOException {
     int held = 0;
     int failed = 0;
@@ -64,7 +67,9 @@ record HighestRateRow() implements Row {
     return held;
   }
 
-  /** One stall of the machine must not halve the result. */
+  /**
+   * Retries a failed trial once, so that a single stall of the machine does not halve the result.
+   */
   private static boolean holdsOnceInTwo(Trial trial, int rate) throws IOException {
     if (trial.holds(rate)) {
       return true;

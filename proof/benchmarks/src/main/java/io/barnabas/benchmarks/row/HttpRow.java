@@ -18,7 +18,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.concurrent.locks.LockSupport;
 
-/** A thousand kept-alive clients of the HTTP proxy, each producing one record after the other. */
+/** Measures the HTTP proxy with 1,000 keep-alive clients that each produce one record at a time. */
 record HttpRow() implements Row {
   private static final int CLIENTS = 1_000;
   private static final String BODY = "{\"records\":[{\"value\":\"" + "x".repeat(100) + "\"}]}";
@@ -75,7 +75,7 @@ record HttpRow() implements Row {
     }
   }
 
-  /** A closed connection is a failed request; the client comes back a second later. */
+  /** A closed connection counts as a failed request, and the client reconnects a second later. */
   private static void produce(int port, LongAdder written, LongAdder failed) {
     while (!Thread.currentThread().isInterrupted()) {
       try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

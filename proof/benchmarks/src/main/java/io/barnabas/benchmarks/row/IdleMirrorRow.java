@@ -19,7 +19,7 @@ record IdleMirrorRow(int partitions) implements Row {
 
   @Override
   public void measure(Session session) throws IOException {
-    // The source is not measured, and ours creates so many partitions sooner.
+    // The source is always Barnabas: it is not measured, and it creates many partitions faster.
     Path root = session.data().resolve("../../../..").normalize();
     try (BrokerProcess source =
             BrokerProcess.start(new Barnabas("source", root, List.of(), false), session.data());

@@ -4,7 +4,7 @@ import io.barnabas.benchmarks.report.Metric;
 import io.barnabas.benchmarks.server.ProcessFigures;
 import java.io.IOException;
 
-/** Measures what a broker without clients costs, once its start has settled. */
+/** Measures the CPU use and wake-ups of a broker without clients, after startup has settled. */
 record IdleRow() implements Row {
   @Override
   public String name() {

@@ -20,7 +20,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
-/** Mirrors a backlog from an Apache Kafka, and then a steady load of half that rate. */
+/**
+ * Mirrors a backlog from Apache Kafka, then a steady load at half the rate achieved on the backlog.
+ */
 record MirrorRow(long bytes) implements Row {
   private static final String BACKLOG = "mirror-backlog";
   private static final String STEADY = "mirror-steady";
@@ -62,7 +64,9 @@ record MirrorRow(long bytes) implements Row {
     }
   }
 
-  /** Gives batches a second. The window ends before the first partitions run dry. */
+  /**
+   * Returns batches per second. The measurement ends before the first partitions are fully copied.
+   */
   private double copyBacklog(
       Session session, Mirror mirror, AdminConnection copy, Filling.Filled filled)
       throws IOException {
@@ -98,7 +102,10 @@ record MirrorRow(long bytes) implements Row {
     return batches / seconds;
   }
 
-  /** Samples how long ago the oldest batch that the copy lacks was due at the source, in ns. */
+  /**
+   * Samples the mirror lag in ns: the time since the oldest uncopied batch was scheduled to be
+   * produced.
+   */
   private static Histogram lag(
       Session session,
       LoadGenerator generator,
@@ -143,7 +150,10 @@ record MirrorRow(long bytes) implements Row {
     }
   }
 
-  /** Gives the copy's count of records when it has so many, or the time is over. */
+  /**
+   * Waits until the target has {@code records} records or the timeout expires, and returns its
+   * record count.
+   */
   private static long watch(
       AdminConnection copy, String topic, int partitions, long records, long limitNs)
       throws IOException {

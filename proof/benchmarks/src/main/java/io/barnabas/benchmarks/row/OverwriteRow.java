@@ -5,7 +5,10 @@ import io.barnabas.benchmarks.server.DiskRate;
 import java.io.IOException;
 import java.time.Duration;
 
-/** Measures the disk's best synced patterns, which bound a broker that syncs large batches. */
+/**
+ * Measures the disk's fastest patterns of synced writes, an upper bound for a broker that syncs
+ * large batches.
+ */
 record OverwriteRow() implements Row {
   @Override
   public String name() {

@@ -4,19 +4,19 @@ import io.barnabas.benchmarks.server.BrokerProcess;
 import io.barnabas.benchmarks.server.QuickAuthorizer;
 import java.io.IOException;
 
-/** Another row, on a broker of its own that has further settings. */
+/** Runs another row on a separate broker with additional settings. */
 record OwnBrokerRow(Row row, Settings settings) implements Row {
   interface Settings {
     String[] in(Session session) throws IOException;
   }
 
-  /** The broker asks an authorizer plugin. */
+  /** Runs the row on a broker with an authorizer plugin. */
   static Row authorized(Row row) {
     return new OwnBrokerRow(
         row, it -> QuickAuthorizer.settings(it.broker().folder().resolve("authorizer.jar")));
   }
 
-  /** The broker compresses each batch with gzip, which is a flood for its cores. */
+  /** Runs the row on a broker that compresses each batch with gzip, which saturates its cores. */
   static Row recompressed(Row row) {
     return new OwnBrokerRow(row, _ -> new String[] {"compression.type=gzip"});
   }

@@ -22,7 +22,7 @@ record PerfToolsRow() implements Row {
   private static final Pattern PRODUCED =
       Pattern.compile("(?m)^" + RECORDS + " records sent, [\\d.]+ records/sec \\(([\\d.]+) MB/sec");
 
-  /** The ninth column leaves out the time that the group takes to form. */
+  /** Captures the ninth column, the rate without the group's rebalance time. */
   private static final Pattern CONSUMED =
       Pattern.compile("(?m)^\\d{4}-(?:[^,]*, ){4}" + RECORDS + ", (?:[^,]*, ){3}([\\d.]+),");
 

@@ -17,8 +17,8 @@ import org.apache.kafka.clients.consumer.KafkaShareConsumer;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /**
- * Share groups work off a backlog, with 1, 16 and 200 consumers. When a group nears the end before
- * the window is over, a new one begins; the time between the two does not count.
+ * Measures share groups of 1, 16 and 200 consumers that consume a backlog. If a group nears the log
+ * end within the measurement window, a new group takes over; the switch is not timed.
  */
 final class QueueRow implements Row {
   private static final String TOPIC = "queue";
@@ -43,7 +43,7 @@ final class QueueRow implements Row {
     session.record(Metric.QUEUE_1, recordsPerSecond(session, backlog, 1));
     session.record(Metric.QUEUE_16, recordsPerSecond(session, backlog, 16));
     session.record(Metric.QUEUE_200, recordsPerSecond(session, backlog, 200));
-    // The first loads the client's classes.
+    // The first run loads the client's classes and is not recorded.
     secondsToFirstRecord(session);
     for (int i = 0; i < FIRST_RECORDS; i++) {
       session.record(Metric.QUEUE_FIRST, secondsToFirstRecord(session));
@@ -69,7 +69,10 @@ final class QueueRow implements Row {
     return new Work(records, nanos);
   }
 
-  /** It ends before the partitions with more consumers run dry, and leave those idle. */
+  /**
+   * Consumes with a new group. Stops before the partitions with the most consumers are drained,
+   * which would leave those consumers idle.
+   */
   private Work pass(Session session, Filling.Filled backlog, int consumers, long maxNs)
       throws IOException {
     try (AdminConnection admin = session.admin();
@@ -95,7 +98,7 @@ final class QueueRow implements Row {
     }
   }
 
-  /** Spread evenly, as the brokers' assignor does. */
+  /** Spreads the partitions evenly over the members, as the broker's assignor does. */
   private static List<Integer> partitionsOf(int member, int consumers) {
     int sharers = Math.min(consumers, PARTITIONS);
     return IntStream.range(0, PARTITIONS)

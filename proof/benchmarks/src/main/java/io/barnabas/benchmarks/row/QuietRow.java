@@ -11,9 +11,12 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
-/** Produces single records at a low rate, and asks as much of the disk and the network alone. */
+/**
+ * Measures the latency of single records at a low rate. As a baseline, runs the same load on the
+ * disk and network without a broker.
+ */
 record QuietRow() implements Row {
-  /** Several syncs long, so that a record seldom waits for the one before. */
+  /** Long enough for several syncs, so that a record rarely waits for the previous record. */
   private static final Duration INTERVAL = Duration.ofMillis(4);
 
   private static final Duration WARM_UP_INTERVAL = Duration.ofNanos(100_000);

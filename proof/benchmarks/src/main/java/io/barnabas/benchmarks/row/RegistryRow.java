@@ -18,8 +18,8 @@ import java.util.concurrent.locks.LockSupport;
 import org.HdrHistogram.Histogram;
 
 /**
- * Measures the schema registry: what it adds to an idle broker, look-ups among 10,000 and 100,000
- * Avro schemas of ten versions a subject, and how long a start takes to load them.
+ * Measures the schema registry: the memory it adds to an idle broker, look-ups among 10,000 and
+ * 100,000 Avro schemas (ten versions per subject), and the load time at startup.
  */
 record RegistryRow() implements Row {
   private static final int FEW = 10_000;
@@ -63,7 +63,7 @@ record RegistryRow() implements Row {
     }
   }
 
-  /** Writes the topic as another registry would have left it. */
+  /** Writes schemas directly to {@code _schemas}, as another registry would. */
   private static void fill(BrokerProcess broker, int from, int to) {
     try (var client =
             io.barnabas.client.Barnabas.connect("localhost:" + broker.address().getPort());
@@ -92,7 +92,10 @@ record RegistryRow() implements Row {
         .formatted(index);
   }
 
-  /** The median, of look-ups by id and by subject and version in turn, on one connection. */
+  /**
+   * Returns the median latency on one connection, for a mix of look-ups by id and by subject and
+   * version.
+   */
   private static double lookUpMs(Session session, int port, int count) throws IOException {
     await(port, "/schemas/ids/" + count);
     Histogram times = new Histogram(3);
@@ -130,7 +133,7 @@ record RegistryRow() implements Row {
     }
   }
 
-  /** Throws for an error's status. */
+  /** Throws on an HTTP error status. */
   private static String get(int port, String path) throws IOException {
     try (InputStream body = URI.create("http://localhost:" + port + path).toURL().openStream()) {
       return new String(body.readAllBytes(), UTF_8);

@@ -9,7 +9,7 @@ import java.io.IOException;
 import java.time.Duration;
 import org.HdrHistogram.Histogram;
 
-/** Shows how many syncs in a row acks=all waits for, by making each take 2 ms. */
+/** Shows how many sequential syncs acks=all waits for, by making each sync take 2 ms. */
 record ReplicatedLatencyRow() implements Row {
   /** Longer than two syncs, so that no record waits for the one before. */
   private static final Duration INTERVAL = Duration.ofMillis(10);

@@ -25,7 +25,10 @@ record RetentionRow(long bytes) implements Row {
   private static final String EXPIRING = "expiring";
   private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(5);
 
-  /** Not all, as the producer takes some space meanwhile. */
+  /**
+   * The fraction of the topic's size that must be freed. Below 1, because the producer uses some
+   * space meanwhile.
+   */
   private static final double FREED_SHARE = 0.98;
 
   @Override

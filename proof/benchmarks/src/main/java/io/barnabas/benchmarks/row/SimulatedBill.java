@@ -32,8 +32,9 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
 /**
- * Runs a broker with the default backup for days of virtual time, and counts its requests. The last
- * line of output has PUTs and LISTs a day, GETs a day, and the bucket's bytes.
+ * Runs a broker with default backup settings for days of virtual time, and counts its object store
+ * requests. The last output line has three numbers: PUTs plus LISTs per day, GETs per day, and
+ * stored bytes.
  */
 final class SimulatedBill {
   private static final int PARTITIONS = 1_000;
@@ -48,7 +49,7 @@ final class SimulatedBill {
   private final SimulatedObjectStore bucket = new SimulatedObjectStore(world);
   private final Queue<ByteBuffer> answers = new ArrayDeque<>();
 
-  /** By kind and folder, such as {@code PUT topics}, and then by hour. */
+  /** Hourly request counts, keyed by request type and folder, such as {@code PUT topics}. */
   private final Map<String, long[]> counts = new TreeMap<>();
 
   private SimulatedBill() {}
@@ -74,7 +75,10 @@ final class SimulatedBill {
     System.out.println((daily("PUT") + daily("LIST")) + " " + daily("GET") + " " + storedBytes);
   }
 
-  /** Expiry has its full work only when the partitions' second merges leave the window. */
+  /**
+   * Whether expiry has reached its steady state, which begins when each partition's second merge
+   * leaves the backup window.
+   */
   private boolean hasExpiredMerges() {
     return Arrays.stream(counts.getOrDefault("DELETE topics", new long[0])).sum() >= PARTITIONS;
   }
@@ -93,7 +97,10 @@ final class SimulatedBill {
         .sum();
   }
 
-  /** Merges and their expiry come in waves, which a fixed day could miss. */
+  /**
+   * Returns the count of the busiest 24 hours. Merges and expiry come in waves, which a fixed day
+   * could miss.
+   */
   private static long busiestDay(long[] byHour) {
     return IntStream.rangeClosed(1, MAX_HOURS - 24)
         .mapToLong(it -> Arrays.stream(byHour, it, it + 24).sum())
@@ -172,7 +179,7 @@ final class SimulatedBill {
               topic,
               IntStream.range(first, first + PARTITIONS_PER_MINUTE).boxed().toList(),
               Batch.of(1, ProduceRow.VALUE_BYTES, world.wallMs()));
-      // The simulated network has no size before a frame.
+      // Frames on the simulated network have no size prefix.
       ProduceAnswer.check(
           ask(client, frame.numbered(minute).position(Integer.BYTES).slice()),
           PARTITIONS_PER_MINUTE);

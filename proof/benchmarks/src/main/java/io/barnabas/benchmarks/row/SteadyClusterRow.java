@@ -11,15 +11,19 @@ import java.util.List;
 import org.apache.kafka.clients.admin.NewTopic;
 
 /**
- * Runs fixed rates on three nodes, between two measurements of acks=all on one busy topic.
+ * Runs fixed-rate loads on three nodes. Measures acks=all on one busy topic before and after the
+ * loads.
  *
- * @param idlePartitions how many the second has beside it, those of the loads included; 0 leaves
- *     both out
+ * @param idlePartitions the number of idle partitions during the second acks=all measurement,
+ *     including the loads' partitions; 0 skips both acks=all measurements
  */
 record SteadyClusterRow(String name, List<SteadyRow> loads, int idlePartitions) implements Row {
   private static final Traffic BUSY = Traffic.sparse(200, 6, 1);
 
-  /** At the measured rates the compilers would rest long before the request path is compiled. */
+  /**
+   * Higher than the measured rates, at which the JIT compilers would go idle long before the
+   * request path is compiled.
+   */
   private static final int WARM_UP_RATE = 2_000;
 
   private static final int WARM_UPS = 5;
@@ -83,7 +87,7 @@ record SteadyClusterRow(String name, List<SteadyRow> loads, int idlePartitions) 
     return new SteadyClients(Endpoint.of(nodes.getFirst()), topic, nodes.size(), BUSY);
   }
 
-  /** A smaller ISR makes acks=all cheaper. */
+  /** Adds a note to the results if an ISR has shrunk, because that makes acks=all cheaper. */
   private static void noteShrunkIsr(Session session, String row, ThreeNodes cluster)
       throws IOException {
     if (!ReplicatedTopic.isInSync(cluster)) {

@@ -12,12 +12,13 @@ record SteadyMeter(Session session, String row, List<BrokerProcess> nodes) {
   private static final ProcessFigures CLIENTS = new ProcessFigures(ProcessHandle.current().pid());
 
   /**
-   * @param cpuPercent of one core, of all nodes together, without their JIT compilers
+   * @param cpuPercent the CPU use of all nodes without their JIT compilers, in percent of one core
    */
   record Window(SteadyClients.Outcome outcome, double cpuPercent, double wakeUpsPerSecond) {}
 
   /**
-   * Waits for the clients' compilers too, or the broker that goes first would have slower clients.
+   * Also waits for the clients' JIT compilers. Otherwise the first broker measured would have
+   * slower clients.
    */
   void warmUp(WarmUp.Load load) throws IOException {
     session.warmUp(

@@ -10,9 +10,9 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * Measures what a fixed rate from Kafka's clients costs.
+ * Measures a broker's CPU, memory and latency under a fixed rate from Kafka's clients.
  *
- * @param warmUps multiplies the bound of the warm-up, for a load that runs much new code
+ * @param warmUps a multiplier for the warm-up time limit, for loads that run much cold code
  */
 record SteadyRow(String name, Traffic traffic, int warmUps, Metrics metrics) implements Row {
   record Metrics(Metric cpu, Metric p50, Metric p99, Metric memory, Metric wakeUps) {}

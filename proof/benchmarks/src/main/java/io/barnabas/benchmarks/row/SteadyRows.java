@@ -7,7 +7,10 @@ import java.util.Map;
 
 /** The rows with Kafka's Java clients and keyed records. */
 public final class SteadyRows {
-  /** These share a broker. The search for the highest rate comes last, as it grows the heap. */
+  /**
+   * The rows that share one broker. The search for the highest rate comes last, because it grows
+   * the heap.
+   */
   public static final List<Row> ONE_BROKER =
       List.of(
           new SteadyRow(
@@ -97,11 +100,11 @@ public final class SteadyRows {
                   Metric.NODES_WIDE_MEMORY,
                   Metric.NODES_WIDE_WAKE_UPS)));
 
-  /** These start brokers of their own. */
+  /** The rows that start their own brokers. */
   public static final List<Row> OWN_BROKERS =
       List.of(new CompactionRow(), new SteadyClusterRow("steady-cluster", REPLICATED, 10_000));
 
-  /** The halves of {@code steady-cluster}. */
+  /** The two parts of {@code steady-cluster}, as separate rows. */
   static final List<Row> HALVES =
       List.of(
           new SteadyClusterRow("steady-replicated", REPLICATED, 0),

@@ -4,9 +4,7 @@ import io.barnabas.benchmarks.report.Metric;
 import io.barnabas.benchmarks.server.DiskRate;
 import java.io.IOException;
 
-/**
- * Measures the disk by itself, as {@code dd} with direct I/O does, and with syncs; once a round.
- */
+/** Measures the raw disk once per round: with syncs, and with direct I/O like {@code dd}. */
 record SustainedDiskRow(long bytes) implements Row {
   @Override
   public String name() {

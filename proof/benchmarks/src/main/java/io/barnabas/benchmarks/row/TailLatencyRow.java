@@ -11,8 +11,8 @@ import java.io.IOException;
 import java.util.function.BooleanSupplier;
 
 /**
- * Produces 1,000 single records a second beside other work for the disk: that of many new topics,
- * of another program that reads small files, and of compaction.
+ * Produces 1,000 single records per second while the disk is busy with other work: many new topics,
+ * another program that reads small files, or compaction.
  */
 record TailLatencyRow() implements Row {
   private static final int TOPICS = 300;
@@ -53,7 +53,10 @@ record TailLatencyRow() implements Row {
     return p99(session, topic, () -> false);
   }
 
-  /** By a new load: a paused one would count its pause. */
+  /**
+   * Starts a new load for each measurement, because a resumed load would count its pause as
+   * latency.
+   */
   private static double p99(Session session, Uuid topic, BooleanSupplier enough)
       throws IOException {
     try (LoadGenerator generator = session.generator()) {

@@ -13,9 +13,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** Splits our broker's CPU per GB among its threads, with as many shards as it has. */
+/** Breaks down Barnabas's CPU time per GB by thread, at the configured number of shards. */
 record ThreadsRow(ProduceRow.Shape medium, ProduceRow.Shape large) implements Row {
-  /** Where each load leaves the CPU per GB of the whole process, in results of its own. */
+  /**
+   * The metric under which each load records the whole process's CPU time per GB, in a separate
+   * {@code Results}.
+   */
   private static final Metric CPU = Metric.BATCHES_CPU;
 
   @Override

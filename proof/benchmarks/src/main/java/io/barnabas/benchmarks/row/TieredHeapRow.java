@@ -20,8 +20,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Starts Barnabas on ever longer catalogs, and reads their last segment. Only that one is real:
- * uploading a million would take days.
+ * Measures the heap after starting Barnabas on catalogs of increasing length and reading their last
+ * segment. Only the last segment exists, since uploading a million would take days.
  */
 record TieredHeapRow() implements Row {
   private static final int PAGE_SEGMENTS = 256;
@@ -73,7 +73,7 @@ record TieredHeapRow() implements Row {
     }
   }
 
-  /** Puts a segment and pages in the place of all but the last segment. */
+  /** Replaces all catalog entries but the last with one fake segment and many fake pages. */
   private static void lengthen(Path file, int segments) throws IOException {
     Catalog real = Catalog.decode(file.toString(), ByteBuffer.wrap(Files.readAllBytes(file)));
     Extent last = real.extents().getLast();

@@ -11,7 +11,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.function.LongSupplier;
 
-/** Produces as fast as it goes to one topic, before and after tiering is switched on. */
+/** Produces to one topic at full speed, before and after tiering is enabled. */
 record TieredProduceRow(ProduceRow load) implements Row {
   private static final long LIMITED_BYTES_PER_SECOND = 50_000_000;
 

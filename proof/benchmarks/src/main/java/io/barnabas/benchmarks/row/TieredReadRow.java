@@ -16,10 +16,12 @@ import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
 /** Uploads one partition, leaves it idle, and reads it from the bucket again and again. */
 record TieredReadRow() implements Row {
-  /** Several times any cache. */
+  /** Makes the partition several times larger than any cache. */
   private static final int SEGMENTS = 12;
 
-  /** The first are read only by the seeks, for which no index may be cached. */
+  /**
+   * The number of leading segments reserved for the seek measurement, which needs uncached indexes.
+   */
   private static final int UNREAD_SEGMENTS = 5;
 
   /** The default of {@code remote.storage.threads}. */
@@ -103,7 +105,7 @@ record TieredReadRow() implements Row {
           for (var record : consumer.poll(time)) {
             bytes += record.value().length;
           }
-          // Before its next fetch reaches the end of the log and waits there.
+          // Rewind before the next fetch reaches the log end and waits there.
           if (consumer.position(partition) >= end - 5_000) {
             consumer.seek(partition, from);
           }
@@ -117,7 +119,7 @@ record TieredReadRow() implements Row {
   private static void seek(Session session, Filling.Filled filled, long segmentRecords)
       throws IOException {
     for (int segment = 0; segment < UNREAD_SEGMENTS; segment++) {
-      long restedNs = System.nanoTime() + 200_000_000; // for the last reader's read-ahead
+      long restedNs = System.nanoTime() + 200_000_000; // Let the last read-ahead finish.
       Tiering.await(() -> System.nanoTime() >= restedNs);
       try (LoadGenerator generator = session.generator()) {
         FetchWorkload workload =

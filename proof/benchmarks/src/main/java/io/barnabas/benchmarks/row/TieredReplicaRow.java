@@ -14,7 +14,10 @@ import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.TopicPartition;
 
-/** Adds a replica to one large partition, before and after most of it has left the disk. */
+/**
+ * Times adding a replica to one large partition, before and after most of the partition is
+ * offloaded to the bucket.
+ */
 record TieredReplicaRow(long bytes) implements Row {
   private static final int LOCAL_SEGMENTS = 3;
 

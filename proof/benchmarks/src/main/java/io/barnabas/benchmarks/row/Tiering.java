@@ -16,7 +16,7 @@ import org.apache.kafka.common.KafkaFuture;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** Moves topics to the bucket, by Kafka's admin client. */
+/** Offloads topics to the bucket, using Kafka's admin client. */
 record Tiering(Admin admin) implements AutoCloseable {
   static final int SEGMENT_BYTES = 128 << 20;
   private static final Duration PATIENCE = Duration.ofMinutes(10);
@@ -35,7 +35,7 @@ record Tiering(Admin admin) implements AutoCloseable {
             "log.segment.delete.delay.ms=0");
   }
 
-  /** With a restore point every two fifths of the lag. */
+  /** Enables backup, which takes a restore point every 0.4 times {@code maxLagMs}. */
   static Contestant backingUp(Session session, LoopbackS3 store, int maxLagMs) {
     return session
         .contestant()
@@ -46,7 +46,7 @@ record Tiering(Admin admin) implements AutoCloseable {
             "remote.backup.max.lag.ms=" + maxLagMs);
   }
 
-  /** Until a restore point has all that was written so far. */
+  /** Waits for a restore point that covers everything written so far. */
   static void awaitPoint(LoopbackS3 store) {
     long nowMs = System.currentTimeMillis();
     await(() -> store.pointsAfter(nowMs) > 0);
@@ -76,8 +76,8 @@ record Tiering(Admin admin) implements AutoCloseable {
   }
 
   /**
-   * Waits until the only partition has at most so many segments on its leader's disk; gives the
-   * local log start offset.
+   * Enables tiering and waits until the topic's only partition has at most {@code localSegments} on
+   * its leader's disk. Returns the local log start offset.
    */
   long offload(String topic, Filling.Filled filled, int localSegments) {
     enable(topic, 1 + (localSegments - 1L) * SEGMENT_BYTES);

@@ -21,8 +21,8 @@ import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.common.config.ConfigResource;
 
 /**
- * Produces to one topic whose schema validation is on and off in turn, so that a drifting disk
- * affects both alike.
+ * Produces to one topic while toggling schema validation, so that drift in the disk's speed affects
+ * both modes equally.
  */
 record ValidationRow() implements Row {
   private static final int RECORDS = 160;

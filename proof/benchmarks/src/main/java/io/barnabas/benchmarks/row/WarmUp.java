@@ -5,9 +5,9 @@ import java.time.Duration;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Loads JVMs until their compilers have little left to do. */
+/** Puts JVMs under load until their JIT compilers are almost idle. */
 final class WarmUp {
-  /** Of one core, for all compilers together. */
+  /** The JVMs are warm once all JIT compilers together use at most this fraction of a core. */
   private static final double WARM_SHARE = 0.1;
 
   private WarmUp() {}
@@ -22,7 +22,7 @@ final class WarmUp {
     double seconds() throws IOException;
   }
 
-  /** Returns a remark on how far it got, if the limit came first. */
+  /** Returns a warning if the time limit is reached before the JVMs are warm. */
   static Optional<String> run(Load load, Compilers compilers, Duration limit) throws IOException {
     long startNanos = System.nanoTime();
     double share;

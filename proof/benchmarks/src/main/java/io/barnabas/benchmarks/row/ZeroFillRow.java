@@ -10,8 +10,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /**
- * Tells how much the journal has filled with zeros so far. A file is filled once, while it grows; a
- * number that is missing was a whole file that has been deleted.
+ * Reports how many bytes the journal has zero-filled so far. Each file is filled once, as it grows.
+ * A missing file number counts as a full file that has been deleted.
  */
 record ZeroFillRow() implements Row {
   private static final String SUFFIX = ".journal";

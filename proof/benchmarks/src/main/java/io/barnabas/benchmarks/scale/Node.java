@@ -14,7 +14,7 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A broker as the start script starts it. Closing kills it and deletes its data. */
+/** A broker launched by the start script. Closing it kills the process and deletes the data. */
 final class Node implements AutoCloseable {
   private static final double MB = 1 << 20;
 
@@ -25,7 +25,7 @@ final class Node implements AutoCloseable {
   private final Thread removeAtExit = new Thread(this::remove);
   private volatile Process process;
 
-  /** What it uses; the heap is what a full collection leaves. */
+  /** The broker's resource usage. The heap is measured after a full GC. */
   record Usage(double heapMb, double residentMb, long descriptors) {}
 
   /** Formats a folder, and returns the command that starts a broker on it. */
@@ -33,7 +33,10 @@ final class Node implements AutoCloseable {
     List<String> prepare(Path folder) throws IOException, InterruptedException;
   }
 
-  /** Starts one and does not wait. Its console is at the next port. */
+  /**
+   * Starts a Barnabas broker without waiting for it to be ready. The console listens on {@code port
+   * + 1}.
+   */
   Node(Path home, int port, List<String> settings) throws IOException, InterruptedException {
     this(port, "Barnabas is ready", folder -> prepare(home, folder, port, settings));
   }
@@ -100,7 +103,7 @@ final class Node implements AutoCloseable {
     return new ProcessFigures(process.pid()).cpuSeconds();
   }
 
-  /** Waits, a minute at most, for the work that goes on after the last response. */
+  /** Waits up to a minute for background work to finish, then returns the CPU time used. */
   double cpuSecondsWhenQuiet() throws IOException, InterruptedException {
     double seconds = 0;
     double before = -1;
@@ -149,7 +152,10 @@ final class Node implements AutoCloseable {
     remove();
   }
 
-  /** In parallel: on a disk that discards, each deletion waits for the device. */
+  /**
+   * Deletes the logs in parallel, because on a disk with discard enabled each deletion waits for
+   * the device.
+   */
   private void remove() {
     kill();
     try (ExecutorService threads = Executors.newFixedThreadPool(8);

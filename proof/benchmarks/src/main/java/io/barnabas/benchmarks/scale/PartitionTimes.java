@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Times what a user with many partitions waits for. */
+/** Times topic creation, writes, reads and crash recovery on a broker with many partitions. */
 @Command(
     name = "partitions",
     mixinStandardHelpOptions = true,
@@ -51,7 +51,7 @@ final class PartitionTimes implements Callable<Integer> {
         report("read each", node);
       }
       if (idleSeconds > 0) {
-        // The next checkpoint still belongs to the writes.
+        // Wait out the next checkpoint, whose cost belongs to the writes and not to idling.
         Thread.sleep(Duration.ofSeconds(10));
         begin(node.cpuSeconds());
         Thread.sleep(Duration.ofSeconds(idleSeconds));

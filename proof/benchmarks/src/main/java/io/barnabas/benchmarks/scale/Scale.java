@@ -10,7 +10,10 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows whether a broker's cost grows faster than what it holds. */
+/**
+ * Shows whether a broker's CPU time or heap grows faster than linearly with the number of
+ * partitions, groups, connections and the like.
+ */
 @Command(
     name = "scale",
     mixinStandardHelpOptions = true,
@@ -18,7 +21,7 @@ import picocli.CommandLine.Option;
     description =
         "Measures a new broker at the usual size and at ten times it. Fails if CPU time or heap grow more than fifteenfold.")
 public final class Scale implements Callable<Integer> {
-  /** Ten, and room for noise. */
+  /** The cost growth allowed for ten times the size, with a margin for noise. */
   private static final int MAX_GROWTH = 15;
 
   private static final List<Case> CASES =

@@ -50,7 +50,10 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 
-/** Brings many of one thing to a broker. Every response has to be without error. */
+/**
+ * Creates large numbers of partitions, groups, connections and the like on a broker. Every request
+ * must succeed.
+ */
 final class ScaleLoad implements AutoCloseable {
   private static final int IN_FLIGHT = 200;
   private static final int PARTITIONS_PER_TOPIC = 100;
@@ -71,13 +74,13 @@ final class ScaleLoad implements AutoCloseable {
     connection = client.cluster().anyConnection();
   }
 
-  /** Each gets a record. */
+  /** Creates partitions and writes one record to each. */
   void partitions(int count) {
     createPartitions(count);
     writeToEach(count);
   }
 
-  /** Returns when all serve requests. */
+  /** Returns when all partitions serve requests. */
   void createPartitions(int count) {
     for (int i = 0; i < count / PARTITIONS_PER_TOPIC; i++) {
       create("t" + i, PARTITIONS_PER_TOPIC);
@@ -94,7 +97,7 @@ final class ScaleLoad implements AutoCloseable {
         ScaleLoad::errorOf);
   }
 
-  /** Returns when each partition says that it ends at an offset. */
+  /** Waits until every partition reports the given end offset. */
   void awaitEach(int count, long endOffset) {
     var latest = eachPartition(p -> new ListOffsetsPartition().partitionIndex(p).timestamp(-1));
     askAll(
@@ -134,7 +137,7 @@ final class ScaleLoad implements AutoCloseable {
     return PARTITIONS_PER_TOPIC - (int) partitions.stream().filter(isGood).count();
   }
 
-  /** Each writes one batch. */
+  /** Writes one batch with each of {@code count} producer ids. */
   void producerIds(int count) {
     create("t", PRODUCERS_PARTITIONS);
     askAll(
@@ -151,7 +154,7 @@ final class ScaleLoad implements AutoCloseable {
         ScaleLoad::errorOf);
   }
 
-  /** Each commits an offset. */
+  /** Commits one offset for each of {@code count} groups. */
   void groups(int count) {
     create("t", 1);
     findCoordinator(0);
@@ -178,7 +181,7 @@ final class ScaleLoad implements AutoCloseable {
         InitProducerIdResponse::errorCode);
   }
 
-  /** Each asks for ApiVersions, and stays open. */
+  /** Opens connections, sends ApiVersions on each, and leaves them open. */
   void connections(int count) {
     byte[] apiVersions = HexFormat.of().parseHex("0000000a00120000000000010000");
     try {
@@ -193,7 +196,7 @@ final class ScaleLoad implements AutoCloseable {
     }
   }
 
-  /** All are created and written to, then all are deleted, each by a request of its own. */
+  /** Creates the topics, writes to them, and deletes them. Each request covers one topic. */
   void topics(int count) {
     askAll(
         count,
@@ -257,7 +260,9 @@ final class ScaleLoad implements AutoCloseable {
         .orElse((short) 0);
   }
 
-  /** Repeats a refused request for half a minute, as a partition or coordinator may be loading. */
+  /**
+   * Retries a failed request for half a minute, since a partition or coordinator may be loading.
+   */
   private <R extends Message> void askAll(
       int count,
       int version,

@@ -26,7 +26,10 @@ import java.util.function.ToDoubleFunction;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Shows whether three nodes keep anything of clients, topics and groups that are gone. */
+/**
+ * Shows whether three nodes leak memory or file descriptors as clients, topics and groups come and
+ * go.
+ */
 @Command(
     name = "soak",
     mixinStandardHelpOptions = true,
@@ -92,7 +95,10 @@ final class Soak implements Callable<Integer> {
             "offsets.topic.num.partitions=5"));
   }
 
-  /** A console opens its history at its node's first group; that step belongs to the warm-up. */
+  /**
+   * Creates permanent groups during the warm-up, because a console opens its history when its node
+   * gets the first group.
+   */
   private static void commitLastingGroups(String address) {
     try (Barnabas client = Barnabas.connect(address)) {
       new TopicAdmin(client.cluster()).createIfAbsent(NewTopic.of("lasting", 1, 3));

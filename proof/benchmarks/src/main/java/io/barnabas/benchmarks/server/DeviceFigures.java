@@ -8,8 +8,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * What the block device under a folder has written so far, by Linux's own count. That includes the
- * file system's metadata, and what other programs write.
+ * Linux's write counters for the block device that holds a folder. They include file system
+ * metadata and other programs' writes.
  */
 public record DeviceFigures(long writes, long writtenBytes) {
   private static final int WRITES = 4;
@@ -17,7 +17,7 @@ public record DeviceFigures(long writes, long writtenBytes) {
   private static final int SECTOR_BYTES = 512;
   private static final int IDLE_WRITES = 20;
 
-  /** Waits until the device writes next to nothing for a second, for ten seconds at most. */
+  /** Waits up to ten seconds for a second in which the device is almost idle. */
   public static void awaitIdle(Path folder) throws IOException {
     long before = -IDLE_WRITES;
     for (int second = 0; second < 10; second++) {
@@ -38,7 +38,7 @@ public record DeviceFigures(long writes, long writtenBytes) {
     return Path.of("/sys/dev/block", major + ":" + minor);
   }
 
-  /** Empty where no device has the folder, as in an overlay. */
+  /** Returns empty if the folder is not on a block device, as with an overlay file system. */
   public static Optional<DeviceFigures> under(Path folder) throws IOException {
     Path stat = deviceOf(folder).resolve("stat");
     if (!Files.exists(stat)) {

@@ -35,16 +35,19 @@ import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
- * As much of S3 as tiering needs, with 30 ms before each response. It verifies only an upload with
- * two checksums, by which a broker probes it, and sends from the page cache: a real server on the
- * same cores would be what is measured.
+ * A minimal S3 server for tiering, which delays each response by 30 ms. A real server on the same
+ * cores would dominate the measurement. This server sends from the page cache, and verifies only
+ * the broker's probe upload, which has two checksums.
  */
 public final class LoopbackS3 implements AutoCloseable {
   public static final String BUCKET = "bucket";
   private static final Duration DELAY = Duration.ofMillis(30);
   private static final int RANGE_BYTES = 1 << 20;
 
-  /** More than a backup reads back in a run. */
+  /**
+   * Without {@code keepsRecords}, a backup's segments are still kept up to this total, which
+   * exceeds what the backup reads back in a run.
+   */
   private static final long KEPT_BYTES = 600_000_000;
 
   private final ServerSocketChannel listener = ServerSocketChannel.open();
@@ -56,7 +59,8 @@ public final class LoopbackS3 implements AutoCloseable {
   private final int port = BrokerProcess.freePort();
 
   /**
-   * @param keepsRecords false spares the brokers' disk, where nobody reads them again
+   * @param keepsRecords false discards uploaded records to spare the brokers' disk, for rows that
+   *     do not read them
    */
   public LoopbackS3(Path parent, boolean keepsRecords) throws IOException {
     this.keepsRecords = keepsRecords;
@@ -77,7 +81,7 @@ public final class LoopbackS3 implements AutoCloseable {
     return receivedBytes.sum();
   }
 
-  /** How many complete restore points were cut after a time. */
+  /** Counts the complete restore points taken after the given time. */
   public long pointsAfter(long timeMs) {
     return objects.subMap("backup/points/", "backup/points0").keySet().stream()
         .map(it -> it.split("-", -1))
@@ -85,7 +89,7 @@ public final class LoopbackS3 implements AutoCloseable {
         .count();
   }
 
-  /** The file of the first object whose key has this part. */
+  /** Returns the file of the first object whose key contains {@code part}. */
   public Path find(String part) {
     return entry(part).getValue();
   }
@@ -97,7 +101,7 @@ public final class LoopbackS3 implements AutoCloseable {
         .orElseThrow();
   }
 
-  /** Bytes a second that so many bare connections get in ranges of 1 MB. */
+  /** Returns the bytes per second that this many raw connections download in ranges of 1 MB. */
   public double parallelRate(int connections, Duration time) {
     long startNs = System.nanoTime();
     var readers =
@@ -137,7 +141,7 @@ public final class LoopbackS3 implements AutoCloseable {
         Thread.ofPlatform().daemon().start(() -> serve(channel));
       }
     } catch (IOException closed) {
-      // The row is over.
+      // The listener was closed at the end of the benchmark row.
     }
   }
 
@@ -149,7 +153,7 @@ public final class LoopbackS3 implements AutoCloseable {
         serve(connection);
       }
     } catch (IOException closed) {
-      // The broker sees the connection end.
+      // Closing the connection is enough to notify the broker.
     }
   }
 
@@ -183,7 +187,7 @@ public final class LoopbackS3 implements AutoCloseable {
       long sizeBytes = connection.body(fields, probe == null && isDropped(key) ? null : out);
       receivedBytes.add(sizeBytes);
       if (out.size() < sizeBytes) {
-        // A backup checks the listed sizes.
+        // Pad a discarded object to its full size, because backup checks the listed sizes.
         out.write(ByteBuffer.allocate(1), sizeBytes - 1);
       }
     }
@@ -253,7 +257,7 @@ public final class LoopbackS3 implements AutoCloseable {
     BrokerProcess.removeFolder(folder);
   }
 
-  /** Either end of HTTP/1.1. */
+  /** The client or server side of an HTTP/1.1 connection. */
   private static final class Connection {
     final SocketChannel channel;
     private final ByteBuffer buffer = ByteBuffer.allocateDirect(256 << 10).flip();

@@ -6,8 +6,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * Copies the topics whose names begin alike to a broker: by MirrorMaker 2 to Kafka, by a link to
- * Barnabas.
+ * Mirrors the topics with a given prefix: with MirrorMaker 2 if the target is Kafka, or with a link
+ * if it is Barnabas.
  */
 public final class Mirror implements AutoCloseable {
   private final BrokerProcess target;
@@ -20,7 +20,7 @@ public final class Mirror implements AutoCloseable {
     Runtime.getRuntime().addShutdownHook(endWithJvm);
   }
 
-  /** Starts the copying that suits the make of the target. */
+  /** Starts MirrorMaker 2 or creates a link, depending on the kind of target. */
   public static Mirror start(
       Contestant make, BrokerProcess source, BrokerProcess target, String prefix)
       throws IOException {
@@ -86,7 +86,10 @@ public final class Mirror implements AutoCloseable {
     return "localhost:" + broker.address().getPort();
   }
 
-  /** Of everything but the source. Fails if one of those processes has ended. */
+  /**
+   * Returns the CPU time of the target broker and any MirrorMaker workers. Throws if one of them
+   * has exited.
+   */
   public double cpuSeconds() throws IOException {
     double seconds = target.figures().cpuSeconds();
     for (Process worker : workers) {

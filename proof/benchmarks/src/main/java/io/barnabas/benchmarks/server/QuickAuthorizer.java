@@ -24,9 +24,9 @@ import org.apache.kafka.server.authorizer.AuthorizationResult;
 import org.apache.kafka.server.authorizer.Authorizer;
 import org.apache.kafka.server.authorizer.AuthorizerServerInfo;
 
-/** A plugin for both brokers that allows everything at once. */
+/** An authorizer plugin for Kafka and Barnabas that allows every action immediately. */
 public final class QuickAuthorizer implements Authorizer {
-  /** Packs this class into a jar, and gives the settings that load it. */
+  /** Packs this class into a jar, and returns the settings that load it. */
   public static String[] settings(Path jar) throws IOException {
     String name = QuickAuthorizer.class.getName();
     String file = name.replace('.', '/') + ".class";

@@ -63,12 +63,14 @@ public final class SlowSyncs implements AutoCloseable {
     return folder;
   }
 
-  /** The words to put before a command. */
+  /** Returns the command prefix that preloads the library. */
   public List<String> launcher() {
     return List.of("env", "LD_PRELOAD=" + library);
   }
 
-  /** Syncs are quick until now, so that a short warm-up makes many commits. */
+  /**
+   * Enables the delay. Syncs are fast until this call, so that a short warm-up makes many commits.
+   */
   public void switchOn() throws IOException {
     Files.createFile(folder.resolve("on"));
   }
@@ -84,7 +86,7 @@ public final class SlowSyncs implements AutoCloseable {
     return nanos;
   }
 
-  /** The JVM of {@link #syncNanos}. */
+  /** The entry point of the child JVM that {@link #syncNanos} starts. */
   public static void main(String[] arguments) throws IOException {
     Path folder = Path.of(arguments[0]);
     List<String> nanos = new ArrayList<>();

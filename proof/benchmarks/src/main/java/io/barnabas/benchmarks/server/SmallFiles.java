@@ -6,7 +6,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.atomic.AtomicInteger;
 
-/** Many small files, as a backup or a search reads them. They go with their parent folder. */
+/**
+ * Many small files, read as a backup or search tool would read them. They are deleted with their
+ * parent folder.
+ */
 public record SmallFiles(Path folder) {
   private static final int FILES = 5_000;
   private static final int FILE_BYTES = 16 << 10;
@@ -19,7 +22,7 @@ public record SmallFiles(Path folder) {
     return new SmallFiles(folder);
   }
 
-  /** Reads them from the device, again and again. */
+  /** Reads the files from the device in a loop. */
   public Beside reading() {
     ByteBuffer target = RawFile.piece().limit(FILE_BYTES);
     AtomicInteger next = new AtomicInteger();

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import org.HdrHistogram.Histogram;
 
-/** Writes and syncs 4 KB for whatever it is given, in a file that has its blocks. */
+/** Writes and syncs 4 KB in a preallocated file for each input, whatever its content. */
 public final class SyncedBlocks implements AnsweringServer.Taker, AutoCloseable {
   private static final int BLOCK_BYTES = 4096;
   private static final int PIECES = 16;
@@ -26,7 +26,7 @@ public final class SyncedBlocks implements AnsweringServer.Taker, AutoCloseable 
     nanos.recordValue(System.nanoTime() - startNanos);
   }
 
-  /** The time of each write with its sync. To be read after the server is closed. */
+  /** The duration of each write plus sync. Call only after the server is closed. */
   public Histogram nanos() {
     return nanos;
   }

@@ -9,8 +9,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
 
 /**
- * Caps one process's writes to a disk, by a child of the present blkio cgroup. Version 1 of cgroups
- * does not charge what the kernel's flusher threads write back: see {@link #chargedBytes}.
+ * Throttles one process's disk writes, using a child of the current blkio cgroup. Cgroup v1 does
+ * not account for writeback by the kernel's flusher threads: see {@link #chargedBytes}.
  */
 public final class WriteCap implements AutoCloseable {
   public static final long BYTES_PER_SECOND = 125_000_000;
@@ -70,7 +70,10 @@ public final class WriteCap implements AutoCloseable {
     remove();
   }
 
-  /** A broker that is being killed can't be moved, and keeps the group busy until it has ended. */
+  /**
+   * Deletes the cgroup, with retries: a dying broker cannot be moved out, and keeps the cgroup busy
+   * until it exits.
+   */
   private void remove() {
     for (int triesLeft = 100; Files.exists(group); triesLeft--) {
       try {

@@ -44,7 +44,9 @@ public record ShareCalls(String group) {
     new GroupCalls(admin).awaitCoordinator(group + "-probe");
   }
 
-  /** Has one member join, and waits until all partitions have their state and are assigned. */
+  /**
+   * Joins the group with one member, and waits until all partitions are initialized and assigned.
+   */
   public void initialize(AdminConnection admin, String topic, int partitions) throws IOException {
     long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
     var request =

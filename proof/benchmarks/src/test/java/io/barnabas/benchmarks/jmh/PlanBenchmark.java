@@ -24,7 +24,10 @@ import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 import org.openjdk.jmh.annotations.Warmup;
 
-/** One whole plan for 100,000 partitions of three replicas, as ten brokers join ninety. */
+/**
+ * Times a full balancing plan for 100,000 partitions with three replicas, when a cluster grows from
+ * 90 to 100 brokers.
+ */
 @State(Scope.Thread)
 @BenchmarkMode(Mode.SingleShotTime)
 @OutputTimeUnit(TimeUnit.MILLISECONDS)
