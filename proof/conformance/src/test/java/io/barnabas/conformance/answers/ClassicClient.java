@@ -7,7 +7,10 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** A member of a classic group. Its JoinGroup and SyncGroup wait while other members go on. */
+/**
+ * A member of a classic group. Its JoinGroup and SyncGroup requests can stay pending while other
+ * members send requests.
+ */
 final class ClassicClient implements Workload.Client {
   private final Workload load;
   private final String name;
@@ -38,8 +41,8 @@ final class ClassicClient implements Workload.Client {
   }
 
   /**
-   * Until the rebalance after a downgrade, members have their targets in Kafka, and here what they
-   * held.
+   * Completes a rebalance. Between a group's downgrade and its next rebalance, members have their
+   * target assignment in Kafka but their previous assignment in Barnabas.
    */
   @Override
   public void onMemberLeft() throws IOException {

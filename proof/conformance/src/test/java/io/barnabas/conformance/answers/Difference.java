@@ -14,12 +14,12 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * One field in which two answers differ.
+ * One field in which Kafka's response differs from ours.
  *
- * @param answer all of Kafka's
- * @param path such as {@code topics.partitions.errorCode}
- * @param kafkas its value; {@code -} for the schema's default
- * @param error Kafka's error code in the nearest struct around the field that has one
+ * @param answer Kafka's whole response
+ * @param path the field, such as {@code topics.partitions.errorCode}
+ * @param kafkas Kafka's value of the field; {@code -} for the schema's default
+ * @param error Kafka's error code in the nearest enclosing struct that has one
  */
 record Difference(
     Question question, String answer, String path, String kafkas, String ours, String error) {
@@ -44,7 +44,7 @@ record Difference(
       int before = found.size();
       if (kafkas.isObject() && ours.isObject()) {
         Set<String> names = new TreeSet<>(Set.of("errorCode"));
-        // Beside different errors, the other fields differ as a consequence.
+        // If the error codes differ, skip the other fields, which differ as a consequence.
         if (kafkas.path("errorCode").equals(ours.path("errorCode"))) {
           Stream.of(kafkas, ours).forEach(it -> it.fieldNames().forEachRemaining(names::add));
         }
@@ -79,7 +79,10 @@ record Difference(
       }
     }
 
-    /** A partition that only one session repeats is a difference apart from those in the others. */
+    /**
+     * Compares the partitions that both fetch responses contain. Partitions that only one fetch
+     * session returns are reported as a separate difference.
+     */
     private void compareFetched(
         String path, List<JsonNode> kafkas, List<JsonNode> ours, String error) {
       for (JsonNode left : List.copyOf(kafkas)) {
@@ -97,7 +100,10 @@ record Difference(
     }
   }
 
-  /** The elements that the other list lacks, in an order that pairs those about the same thing. */
+  /**
+   * Returns the elements that the other list lacks, sorted by their identifying fields so that
+   * counterparts line up.
+   */
   private static List<JsonNode> unmatched(JsonNode list, JsonNode other) {
     List<JsonNode> elements = new ArrayList<>();
     list.forEach(elements::add);
@@ -117,7 +123,7 @@ record Difference(
     return value instanceof MissingNode ? "-" : value.toString().replace("\"", "");
   }
 
-  /** Equal for differences that probably have one cause. */
+  /** Returns a key shared by differences that probably have the same cause. */
   String kind() {
     return "%s %s in %s%s"
         .formatted(

@@ -84,7 +84,7 @@ final class Grammar {
     return String.join(", ", texts);
   }
 
-  /** At the separators that are outside of brackets. */
+  /** Splits the text at the separators that are outside brackets. */
   private static List<String> split(String text, char separator) {
     List<String> parts = new ArrayList<>();
     int depth = 0;

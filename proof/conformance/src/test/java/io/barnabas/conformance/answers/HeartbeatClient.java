@@ -24,7 +24,7 @@ final class HeartbeatClient implements Workload.Client {
 
   @Override
   public void step() throws IOException {
-    // The id sorts behind those that brokers make up for classic members.
+    // This id sorts after the ids that brokers generate for classic members.
     String member = "zzz~" + name + starts;
     String sent =
         kind.equals("share")

@@ -41,7 +41,9 @@ final class ListedDifferences {
     return without;
   }
 
-  /** Whether the states may differ after this answer, even where both have given it. */
+  /**
+   * Whether the clusters' states may differ after this response, even if both clusters returned it.
+   */
   boolean endsAt(Question question, String answer) {
     return unseen.stream()
         .anyMatch(
@@ -56,7 +58,7 @@ final class ListedDifferences {
   }
 
   /**
-   * @param found in one response
+   * @param found the differences in one response
    */
   List<Difference> unlisted(List<Difference> found) {
     return diverge(found)

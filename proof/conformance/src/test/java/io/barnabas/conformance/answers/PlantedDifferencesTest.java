@@ -95,7 +95,7 @@ class PlantedDifferencesTest {
     }
   }
 
-  /** Our broker, with other classes before its own. */
+  /** Barnabas with patched classes at the front of its class path. */
   private record Patched(Path classes) implements Make {
     @Override
     public List<String> prepare(BrokerSettings settings, String java, List<String> options)

@@ -67,12 +67,12 @@ final class ProducerClient implements Workload.Client {
     if (isTransactional) {
       enroll("$addPartition");
     }
-    // A client repeats no batch of a transaction that has ended.
+    // A real client never retries a batch of a completed transaction.
     int sequence =
         isTransactional && !written.contains(partition)
             ? first(partition)
             : Integer.parseInt(load.draw(Workload.near(sequences.getOrDefault(partition, 0))));
-    // Only an idempotent producer raises its epoch by itself.
+    // Only a non-transactional producer bumps its own epoch.
     int raised = isTransactional ? epoch : epoch + 1;
     load.set("producerEpoch", isNew ? Workload.near(epoch) : "(%d!%d)".formatted(epoch, raised));
     load.set("version", isNew ? "12,13" : "3,4,5,6,7,8,9,10,11")

@@ -21,12 +21,13 @@ import org.apache.kafka.common.record.internal.MemoryRecordsBuilder;
 import org.apache.kafka.common.record.internal.Record;
 import org.apache.kafka.common.record.internal.RecordBatch;
 
-/** Makes the batches that a script describes, and describes those that a broker returns. */
+/** Builds record batches from a script's descriptions, and renders fetched batches as text. */
 final class RecordsText {
   private RecordsText() {}
 
   /**
-   * Of {@code {count: 3, bytes: 10, codec: 'lz4', producer: 'producer-1', epoch: 0, sequence: 0}}.
+   * Builds a batch from a description such as {@code {count: 3, bytes: 10, codec: 'lz4', producer:
+   * 'producer-1', epoch: 0, sequence: 0}}.
    */
   static ByteBuffer batch(JsonNode wanted, Aliases aliases) {
     try (MemoryRecordsBuilder builder =
@@ -53,7 +54,10 @@ final class RecordsText {
     }
   }
 
-  /** Each whole batch's header, and a checksum of its records without the broker's own times. */
+  /**
+   * Describes each complete batch by its header and a checksum of its records. The checksum omits
+   * timestamps set by the broker.
+   */
   static List<String> describe(ByteBuffer records, BinaryOperator<String> aliases) {
     List<String> batches = new ArrayList<>();
     for (RecordBatch batch : MemoryRecords.readableRecords(records).batches()) {
@@ -91,7 +95,10 @@ final class RecordsText {
     return batches;
   }
 
-  /** A broker may also name aborted transactions that begin behind the records which it sends. */
+  /**
+   * Drops the aborted transactions that start after the fetched records, since listing them is
+   * optional.
+   */
   static void dropLaterAborts(FetchResponse.PartitionData partition) {
     if (partition.abortedTransactions() != null && partition.records() != null) {
       long end =
@@ -105,8 +112,8 @@ final class RecordsText {
   }
 
   /**
-   * A client gets the same records however the acquired ones are divided into ranges, and skips all
-   * other batches.
+   * Merges adjacent acquired ranges and drops batches without acquired records. Neither affects the
+   * records that a client delivers.
    */
   static void keepAcquired(ShareFetchResponse.PartitionData partition) {
     List<ShareFetchResponse.AcquiredRecords> ranges = new ArrayList<>();

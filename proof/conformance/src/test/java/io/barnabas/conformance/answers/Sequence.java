@@ -11,13 +11,16 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 
-/** Puts questions to Kafka and to Barnabas under names of its own, and compares the answers. */
+/**
+ * Sends the same requests to Kafka and Barnabas, and compares the responses. Each sequence has its
+ * own prefix for resource names.
+ */
 final class Sequence implements AutoCloseable {
   private static final Pattern READS =
       Pattern.compile(".*(Describe|List|Find|ApiVersions|OffsetFetch|OffsetFor).*");
   private static final long PATIENCE_MS = 40;
 
-  /** What was asked, and what each has answered. */
+  /** A request, and each cluster's response. */
   record Step(Question question, String kafkas, String ours) {
     Script.Entry entry() {
       return new Script.Entry(
@@ -34,7 +37,7 @@ final class Sequence implements AutoCloseable {
   private Optional<String> divergence = Optional.empty();
 
   /**
-   * @param pauseMs after each request that may change something
+   * @param pauseMs the pause after each request that may change state
    */
   Sequence(SweepCluster kafkas, SweepCluster ours, ListedDifferences listed, long pauseMs) {
     String prefix = Aliases.newPrefix();
@@ -44,7 +47,10 @@ final class Sequence implements AutoCloseable {
     this.pauseMs = pauseMs;
   }
 
-  /** Returns Kafka's answer. Once the states have diverged, nothing is asked or answered. */
+  /**
+   * Returns Kafka's response. Once the clusters' states have diverged, sends nothing and returns a
+   * missing node.
+   */
   JsonNode ask(Question question) throws IOException {
     if (divergence.isPresent()) {
       return MissingNode.getInstance();
@@ -80,7 +86,10 @@ final class Sequence implements AutoCloseable {
     return AnswerText.parse(kafkas);
   }
 
-  /** A new share session waits for the coordinator, on a busy machine beyond a short fetch. */
+  /**
+   * Extends the wait of a share session's first fetch. That fetch waits for the coordinator, which
+   * can take longer than a short timeout on a busy machine.
+   */
   private Question withLongerWait(Question question) {
     if (question.api() != ApiKey.SHARE_FETCH
         || question.fields().path("shareSessionEpoch").asInt() != 0) {
@@ -106,7 +115,7 @@ final class Sequence implements AutoCloseable {
     return unlisted;
   }
 
-  /** What has ended the comparison early. */
+  /** The reason why the comparison ended early, if it did. */
   Optional<String> divergence() {
     return divergence;
   }

@@ -24,7 +24,8 @@ final class ShareClient implements Workload.Client {
   public void step() throws IOException {
     int sent = Integer.parseInt(load.draw("(" + Workload.near(epoch) + "!-1)"));
     String batches = sent == 0 ? "" : load.draw(acknowledgements());
-    // In Kafka, a fetch races with the releases that it brings.
+    // Send releases only in ShareAcknowledge: in Kafka, a ShareFetch races with the releases that
+    // it carries.
     String either =
         batches.matches(".*\\[.*2.*")
             ? "$shareAcknowledge"

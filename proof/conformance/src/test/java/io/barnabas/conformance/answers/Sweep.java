@@ -33,7 +33,7 @@ final class Sweep {
     this.report = report;
   }
 
-  /** Takes one seed after the other, for as long as they are wanted. */
+  /** Runs consecutive seeds until {@code isWanted} returns false. */
   void run(long firstSeed, LongPredicate isWanted) throws Exception {
     ServedVersions served = kafka.versions();
     report.expect(served);
@@ -66,7 +66,7 @@ final class Sweep {
       if (kinds.add(difference.kind())
           && shrunk.add(difference.question())
           && !report.has(difference)) {
-        // Kafka does some work after it has responded, so a difference must survive pauses.
+        // Kafka does some work after responding, so confirm the difference in a replay with pauses.
         Optional<Sequence> confirmed =
             MAX_REPLAYS == 0 ? Optional.of(sequence) : replay(sequence.steps(), difference, 50);
         if (confirmed.isPresent()) {
@@ -79,7 +79,10 @@ final class Sweep {
     }
   }
 
-  /** Leaves out ever shorter runs of requests, while the difference stays. */
+  /**
+   * Removes progressively shorter runs of requests, keeping each removal that preserves the
+   * difference.
+   */
   private Sequence shrink(Sequence failing, Difference difference) throws IOException {
     List<Sequence.Step> all = failing.steps();
     Sequence shortest = failing;
@@ -110,7 +113,7 @@ final class Sweep {
     return shortest;
   }
 
-  /** The sequence up to the difference, if that shows again. */
+  /** Returns the sequence up to the difference, or empty if the replay does not reproduce it. */
   private Optional<Sequence> replay(List<Sequence.Step> steps, Difference wanted, long pauseMs)
       throws IOException {
     try (Sequence sequence = new Sequence(kafka, ours, listed, pauseMs)) {

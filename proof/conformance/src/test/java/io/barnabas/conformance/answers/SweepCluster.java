@@ -24,8 +24,8 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 
 /**
- * A cluster of either make that many sequences share. Node 1 is the controller and every
- * coordinator, and nothing happens by the clock, so that equal requests have equal results.
+ * A Kafka or Barnabas cluster that many sequences share. Node 1 is the controller and hosts every
+ * coordinator, and no timer changes any state, so equal requests have equal results.
  */
 final class SweepCluster implements Interview.Brokers, AutoCloseable {
   static final Path FOLDER = Path.of("src", "test", "resources", "sweep");
@@ -34,7 +34,9 @@ final class SweepCluster implements Interview.Brokers, AutoCloseable {
       Pattern.compile(
           "(Create|Delete)(Topics|Acls|Partitions)|.*AlterConfigs|Alter(Client|User|Partition).*|Elect.*|(Create|Renew|Expire)Delegation.*");
 
-  /** No request shows when the records of a closed share session are released. */
+  /**
+   * A fixed wait, because no request shows when the records of a closed share session are released.
+   */
   private static final int RELEASE_MS = 30;
 
   private static final int RESPONSE_MS = Integer.getInteger("sweep.timeout.ms", 30_000);
@@ -118,7 +120,10 @@ final class SweepCluster implements Interview.Brokers, AutoCloseable {
     return wire;
   }
 
-  /** Brokers apply metadata, and coordinators write markers, after the response. */
+  /**
+   * Waits for work that follows the response: brokers applying metadata, and coordinators writing
+   * markers.
+   */
   @Override
   public void settle(Question question, Aliases aliases) throws IOException {
     JsonNode fields = question.fields();
@@ -138,7 +143,8 @@ final class SweepCluster implements Interview.Brokers, AutoCloseable {
   }
 
   /**
-   * A broker that shows the second of two later changes has applied everything before the first.
+   * Sets and removes a dummy quota as a barrier. A broker that shows the removal has applied all
+   * changes made before the quota was set.
    */
   private void awaitMetadata() throws IOException {
     String entity = "{entityType: 'client-id', %s: '" + Aliases.newPrefix() + "'}";
@@ -158,7 +164,7 @@ final class SweepCluster implements Interview.Brokers, AutoCloseable {
     }
   }
 
-  @SuppressWarnings("UnnecessaryMethodReference") // it leaves out settle
+  @SuppressWarnings("UnnecessaryMethodReference") // the method reference leaves out settle()
   private Interview withoutSettling() {
     return new Interview(this::connect, "", List.of());
   }

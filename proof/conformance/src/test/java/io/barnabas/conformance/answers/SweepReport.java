@@ -10,9 +10,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 
-/**
- * What a sweep has reached, and a script for each kind of difference that it has found. Any thread.
- */
+/** A sweep's coverage, and a script for each kind of difference that it found. Thread-safe. */
 final class SweepReport {
   private static final Pattern ERROR = Pattern.compile("rrorCode: (\\w+)");
 
@@ -57,7 +55,7 @@ final class SweepReport {
     return findings.containsKey(difference.kind());
   }
 
-  /** Writes a script that {@link AnswersTest} can take as it is. */
+  /** Writes a script that {@link AnswersTest} can run unchanged. */
   synchronized void add(long seed, int nodes, Difference difference, Sequence sequence)
       throws IOException {
     StringBuilder script = new StringBuilder("kafka 4.4\nnodes " + nodes + "\n\n");

@@ -12,7 +12,7 @@ import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.regex.Pattern;
 
-/** Generates the requests of one sequence from a seed, and from what Kafka has answered so far. */
+/** Generates the requests of one sequence from a seed and from Kafka's responses so far. */
 final class Workload {
   private static final int STEPS = 100;
   private static final Pattern TOPIC_ID = Pattern.compile("@([^']*)");
@@ -81,7 +81,10 @@ final class Workload {
     };
   }
 
-  /** Asks in one of the pattern's versions, or in any that Kafka serves. Returns Kafka's answer. */
+  /**
+   * Sends the request in one of the pattern's versions or, if it lists none, in any version that
+   * Kafka serves. Returns Kafka's response.
+   */
   JsonNode ask(String pattern) throws IOException {
     String text =
         TOPIC_ID
@@ -107,7 +110,7 @@ final class Workload {
     }
     if (!Sequence.isRead(drawn)
         && (drawn.api() == ApiKey.METADATA || drawn.api() == ApiKey.CREATE_TOPICS)) {
-      ask("$allTopics"); // for their ids
+      ask("$allTopics"); // Learn the ids of new topics.
     }
     return answer;
   }
@@ -122,13 +125,13 @@ final class Workload {
     return grammar.expand(pattern);
   }
 
-  /** Gives a name in the patterns its value. */
+  /** Sets a variable that the patterns can use. */
   Workload set(String name, Object value) {
     grammar.set(name, value);
     return this;
   }
 
-  /** A pattern for a number that is now and then one too low or too high. */
+  /** Returns a pattern that usually expands to the number, and is occasionally off by one. */
   static String near(long number) {
     return "(%d!%d|%d)".formatted(number, Math.max(0, number - 1), number + 1);
   }

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class BsdTarTest {
-  /** In a copy of the checkout, since other tests are reading its archive. */
+  /** Builds in a copy of the checkout, because other tests are reading the checkout's archive. */
   @Test
   void aMacsTarPacksTheSameFilesInTheSameOrder(@TempDir Path folder) throws Exception {
     assumeTrue(Files.exists(Path.of("/usr/bin/bsdtar")), "needs Debian's libarchive-tools");

@@ -22,7 +22,7 @@ final class Container implements AutoCloseable {
   private final Path folder;
   private final ObjectNode spec;
 
-  /** Containers of one folder have the same volumes. */
+  /** Containers created with the same folder share their volumes. */
   Container(Path folder) throws IOException, InterruptedException {
     this.image = Image.built();
     this.folder = folder;
@@ -51,7 +51,10 @@ final class Container implements AutoCloseable {
             Map.of("destination", path, "source", source.toString(), "options", List.of("bind")));
   }
 
-  /** Read-only, also /tmp, and without capabilities. */
+  /**
+   * Runs as the given user, without capabilities and with a read-only root file system, including
+   * /tmp.
+   */
   Container restrictedTo(int user, int group) {
     spec.withObject("/root").put("readonly", true);
     spec.withObject("/process").putObject("capabilities");
@@ -59,7 +62,10 @@ final class Container implements AutoCloseable {
     return this;
   }
 
-  /** Takes lines of {@code NAME=value}; a later one wins. */
+  /**
+   * Sets environment variables from {@code NAME=value} lines. A later line overrides an earlier
+   * one.
+   */
   Container with(String variables) {
     ArrayNode all = spec.withArray("/process/env");
     for (String line : variables.lines().toList()) {
@@ -74,7 +80,7 @@ final class Container implements AutoCloseable {
     return this;
   }
 
-  /** Before the start. As with {@code docker cp}, root owns the file. */
+  /** Must be called before the container starts. As with {@code docker cp}, root owns the file. */
   void copyScript(String path, String text) throws IOException {
     onHost(
         "(cd '%s' && tar -c --no-recursion .%s) | tar -xC upper"
@@ -95,7 +101,7 @@ final class Container implements AutoCloseable {
             .formatted(image.rootfs(), name));
   }
 
-  /** Runs lines in it that have to succeed. */
+  /** Runs a script in the container and asserts that it succeeds. */
   String exec(String script) throws IOException {
     Command result = Command.run("", List.of("runc", "exec", name, "bash", "-ec", script));
     assertThat(result.exitCode()).as("%s: %s", script, result).isZero();

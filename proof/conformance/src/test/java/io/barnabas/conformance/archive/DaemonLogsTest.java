@@ -20,7 +20,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a broker started with {@code -daemon} leaves in {@code LOG_DIR}. */
+/** Tests the files that a broker started with {@code -daemon} writes to {@code LOG_DIR}. */
 class DaemonLogsTest {
   private static final Pattern PID = Pattern.compile("Starting, process id (\\d+)");
 

@@ -10,14 +10,14 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * What {@code proof/conformance/image} has built.
+ * A container image built by {@code proof/conformance/image}.
  *
  * @param config the entry point, variables and volumes of its Dockerfile
  */
 record Image(Path rootfs, JsonNode config) {
   private static boolean isBuilt;
 
-  /** Builds the archive's image, unless {@code -Dimage=KIND} names one that is there. */
+  /** Builds the archive's image, unless {@code -Dimage=KIND} selects an existing image. */
   static synchronized Image built() throws IOException, InterruptedException {
     String needs = "[ $UID-$HOSTTYPE = 0-x86_64 ] && type buildah runc mmdebstrap kcat";
     assumeTrue(

@@ -10,11 +10,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder like an unpacked archive, which needs no build. */
+/** Imitates an unpacked release archive, so that tests need not build one. */
 public record Layout(Path home) {
   private static final Path CHECKOUT = Path.of("..", "..").toAbsolutePath().normalize();
 
-  /** The scripts, the settings, this JVM, and the classes that the test itself has. */
+  /**
+   * Fills the folder with the scripts, the config files, this JVM and the test's own class path.
+   */
   public static Layout in(Path home, int port) throws IOException {
     for (String folder : List.of("bin", "config")) {
       Files.createDirectories(home.resolve(folder));
@@ -44,12 +46,12 @@ public record Layout(Path home) {
     return new Layout(home);
   }
 
-  /** Runs a line in the folder. */
+  /** Runs a shell command in the folder. */
   public Command typed(String line) throws IOException {
     return Command.run("", List.of("sh", "-c", "cd \"$0\" || exit\n" + line, home.toString()));
   }
 
-  /** Waits for the end, as the broker writes into the folder until then. */
+  /** Stops the broker and waits for it to exit, since it writes to the folder until then. */
   public void stop() throws IOException {
     typed("while bin/kafka-server-stop.sh; do sleep 0.1; done");
   }

@@ -17,7 +17,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the README and the pages on operations into an unpacked archive, with one broker. */
+/**
+ * Runs the commands from the README and the operations pages in an unpacked archive, with one
+ * broker.
+ */
 @Timeout(400)
 @Tag("long")
 class ManualTest {
@@ -124,7 +127,10 @@ class ManualTest {
     return lines.stream().map(terminal::output).collect(joining());
   }
 
-  /** Without the indented blocks of numbered steps, which are about clusters. */
+  /**
+   * Returns the page's commands, except the indented blocks of numbered steps, which apply to
+   * clusters.
+   */
   private static List<String> commands(String page) throws IOException {
     return PageCommands.outsideSteps(page);
   }

@@ -10,7 +10,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker and its tools with a useless temp folder, in namespaces of their own. Needs root. */
+/**
+ * Runs a broker and its tools with a read-only, noexec temp folder, in separate Linux namespaces.
+ * Needs root.
+ */
 @Tag("long")
 class NativeLibrariesTest {
   private static final String STEPS =

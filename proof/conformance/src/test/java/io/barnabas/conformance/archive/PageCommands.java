@@ -17,24 +17,27 @@ public final class PageCommands {
 
   private PageCommands() {}
 
-  /** A page, by its path in the checkout. */
+  /** Reads a page, given its path in the checkout. */
   public static String text(String page) throws IOException {
     return Files.readString(Path.of("../..", page));
   }
 
-  /** The lines of the blocks from a heading to the next one of the second level. */
+  /** Returns the shell commands between this heading and the next second-level heading. */
   public static List<String> under(String page, String heading) throws IOException {
     String text = text(page);
     assertThat(text).contains(heading + "\n");
     return in(text.substring(text.indexOf(heading + "\n")).split("\n## ", 2)[0]);
   }
 
-  /** The lines of all blocks, with the indentation that those of numbered steps have. */
+  /** Returns the lines of all shell blocks. Blocks inside numbered steps keep their indentation. */
   static List<String> in(String text) {
     return linesOf(BLOCK.matcher(text).results());
   }
 
-  /** The first block in any language that has these words, without the indentation of a step. */
+  /**
+   * Returns the first code block, in any language, that contains {@code words}. Strips the
+   * indentation of a numbered step.
+   */
   static String block(String text, String words) {
     return ANY_BLOCK
         .matcher(text)
@@ -45,7 +48,7 @@ public final class PageCommands {
         .orElseThrow();
   }
 
-  /** Without the indented blocks of numbered steps. */
+  /** Returns the page's shell commands, except those in the indented blocks of numbered steps. */
   static List<String> outsideSteps(String page) throws IOException {
     return linesOf(BLOCK.matcher(text(page)).results().filter(it -> !it.group().startsWith(" ")));
   }

@@ -15,7 +15,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tools for share groups, streams groups and client metrics, on a broker as it is shipped. */
+/**
+ * Tests the tools for share groups, streams groups and client metrics against the release archive's
+ * broker.
+ */
 @Tag("long")
 @Timeout(300)
 class QueueToolsTest {

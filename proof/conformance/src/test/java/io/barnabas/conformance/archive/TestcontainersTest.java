@@ -65,7 +65,7 @@ class TestcontainersTest {
         """);
   }
 
-  /** KafkaContainer and ConfluentKafkaContainer of org.testcontainers.kafka. */
+  /** Covers KafkaContainer and ConfluentKafkaContainer of org.testcontainers.kafka. */
   @ParameterizedTest
   @ValueSource(strings = {"/etc/kafka/docker/run", STEPS + "run"})
   void javaStartsIt(String run) throws Exception {
@@ -164,7 +164,10 @@ class TestcontainersTest {
             + " -X sasl.mechanism=SCRAM-SHA-512 -X sasl.username=ann -X sasl.password=secret");
   }
 
-  /** This module waits for the port, and not for the log. */
+  /**
+   * Starts the container as the Node.js module does, which waits for the port instead of a log
+   * line.
+   */
   private void startAsNode(boolean kraft, String published, String step) throws Exception {
     container
         .withoutEntryPoint()
@@ -225,7 +228,10 @@ class TestcontainersTest {
         "until (< /dev/tcp/localhost/%d) 2> /dev/null; do sleep 0.1; done".formatted(port));
   }
 
-  /** The port is published only now: under an engine, nothing in the container reaches it. */
+  /**
+   * Publishes the port only after startup, because under a real container engine the published port
+   * is unreachable from inside the container.
+   */
   private void assertServes(int port, String login) throws Exception {
     container.exec("nc -ll -p 19093 -e nc 127.0.0.1 %d &> /dev/null < /dev/null &".formatted(port));
     awaitPort(19093);

@@ -13,8 +13,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Three brokers in network namespaces of their own, each with the shipped file and the two lines
- * that guides add. Needs root and iproute2. All processes end with the PID namespace.
+ * Runs three brokers in separate network namespaces, each with the shipped config file plus the two
+ * lines that setup guides add. Needs root and iproute2. All processes end with the PID namespace.
  */
 @Tag("long")
 @Timeout(value = 5, unit = TimeUnit.MINUTES)

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** With their default memory, the tools do what Kafka's do with theirs. */
+/** With default memory settings, our tools handle the same workloads as Kafka's tools. */
 @Tag("long")
 class ToolMemoryTest {
   private static final String LARGE = "200000000";

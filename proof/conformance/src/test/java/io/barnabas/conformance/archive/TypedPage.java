@@ -14,7 +14,10 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Types the commands of a page of the manual into an installation. Closing kills its brokers. */
+/**
+ * Runs the commands of a manual page in a test installation. Closing it kills the installation's
+ * brokers.
+ */
 public final class TypedPage implements AutoCloseable {
   private final Terminal terminal;
   private final String text;
@@ -22,7 +25,7 @@ public final class TypedPage implements AutoCloseable {
   private final Set<String> untyped;
   private final Map<String, String> places = new LinkedHashMap<>();
 
-  /** The page from a heading on. */
+  /** Loads the page's commands from the given heading onward. */
   public TypedPage(Path folder, String page, String heading) throws IOException {
     text = PageCommands.text(page);
     lines =
@@ -35,36 +38,39 @@ public final class TypedPage implements AutoCloseable {
     return terminal.home();
   }
 
-  /** From now on types this in the place of an address, path or id of the page, in turn. */
+  /**
+   * Replaces an example address, path or id with {@code own} in all later commands. Replacements
+   * apply in the order in which they were added.
+   */
   public TypedPage with(String example, Object own) {
     places.put(example, own.toString());
     return this;
   }
 
-  /** Types the first command that has these words; it has to succeed. */
+  /** Runs the first command that contains {@code words}, and asserts that it succeeds. */
   public String type(String words) {
     return begin(words).awaitExit(0);
   }
 
-  /** The same, without waiting. */
+  /** Starts the first command that contains {@code words}, without waiting for it. */
   public Job begin(String words) {
     String line = lines.stream().filter(it -> it.contains(words)).findFirst().orElseThrow();
     untyped.remove(line);
     return beginWithPlaces(line);
   }
 
-  /** Types a command that stands in the page's text; it has to succeed. */
+  /** Runs a command that is quoted inline in the page, and asserts that it succeeds. */
   public String typeQuoted(String command) {
     assertThat(text).contains("`" + command + "`");
     return beginWithPlaces(command).awaitExit(0);
   }
 
-  /** Types a command of the test's own, with the page's examples replaced. */
+  /** Starts any command, after replacing the page's example values. */
   public Job beginWithPlaces(String command) {
     return terminal.begin("export KAFKA_OPTS=-XX:TieredStopAtLevel=1; " + withPlaces(command));
   }
 
-  /** The first block of code or settings that has these words, with the examples replaced. */
+  /** Returns the first code block that contains {@code words}, with the example values replaced. */
   public String block(String words) {
     return withPlaces(PageCommands.block(text, words));
   }
@@ -79,9 +85,7 @@ public final class TypedPage implements AutoCloseable {
     return own;
   }
 
-  /**
-   * Starts the single broker that a page takes for granted at localhost:9092. Gives its HTTP port.
-   */
+  /** Starts the single broker that a page assumes at localhost:9092, and returns its HTTP port. */
   public int startBroker() throws IOException {
     int port = Ports.free(2);
     with("localhost:9092", "localhost:" + port);
@@ -125,7 +129,7 @@ public final class TypedPage implements AutoCloseable {
   @Override
   public void close() {
     end(ProcessHandle::destroyForcibly);
-    // JUnit would warn of each link.
+    // Otherwise JUnit would warn about each symbolic link when it deletes the folder.
     terminal.output("find . -type l -delete");
   }
 }

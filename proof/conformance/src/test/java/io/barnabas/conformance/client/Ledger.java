@@ -25,7 +25,10 @@ public final class Ledger {
     config = Map.of("bootstrap.servers", bootstrapServers);
   }
 
-  /** Writes with a new idempotent producer, and checks that all so far is there once. */
+  /**
+   * Writes an entry with a new idempotent producer, then checks that the partition has every entry
+   * exactly once.
+   */
   public void add(String entry) throws Exception {
     try (var producer =
         new KafkaProducer<>(config, new StringSerializer(), new StringSerializer())) {

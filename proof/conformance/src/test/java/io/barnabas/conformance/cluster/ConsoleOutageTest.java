@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The console of node 1, during a reassignment, and while the leader of a partition is paused, and
+ * Tests node 1's console during a reassignment, and while a partition leader is first paused and
  * then killed.
  */
 @Tag("long")
@@ -74,7 +74,7 @@ class ConsoleOutageTest {
         () -> api.get("/api/topics/thrice"));
   }
 
-  /** A throttle keeps it from ending. */
+  /** Tests a reassignment that a throttle keeps in progress. */
   private static void reassigns(Admin admin, ConsoleApi api) throws Exception {
     api.post(
         "/api/topics/split/settings",
@@ -116,7 +116,10 @@ class ConsoleOutageTest {
     }
   }
 
-  /** It is far larger than the sockets' buffers, so most of it is not fetched yet. */
+  /**
+   * Starts an export and reads one line. The export is far larger than the socket buffers, so most
+   * records are not fetched yet.
+   */
   private static BufferedReader beginExport(ConsoleApi api) throws IOException {
     BufferedReader lines =
         new BufferedReader(

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Three nodes under transactional load heal damage to a file of one of them. */
+/** A three-node cluster under transactional load repairs a corrupt or missing file on one node. */
 class DamagedFileTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
@@ -118,7 +118,10 @@ class DamagedFileTest {
     }
   }
 
-  /** All replicas are in sync and the preferred ones lead, so the damaged node is read from. */
+  /**
+   * Whether all replicas are in sync and the preferred replicas lead, so that consumers also read
+   * from the repaired node.
+   */
   private static boolean isHealed(Admin admin) {
     admin
         .electLeaders(ElectionType.PREFERRED, null)

@@ -34,7 +34,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Restore points against accidents, with real nodes, Kafka Streams and the command. */
+/**
+ * Recovers from accidents through restore points, with real nodes, Kafka Streams and the restore
+ * command.
+ */
 @Tag("long")
 @Timeout(900)
 class DisasterTest {
@@ -174,7 +177,7 @@ class DisasterTest {
     assertThat(spare.dataFolder().resolve("meta.properties")).doesNotExist();
   }
 
-  /** Without a pause, so that the job is in the middle of its work at the cuts. */
+  /** Writes continuously, so that restore points are taken while the job is busy. */
   private void writeAcrossPoints(WordCounting job) throws Exception {
     for (int point = 0; point < 2; point++) {
       Instant since = Instant.now();
@@ -185,7 +188,10 @@ class DisasterTest {
     }
   }
 
-  /** Returns when the input is gone, of which the job has not read all. */
+  /**
+   * Sets retention.ms to 7 and waits until the input is deleted, including records that the job has
+   * not read.
+   */
   private void mistypeRetention(Admin admin) throws Exception {
     var typo = new AlterConfigOp(new ConfigEntry("retention.ms", "7"), AlterConfigOp.OpType.SET);
     admin
@@ -230,7 +236,7 @@ class DisasterTest {
     return Files.writeString(folder.resolve("tool.properties"), node.properties()).toString();
   }
 
-  /** The time of a complete point that has all that was written so far. */
+  /** Waits for a complete restore point that covers all writes so far, and returns its time. */
   private Instant awaitPoint() {
     return awaitPointAfter(Instant.now());
   }
@@ -250,7 +256,7 @@ class DisasterTest {
         .orElse(Instant.EPOCH);
   }
 
-  /** The values of four partitions, one after the other. */
+  /** Reads the values of the topic's four partitions, in partition order. */
   private List<String> read(String topic) {
     List<String> values = new ArrayList<>();
     try (var consumer =

@@ -62,7 +62,10 @@ class MisroutingTest {
     advertised.close();
   }
 
-  /** The own broker creates its topic of this name at the first send. */
+  /**
+   * Creates the topic in the other cluster. The client's own cluster auto-creates it on the first
+   * send.
+   */
   @BeforeEach
   void createTopic(Broker shared) {
     other = shared;
@@ -82,7 +85,12 @@ class MisroutingTest {
     advertised.reroute(other.address().getPort());
   }
 
-  /** Each send completes with its offset. The second one knocks at the other cluster repeatedly. */
+  /**
+   * Sends two records. While the address is misrouted, the second send connects to the other
+   * cluster repeatedly.
+   *
+   * @param send sends a record and completes with its offset
+   */
   private void sendsOnlyToItsOwnCluster(Supplier<Future<Long>> send) throws Exception {
     assertThat(send.get().get()).isZero();
     misroute();

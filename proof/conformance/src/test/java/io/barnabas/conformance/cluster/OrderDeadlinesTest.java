@@ -34,8 +34,8 @@ import org.springframework.kafka.support.KafkaHeaders;
 import org.springframework.messaging.support.MessageBuilder;
 
 /**
- * Spring Kafka and kcat schedule the expiry of orders, and cancel each other's, while every node is
- * killed in turn.
+ * Spring Kafka and kcat schedule order-expiry messages and cancel each other's messages, while
+ * every node is killed in turn.
  */
 @Tag("long")
 @Timeout(600)

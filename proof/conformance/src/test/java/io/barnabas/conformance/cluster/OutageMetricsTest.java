@@ -18,7 +18,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** One of three nodes dies, then another: the metrics, the shipped rules and the log say so. */
+/**
+ * Kills two of three nodes in turn, and checks that the metrics, the shipped alert rules and the
+ * log report it.
+ */
 @Tag("long")
 class OutageMetricsTest {
   @Test
@@ -76,7 +79,7 @@ class OutageMetricsTest {
               "Unclean leader election for slow-0",
               "Lost the controller quorum",
               "Unreachable brokers: [3]");
-      // No controller is needed for this.
+      // Changing a log level needs no controller.
       operator.set(ConfigResource.Type.BROKER_LOGGER, "2", "state.change.logger", "DEBUG");
 
       nodes.restart(3);

@@ -64,7 +64,7 @@ class PausedCoordinatorTest {
                         CompletableFuture.supplyAsync(
                             () -> committed(it), Thread::startVirtualThread))
                 .toList();
-        // Meanwhile those requests reach the sockets of the paused process.
+        // While this commit runs, the readers' requests queue in the paused process's sockets.
         commit(clients, offset + 2);
       } finally {
         PausedNodeTest.signal("-CONT", cluster.process(coordinator));

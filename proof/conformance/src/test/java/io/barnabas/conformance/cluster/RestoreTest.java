@@ -43,7 +43,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real nodes, a real S3 server, the official clients and the command. */
+/** Tests restores with real nodes, a real S3 server, Kafka's clients and the restore command. */
 @Tag("long")
 class RestoreTest {
   private static final String TOPIC = TransactionalLoad.TOPIC;
@@ -111,7 +111,10 @@ class RestoreTest {
     return all;
   }
 
-  /** Returns what was committed longer ago than the lag that the nodes have stated. */
+  /**
+   * Returns the committed keys that must survive: those older than the backup lag that the nodes
+   * reported.
+   */
   private List<String> loadUntilAllAreKilled(ThreeNodes nodes, String servers) throws Exception {
     try (Admin admin = admin(servers)) {
       admin
@@ -209,7 +212,7 @@ class RestoreTest {
     try (BrokerProcess node = BrokerProcess.start(single)) {
       String servers = "127.0.0.1:" + node.broker().address().getPort();
       assertThat(read(servers)).isEqualTo(saved);
-      // The points that were cut during the download are partial.
+      // Restore points taken during the download are partial, so wait for a complete point.
       awaitBackup(consoles.subList(0, 1));
       try (Admin admin = admin(servers)) {
         admin.deleteTopics(List.of(TOPIC)).all().get();
@@ -233,7 +236,10 @@ class RestoreTest {
     return ran.output() + ran.errors();
   }
 
-  /** The old transactional id commits to each partition. Returns what they have then. */
+  /**
+   * Commits one record to each partition with the old transactional id. Returns each partition's
+   * keys afterwards.
+   */
   private static List<List<String>> writeOn(String servers, List<List<String>> before) {
     try (var producer =
         new KafkaProducer<>(

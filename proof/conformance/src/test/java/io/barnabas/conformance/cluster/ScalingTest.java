@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Real processes as an orchestrator runs them. */
+/** Scales a cluster of real broker processes as an orchestrator would. */
 @Tag("long")
 @Timeout(400)
 class ScalingTest {

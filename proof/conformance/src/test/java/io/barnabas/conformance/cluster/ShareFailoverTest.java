@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each node leads partitions, share coordinators and dead letters when it is killed. */
+/**
+ * Kills each node while it leads data partitions, share coordinator partitions and dead-letter
+ * partitions.
+ */
 @Tag("long")
 @Timeout(900)
 class ShareFailoverTest {

@@ -25,7 +25,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The official producer writes numbered transactions with an offset each, and aborts every third.
+ * Writes numbered transactions with Kafka's producer. Each includes an offset commit, and every
+ * third is aborted.
  */
 public final class TransactionalLoad implements AutoCloseable {
   static final String TOPIC = "orders";
@@ -44,7 +45,7 @@ public final class TransactionalLoad implements AutoCloseable {
     running = CompletableFuture.runAsync(this::run, Thread.ofPlatform().daemon()::start);
   }
 
-  @SuppressWarnings("removal") // a group without members
+  @SuppressWarnings("removal") // to commit for a group without members
   private void run() {
     thread = Thread.currentThread();
     Map<String, Object> settings =
@@ -92,7 +93,7 @@ public final class TransactionalLoad implements AutoCloseable {
     return List.copyOf(committed);
   }
 
-  /** For a cluster that is gone. A send or a close that waits for it is interrupted. */
+  /** Stops the load after the cluster has died, by interrupting any blocked send or close. */
   void abandon() {
     isStopped = true;
     Eventually.holds(
@@ -111,7 +112,8 @@ public final class TransactionalLoad implements AutoCloseable {
   }
 
   /**
-   * Each partition has what was committed, once and in order, and nothing else; so has the group.
+   * Asserts that each partition has exactly the committed records, in order, and that the group's
+   * offset comes from a committed transaction.
    */
   public void assertExactlyOnce() {
     List<String> expected = List.copyOf(committed);
@@ -142,7 +144,10 @@ public final class TransactionalLoad implements AutoCloseable {
     }
   }
 
-  /** Without a pause while records come: a fetch brings one segment, and there are hundreds. */
+  /**
+   * Polls without pausing while records arrive, because a fetch returns one segment and there are
+   * hundreds.
+   */
   private static boolean readOn(
       KafkaConsumer<String, String> consumer, List<String> keys, int count) {
     while (keys.size() < count) {

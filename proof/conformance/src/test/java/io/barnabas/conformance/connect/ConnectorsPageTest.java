@@ -24,7 +24,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A console without a broker, a real Connect worker, and a sink whose folder is missing. */
+/**
+ * Tests a standalone console against a real Connect worker, with a sink whose output folder is
+ * missing.
+ */
 @Tag("long")
 class ConnectorsPageTest {
   private static final String API = "/api/clusters/main/api";

@@ -89,7 +89,7 @@ class BackupPageTest {
         () -> api.get("/api/backup"));
   }
 
-  /** Of an earlier generation, with a gap and no partition. */
+  /** Adds restore points of an earlier generation, each with one gap and no partitions. */
   private void addPartialPoints(long oldestMs, int count) throws IOException {
     byte[] body =
         Fields.write(

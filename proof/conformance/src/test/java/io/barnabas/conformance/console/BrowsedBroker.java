@@ -36,8 +36,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Gives a test class a broker with users, ACLs and a registry, and a browser. Kafka's clients are
- * super users, and check what the pages have done.
+ * Base class that provides a browser and a broker with users, ACLs and a schema registry. Tests
+ * verify the pages' effects with Kafka clients, which are super users.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class BrowsedBroker {
@@ -142,7 +142,9 @@ abstract class BrowsedBroker {
     }
   }
 
-  /** Submits the dialog: first without an ACL, which must be refused, and then with it. */
+  /**
+   * Submits the dialog without the ACL and expects a denial, then grants the ACL and submits again.
+   */
   void submitNeeding(String button, String user, String acl) throws Exception {
     browser.confirm(button);
     browser.see(user + " lacks the permission " + acl);
@@ -166,7 +168,7 @@ abstract class BrowsedBroker {
     }
   }
 
-  /** Creates a topic whose message N has the long N as its key, and half of it as its value. */
+  /** Creates a topic in which record N has the key N (a long) and the value N / 2 (a double). */
   void fill(String topic, int partitions, int messages) throws Exception {
     admin.createTopics(List.of(new NewTopic(topic, partitions, (short) 1))).all().get();
     try (var producer =

@@ -11,7 +11,7 @@ import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 
-/** Asks a console what its pages ask. Bodies are written with single quotes. */
+/** A client for the console's HTTP API. Single quotes in request bodies stand for double quotes. */
 public record ConsoleApi(String url) {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -50,7 +50,7 @@ public record ConsoleApi(String url) {
     return "/api/sql?query=" + URLEncoder.encode(query, UTF_8);
   }
 
-  /** The last event of a query. */
+  /** Runs a SQL query and returns the last server-sent event. */
   public String sql(String query) {
     String events = get(sqlPath(query));
     return events.substring(events.lastIndexOf("event: "));

@@ -28,7 +28,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each job is done in a browser under the user's own ACLs, and checked with Kafka's clients. */
+/**
+ * Performs everyday tasks in a browser under the user's own ACLs, and verifies them with Kafka's
+ * clients.
+ */
 class DailyJobsTest extends BrowsedBroker {
   private Map<String, Long> committed(String group) throws Exception {
     Map<String, Long> offsets = new TreeMap<>();

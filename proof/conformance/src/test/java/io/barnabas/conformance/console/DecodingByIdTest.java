@@ -123,7 +123,10 @@ class DecodingByIdTest {
     }
   }
 
-  /** Both messages have the same fields on the wire, so only the indexes tell them apart. */
+  /**
+   * Both Protobuf message types have the same wire format, so only the message indexes distinguish
+   * them.
+   */
   @ParameterizedTest
   @CsvSource({"false, user", "true, reason"})
   void aMessageBehindAMapIsTheOneThatJavaWrote(boolean normalize, String field) throws Exception {

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Forms do what the user meant, or refuse. */
+/** The console's forms either do what the user intended or reject the input. */
 class FormsTest extends BrowsedBroker {
   @BeforeAll
   void prepare() throws Exception {

@@ -6,7 +6,7 @@ import java.io.IOException;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
-/** A page gets only what it shows. */
+/** A list page fetches only the rows that it shows. */
 class LargeListsTest extends BrowsedBroker {
   private static final int GROUPS = 120;
 

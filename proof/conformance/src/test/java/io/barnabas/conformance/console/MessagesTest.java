@@ -33,7 +33,10 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What the console shows and sends, held against what Kafka's own clients write and read. */
+/**
+ * Compares the records that the console shows and sends with those that Kafka's clients write and
+ * read.
+ */
 class MessagesTest {
   private static BrokerProcess broker;
   private static Console console;
@@ -130,7 +133,7 @@ class MessagesTest {
     long startMs = System.currentTimeMillis() - 10_000;
     try (var producer = producer(Map.of())) {
       for (int i = 0; i < 3_600; i++) {
-        // Partition 1 has the newest.
+        // Partition 1 gets the newest records.
         var _ =
             producer.send(
                 new ProducerRecord<>(

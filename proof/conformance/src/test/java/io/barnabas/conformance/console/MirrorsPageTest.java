@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a console and its metrics show of a link. {@code -Dpictures=FOLDER} keeps screenshots. */
+/**
+ * Tests how the console and the metrics report a mirror link. {@code -Dpictures=FOLDER} keeps
+ * screenshots.
+ */
 @Tag("long")
 class MirrorsPageTest {
   @Test
@@ -69,7 +72,7 @@ class MirrorsPageTest {
       assertThat(api.get("/metrics"))
           .contains(
               "barnabas_mirror_failedpartitioncount{mirror=\"east\"} 1",
-              "barnabas_mirror_linkproblem{mirror=\"east\"} 1", // audit is in the way
+              "barnabas_mirror_linkproblem{mirror=\"east\"} 1", // audit exists locally
               "barnabas_mirror_maxlagms{");
       browser.click("Alerts");
       browser.see("Failed partitions of mirror link east on this broker: 1. orders-0");

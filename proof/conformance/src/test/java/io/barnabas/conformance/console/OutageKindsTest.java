@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Outages of other kinds than in {@link OutageTest}: silent ones, and ZooKeeper's. */
+/** Covers the outages that {@link OutageTest} does not: silent failures and ZooKeeper outages. */
 @Tag("long")
 @Timeout(400)
 class OutageKindsTest {
@@ -46,7 +46,7 @@ class OutageKindsTest {
         it -> it.path("isCurrent").asBoolean() && it.get("alerts").isEmpty());
   }
 
-  /** The node also watches its cluster from outside, as it would any other. */
+  /** The node's console also monitors its own cluster as if it were an external cluster. */
   @Test
   void anActiveControllerWhoseVotersFreezeAlertsAndSoDoesAnotherConsole() throws Exception {
     try (WatchedCluster cluster = new WatchedCluster(folder)) {
@@ -87,7 +87,10 @@ class OutageKindsTest {
     }
   }
 
-  /** A follower goes on naming its dead leader, and this one has no heartbeats to go by. */
+  /**
+   * A quorum follower keeps reporting its dead leader, and a dedicated controller sends no broker
+   * heartbeats that would reveal the outage.
+   */
   @Test
   void aDedicatedControllerAlertsWhenTheOtherVotersDie() throws Exception {
     try (WatchedCluster cluster = new WatchedCluster(folder, Set.of(1))) {

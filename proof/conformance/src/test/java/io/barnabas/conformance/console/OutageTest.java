@@ -53,7 +53,9 @@ class OutageTest {
     }
   }
 
-  /** The first to die is the active controller, and the page is another node's. */
+  /**
+   * Picks the active controller as the first node to kill, and opens the console of another node.
+   */
   private void whileHealthy(WatchedCluster cluster, Browser browser) throws Exception {
     first =
         cluster
@@ -79,7 +81,7 @@ class OutageTest {
         survivor,
         "/api/topics?sort=replicationFactor",
         it -> it.findValuesAsText("replicationFactor").equals(List.of("1", "3", "3")));
-    cluster.forgetPosted(); // a node that is slow to start is down for the others
+    cluster.forgetPosted(); // Slow starters may have been reported as down.
     pictures(browser, "healthy");
   }
 
@@ -127,7 +129,7 @@ class OutageTest {
             .await(survivor, "/api/brokers", it -> it.findValuesAsText("address").contains(""))
             .at("/brokers/" + (first - 1));
     assertThat(dead.path("lastAddress").asText()).isEqualTo(cluster.servers(first));
-    // No page of this node has seen the broker alive.
+    // This node's console served no page while the dead broker was alive.
     cluster.await(second, "/api/brokers", it -> isDeadInRack(it.at("/brokers/" + (first - 1))));
     assertThat(cluster.posted()).noneMatch(text -> text.contains("quorum lost"));
     pictures(browser, "one-dead");
@@ -138,14 +140,18 @@ class OutageTest {
         && broker.path("rack").asText().equals("rack-" + first);
   }
 
-  /** Nobody is left to fence it, so the metadata goes on listing it as a leader. */
+  /**
+   * Without a quorum the second dead broker cannot be fenced, so the metadata still lists it as a
+   * leader.
+   */
   private void withTwoDead(WatchedCluster cluster, Browser browser) throws IOException {
     cluster.node(second).kill();
     String down = "Broker " + second + " is down";
 
     cluster.awaitPosted(
         "[node " + survivor + "] ", "Controller quorum lost", down, "Partitions under min ISR: 1.");
-    // Not earlier: a leader without followers takes 1.5 fetch timeouts to resign.
+    // Run the doctor only after the alerts: a quorum leader without followers takes 1.5 fetch
+    // timeouts to resign.
     assertThat(doctor(cluster, 1))
         .contains("fault    Controller quorum lost", "fault    " + down)
         .contains("fault    Offline partitions: 2 (", "under min ISR: 1 (payments-0)")
@@ -172,7 +178,7 @@ class OutageTest {
     return doctor.output();
   }
 
-  /** Those without labels. */
+  /** Returns the surviving node's metrics that have no labels. */
   private Map<String, Double> metrics(WatchedCluster cluster) {
     return cluster
         .get(survivor, "/metrics")

@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The forms, a phone and Chinese, all below a path prefix of nginx, which serves nothing else. */
+/**
+ * Tests forms, the phone layout and the Chinese translation, behind an nginx that serves only the
+ * console's path prefix.
+ */
 @Tag("long")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class PagesTest {
@@ -101,7 +104,7 @@ class PagesTest {
         .formatted(proxyPort, consolePort);
   }
 
-  /** A stand-in that notes what it is sent; the tests of Connect have a real worker. */
+  /** Starts a fake Connect worker that records PUT bodies. The Connect tests use a real worker. */
   private void startConnect() throws IOException {
     connect = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     connect.createContext(
@@ -130,7 +133,7 @@ class PagesTest {
     browser.resize(1280, 1000);
   }
 
-  /** A URL that left the prefix would be a 404. */
+  /** Also catches URLs outside the path prefix, for which nginx returns 404. */
   @AfterEach
   void nothingHasFailed() throws IOException {
     assertThat(browser.complaints()).isEmpty();

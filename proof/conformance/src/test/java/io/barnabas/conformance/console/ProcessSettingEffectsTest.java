@@ -30,7 +30,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Settings that only a whole server process reads. */
+/** Tests the settings that take effect only in a full server process. */
 class ProcessSettingEffectsTest {
   private static final String CONNECTORS =
       """

@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The console's page of queues. */
+/** Tests the console's share groups page. */
 class QueuesTest {
   private static BrokerProcess process;
   private static Admin admin;
@@ -175,7 +175,8 @@ class QueuesTest {
     ShareClients clients = queue("packed", true);
     try (var producer =
         clients.producer(Map.of("compression.type", "gzip", "max.request.size", 20 << 20))) {
-      // They fit their topic only compressed; the second is beyond the console too.
+      // Both records fit the topic's size limit only when compressed. The second also exceeds the
+      // console's limit.
       for (int bytes : List.of(3 << 19, 3 << 20)) {
         producer.send(new ProducerRecord<>("packed", "key", "x".repeat(bytes))).get();
       }

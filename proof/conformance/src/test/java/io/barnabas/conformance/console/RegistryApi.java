@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 
-/** Registers schemas as a serializer does. They are written with single quotes. */
+/** Registers schemas as a serializer does. Single quotes in schemas stand for double quotes. */
 record RegistryApi(int port) {
   private static final HttpClient HTTP = HttpClient.newHttpClient();
   private static final ObjectMapper JSON = new ObjectMapper();
@@ -25,7 +25,7 @@ record RegistryApi(int port) {
     return register(subject, type, schema, List.of());
   }
 
-  /** Waits for the registry to be ready, and gives the id. */
+  /** Retries until the registry is ready, and returns the schema id. */
   int register(String subject, String type, String schema, List<Map<String, ?>> references) {
     JsonNode body =
         JSON.valueToTree(

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Assumptions;
 /** Debian's nginx or HAProxy, as a process on loopback. */
 record ReverseProxy(Process process, int port) implements AutoCloseable {
   /**
-   * @param locations of its one server
+   * @param locations the location blocks of nginx's only server
    */
   static ReverseProxy nginx(Path folder, int port, String locations) throws IOException {
     Files.writeString(
@@ -33,7 +33,7 @@ record ReverseProxy(Process process, int port) implements AutoCloseable {
   }
 
   /**
-   * @param sections what follows those of its front end
+   * @param sections the configuration to append after the frontend's settings
    */
   static ReverseProxy haproxy(Path folder, int port, String sections) throws IOException {
     Path file =

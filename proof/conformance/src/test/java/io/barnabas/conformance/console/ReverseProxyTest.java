@@ -29,7 +29,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The servers work behind a proxy on the broker's machine, whose visitors are no administrators.
+ * The HTTP servers work behind a reverse proxy on the broker's machine, and do not treat proxied
+ * clients as local administrators.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ReverseProxyTest {
@@ -137,9 +138,10 @@ class ReverseProxyTest {
   }
 
   /**
-   * By a name that is no secure context, so that the browser tells the least about its requests.
+   * Uses a host name that is not a secure context, so that the browser sends the least request
+   * metadata.
    *
-   * @param upstream what nginx puts in the place of the prefix
+   * @param upstream the path with which nginx replaces the prefix
    */
   @ParameterizedTest
   @CsvSource({"'', ''", "/kafka, ''", "/kafka, /"})
@@ -242,7 +244,7 @@ class ReverseProxyTest {
   }
 
   /**
-   * @param ending of the request line: the protocol, and perhaps headers
+   * @param ending the end of the request line (the protocol), optionally followed by headers
    */
   private static String send(int port, String start, String ending, String body)
       throws IOException {

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Rules of roles that deny. */
+/** Tests the deny rules of roles. */
 class RoleDenialsTest extends SecuredConsole {
   @Test
   void aDeveloperCanNeitherCreateNorWriteTheSchemaRegistrysTopic() throws Exception {

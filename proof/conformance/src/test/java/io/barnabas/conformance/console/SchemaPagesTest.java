@@ -38,7 +38,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** One registry, seen by the console of its process and, as an outside one, by another. */
+/**
+ * Views one schema registry from two consoles: the console in the same process, and a console that
+ * uses it as an external registry.
+ */
 class SchemaPagesTest {
   private static final Pattern PAGE = Pattern.compile("See (http://localhost:\\d+) ");
   private static final String ORDERS = "/api/topics/orders";

@@ -44,8 +44,8 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Gives each test class the console of a broker that {@code barnabas secure} has closed, over
- * HTTPS.
+ * Base class that provides HTTPS access to the console of a broker set up with {@code barnabas
+ * secure}.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 abstract class SecuredConsole {
@@ -90,7 +90,7 @@ abstract class SecuredConsole {
     }
   }
 
-  /** Tests edit the roles. */
+  /** Undoes a test's changes to the roles. */
   @AfterEach
   void restoreTheRoles() {
     firstRoles.forEachEntry(
@@ -126,7 +126,7 @@ abstract class SecuredConsole {
     return context;
   }
 
-  /** Sends lines of method, path and body, with headers as names and values in turn. */
+  /** Sends requests written as "METHOD path body". The header list alternates names and values. */
   final class Visitor {
     private final List<String> headers;
 
@@ -191,7 +191,7 @@ abstract class SecuredConsole {
     return settings;
   }
 
-  /** For all operations on a topic. */
+  /** Adds an ACL for all operations on a topic. */
   void addAcl(String user, String host, AclPermissionType type, String topic) throws Exception {
     try (Admin client = client("admin", adminsPassword())) {
       client

@@ -21,7 +21,9 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a person sends is encoded as a serializer would, or refused. */
+/**
+ * A record sent from the console is either encoded as a serializer would encode it, or rejected.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class SendWithSchemaTest {
   private final RegistryApi registry = new RegistryApi(Ports.free());
@@ -46,7 +48,7 @@ class SendWithSchemaTest {
     broker.close();
   }
 
-  /** Gives the path of the new topic's messages. */
+  /** Creates a topic and returns the API path of its messages. */
   private String create(String topic) {
     assertThat(api.post("/api/topics", "{'name':'%s','partitions':1}".formatted(topic)))
         .contains("done");
@@ -126,7 +128,10 @@ class SendWithSchemaTest {
     assertThat(send(messages + "?plain=true", "7")).contains("done");
   }
 
-  /** As with the record name strategies, or with a registry that the console does not know. */
+  /**
+   * Records can have schema ids though the topic has no subject: with a record name strategy, or
+   * with a registry unknown to the console.
+   */
   @ParameterizedTest
   @CsvSource({"key, 1, ''", "value, 1, ''", "value, 999, x", "value, 999, xyzw"})
   void textIsRefusedAmongMessagesWithASchemaId(String part, int id, String body) {

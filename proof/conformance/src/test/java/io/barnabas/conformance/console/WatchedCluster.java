@@ -62,7 +62,7 @@ final class WatchedCluster implements AutoCloseable {
   }
 
   /**
-   * @param zooKeeper its address; empty for KRaft
+   * @param zooKeeper the ZooKeeper address; empty for KRaft
    */
   void start(Optional<String> zooKeeper) throws IOException {
     for (int id = 1; id <= 3; id++) {
@@ -104,7 +104,8 @@ final class WatchedCluster implements AutoCloseable {
     return node.with("process.roles", isBroker ? "broker,controller" : "controller")
         .with("controller.listener.names", "CONTROLLER")
         .with("controller.quorum.voters", voters)
-        // A busy machine must cause no outage of its own, and alerts must not wait for these.
+        // Long timeouts keep a busy machine from causing outages. Alerts must fire without waiting
+        // for these timeouts.
         .with("broker.session.timeout.ms", "60000")
         .with("controller.quorum.fetch.timeout.ms", "8000")
         .with("controller.quorum.election.timeout.ms", "3000")
@@ -123,7 +124,7 @@ final class WatchedCluster implements AutoCloseable {
     return node(id).broker().bootstrapServers();
   }
 
-  /** One partition, led by the first of its replicas. */
+  /** Creates a topic with one partition, led by the first replica. */
   void createTopic(String name, int minIsr, Integer... replicas) throws Exception {
     try (Admin admin = Admin.create(Map.of("bootstrap.servers", servers(1)))) {
       NewTopic topic =
@@ -152,7 +153,7 @@ final class WatchedCluster implements AutoCloseable {
     return http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofString()).join();
   }
 
-  /** Asks a console until its response is as wanted. */
+  /** Polls a node's console until the response matches. */
   JsonNode await(int id, String path, Predicate<JsonNode> wanted) {
     JsonNode[] last = {JSON.nullNode()};
     Eventually.holds(
@@ -169,7 +170,7 @@ final class WatchedCluster implements AutoCloseable {
     return last[0];
   }
 
-  /** Waits until one sender has posted each text. */
+  /** Waits until the given sender has posted each text to the webhook. */
   void awaitPosted(String sender, String... texts) {
     for (String text : texts) {
       Eventually.holds(
@@ -196,7 +197,7 @@ final class WatchedCluster implements AutoCloseable {
         List.of("doctor", "--bootstrap-server", servers(id)));
   }
 
-  /** Kills: without a quorum, a clean shutdown waits for one. */
+  /** Kills the nodes, because a clean shutdown would wait for the lost quorum. */
   @Override
   public void close() throws IOException {
     webhook.stop(0);

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the entry point with each service's environment. Free ports on loopback stand for its
- * network.
+ * Runs the image's entry point with each Compose service's environment. Free loopback ports replace
+ * the Compose network.
  */
 @Timeout(300)
 class ComposeFilesTest {
@@ -100,7 +100,8 @@ class ComposeFilesTest {
   }
 
   /**
-   * Polls as an engine does. Up to six JVMs start at once, so only the test's timeout limits it.
+   * Polls a probe as a container engine does. Only the test's timeout limits the wait, because up
+   * to six JVMs start at once.
    */
   private void await(String name, String path, int status) throws InterruptedException {
     while (probe(name, path) != status) {

@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Environments as they are written for the apache, confluentinc and bitnami images. */
+/** Tests environment variables written for the apache, confluentinc and bitnami images. */
 @Timeout(180)
 class ImageVariablesTest {
   private static final String ID = "MkU3OEVBNTcwNTJENDM2Qk";

@@ -50,7 +50,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Storage under little memory, few descriptors and large blocks, before and after kill -9. */
+/**
+ * Tests storage with little memory, few file descriptors and large blocks, before and after kill
+ * -9.
+ */
 @Tag("long")
 @Timeout(600)
 class StorageLimitsTest {

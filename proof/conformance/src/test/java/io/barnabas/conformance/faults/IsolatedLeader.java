@@ -21,7 +21,10 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Cuts a leader from the other two nodes, while Java producers with default settings reach all. */
+/**
+ * Isolates a leader from the other two nodes, while Java producers with default settings can still
+ * reach all three.
+ */
 public final class IsolatedLeader {
   public static final int PRODUCERS = 12;
 
@@ -29,12 +32,12 @@ public final class IsolatedLeader {
   private static final String RESULT = "waits";
   private static final ProducerRecord<String, String> RECORD = new ProducerRecord<>(TOPIC, "x");
 
-  /** More than two request timeouts, and less than a producer keeps its metadata. */
+  /** Longer than two request timeouts, and shorter than the producer's metadata.max.age.ms. */
   private static final Duration PATIENCE = Duration.ofSeconds(75);
 
   private IsolatedLeader() {}
 
-  /** Returns how many milliseconds each producer waited, without those that are still stuck. */
+  /** Returns each producer's wait in milliseconds. Omits producers that are still stuck. */
   public static List<Long> run(Path folder, Make make) throws IOException, InterruptedException {
     String isOurs = Boolean.toString(make.equals(Make.barnabas()));
     Namespaces.run(IsolatedLeader.class, Files.createDirectories(folder), isOurs);

@@ -10,7 +10,10 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Runs a program that has {@link Machine}s, so that no process, link or mount outlives it. */
+/**
+ * Runs a program that uses {@link Machine}s in new Linux namespaces, so that no process, link or
+ * mount outlives it.
+ */
 final class Namespaces {
   private static final String APART =
       "unshare --net --mount --pid --fork --kill-child --mount-proc";
@@ -19,7 +22,10 @@ final class Namespaces {
 
   private Namespaces() {}
 
-  /** The folder is the program's first argument. Prints its output, and requires its success. */
+  /**
+   * Runs the program with the folder as its first argument, prints its output, and asserts that it
+   * succeeds.
+   */
   static void run(Class<?> main, Path folder, String... arguments)
       throws IOException, InterruptedException {
     assumeTrue(

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Tag("long")
 class EarlyShutdownTest {
-  /** The console reads its alerts from a pipe here, which holds its start up. */
+  /** The console's alerts file is a named pipe here, which blocks the console's startup. */
   @Test
   void aSignalWhileTheConsoleStartsShutsTheBrokerDownCleanly(@TempDir Path folder)
       throws IOException {

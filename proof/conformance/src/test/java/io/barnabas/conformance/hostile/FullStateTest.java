@@ -77,7 +77,7 @@ class FullStateTest {
       assertThat(count(wire, first)).isEqualTo(many);
       String limit = "The limit on " + first.name().toLowerCase(Locale.ROOT) + " is \\d+% used";
       awaitWarning(broker, limit + "; at 100% new ones are refused");
-      // The console's alert.
+      // The second warning comes from the console's alert.
       awaitWarning(broker, limit + ". At 100% this node refuses");
       if (first == Kind.GROUPS) {
         awaitWarning(broker, "lag check failed: .*more memory than the console has");
@@ -108,7 +108,7 @@ class FullStateTest {
     return count;
   }
 
-  /** Sends requests for the next names, which are as long as a UUID; counts the accepted ones. */
+  /** Sends requests for the next batch of UUID-length names, and returns how many were accepted. */
   private int add(Wire wire, Kind kind, int first) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     DataOutputStream frames = new DataOutputStream(bytes);
@@ -146,7 +146,7 @@ class FullStateTest {
     return ErrorCode.forCode(((InitProducerIdResponse) response).errorCode());
   }
 
-  /** Lists all of a kind, once its coordinators have loaded. */
+  /** Counts the groups or transactional ids, once their coordinators have loaded. */
   private static int count(Wire wire, Kind kind) throws IOException {
     while (true) {
       LockSupport.parkNanos(1_000_000_000);

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A broker in 256 MB that has as many groups as it takes. */
+/** Tests a 256 MB broker that has reached its limit of groups. */
 @Tag("long")
 @Timeout(600)
 class GroupLimitsTest {

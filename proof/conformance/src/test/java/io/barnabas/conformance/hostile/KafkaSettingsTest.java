@@ -19,7 +19,9 @@ import org.apache.kafka.common.errors.SaslAuthenticationException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Starts nodes with files that Kafka starts with, and asks them with Kafka's admin client. */
+/**
+ * Starts nodes with config files that Kafka accepts, and queries them with Kafka's admin client.
+ */
 class KafkaSettingsTest {
   private static final ConfigResource NODE = new ConfigResource(ConfigResource.Type.BROKER, "1");
   private final int port = Ports.free(2);

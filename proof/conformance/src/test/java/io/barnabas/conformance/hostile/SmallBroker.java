@@ -16,7 +16,10 @@ import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
-/** A broker with the memory it takes in a container of 256 MB. Closing checks that it is well. */
+/**
+ * A broker with the memory settings of a 256 MB container. Closing it asserts that it is still
+ * healthy.
+ */
 final class SmallBroker implements AutoCloseable {
   final BrokerProcess process;
   private final String healthy;
@@ -25,7 +28,9 @@ final class SmallBroker implements AutoCloseable {
     this(settings, "exec \"$@\"");
   }
 
-  /** Starts it by a shell command that gets the JVM's command line as its arguments. */
+  /**
+   * Starts the broker through a shell command that gets the JVM's command line as its arguments.
+   */
   SmallBroker(BrokerSettings settings, String shell) throws IOException {
     process =
         BrokerProcess.launch(

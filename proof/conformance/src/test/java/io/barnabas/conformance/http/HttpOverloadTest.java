@@ -28,7 +28,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The HTTP servers of a broker with a heap of 512 MB, under clients that are many, rude or large.
+ * Tests the HTTP servers of a broker with a 512 MB heap against many clients, misbehaving clients
+ * and large requests.
  */
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -68,7 +69,10 @@ class HttpOverloadTest {
     }
   }
 
-  /** Whole requests, half bodies and half headers; two of three end with a reset. */
+  /**
+   * Abandons connections after a full request, a partial body or a partial header. Two in three end
+   * with a TCP reset.
+   */
   private void abandon(int count) throws IOException {
     String post = RawClient.request("POST /topics/busy", RECORD, JSON);
     List<Map.Entry<Integer, String>> kinds =
@@ -125,7 +129,7 @@ class HttpOverloadTest {
     abandon(100_000);
     awaitDescriptors(descriptors + 100);
 
-    // Under 50 bytes a request. Handlers that are still at work end soon.
+    // Allows under 50 bytes per request. Retries, because some handlers may still be running.
     Eventually.holds(
         () -> liveHeapBytes() < before + 5_000_000, () -> before + " became " + liveHeapBytes());
     System.out.printf("Live heap: %d bytes before, %d after%n", before, liveHeapBytes());
@@ -161,7 +165,9 @@ class HttpOverloadTest {
     }
   }
 
-  /** The larger number is above the bound for one address, and above the reserve behind it. */
+  /**
+   * The larger count exceeds the connection limit per address plus the reserve beyond that limit.
+   */
   @ParameterizedTest
   @ValueSource(ints = {220, 2_200})
   void connectionsThatSendOneByteKeepNoProbeOut(int count) throws IOException {
@@ -218,7 +224,8 @@ class HttpOverloadTest {
   }
 
   /**
-   * Many short lines, a chunk of the usual size, and the most that is taken, also in empty lines.
+   * The cases are many short lines, a typical chunk, the largest accepted chunk, and the largest
+   * chunk of empty lines.
    */
   @ParameterizedTest
   @CsvSource({"12000, 20", "2500, 1000", "160000, 40", "260000, 0"})

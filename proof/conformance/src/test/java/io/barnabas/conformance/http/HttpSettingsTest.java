@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Where each HTTP server listens, how it encrypts, and whom it lets in. */
+/** Tests each HTTP server's address, TLS and authentication settings. */
 @Timeout(180)
 class HttpSettingsTest {
   private final int console = Ports.free();
@@ -62,7 +62,7 @@ class HttpSettingsTest {
             .formatted(settings.configs().get("listeners"), protocol, Ports.free()));
   }
 
-  /** The body and then the status, which is 000 without a response. */
+  /** Returns the body followed by the status code, which is 000 if there was no response. */
   private String curl(String url, String... options) {
     List<String> command =
         new ArrayList<>(List.of("curl", "-s", "--noproxy", "*", "-w", " %{http_code}", url));

@@ -18,7 +18,7 @@ import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
 
-/** Asks the HTTP proxy. In bodies, single quotes stand for double ones. */
+/** A client for the HTTP proxy. Single quotes in request bodies stand for double quotes. */
 record ProxyClient(int port, Map<String, String> headers) {
   private static final HttpClient HTTP =
       HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
@@ -33,7 +33,7 @@ record ProxyClient(int port, Map<String, String> headers) {
       return json.path("message").asText();
     }
 
-    /** Of a produce request whose records were all written. */
+    /** Asserts that the produce request wrote all its records. */
     Reply written() {
       assertThat(status).as("%s", json).isEqualTo(200);
       assertThat(json.path("offsets"))
@@ -45,7 +45,7 @@ record ProxyClient(int port, Map<String, String> headers) {
 
   record Event(String name, String id, JsonNode data) {}
 
-  /** An open stream. */
+  /** An open stream of server-sent events. */
   record Events(BufferedReader lines) implements AutoCloseable {
     /** Skips heartbeats. */
     Event next() throws IOException {
@@ -93,7 +93,7 @@ record ProxyClient(int port, Map<String, String> headers) {
     return JSON.readTree(text.replace('\'', '"'));
   }
 
-  /** A schema's text as a string in a body. */
+  /** Quotes a schema for use as a JSON string in a request body. */
   static String quoted(String text) {
     return "'" + text.replace("'", "\\'") + "'";
   }

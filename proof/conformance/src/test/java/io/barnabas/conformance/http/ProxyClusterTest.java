@@ -31,7 +31,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The proxy of node 1 of three secured nodes, whose partitions are led by the others. */
+/**
+ * Tests the HTTP proxy on node 1 of a secured three-node cluster, with partitions led by the other
+ * nodes.
+ */
 @Tag("long")
 class ProxyClusterTest {
   private static final String LOGIN =
@@ -124,7 +127,7 @@ class ProxyClusterTest {
     return settings;
   }
 
-  /** The brokers' own user has a tiny quota too, which the proxy's users must not feel. */
+  /** Also gives the inter-broker user a tiny quota, which must not throttle the proxy's users. */
   private static void prepare(ThreeNodes nodes) throws Exception {
     try (Admin admin =
         Admin.create(

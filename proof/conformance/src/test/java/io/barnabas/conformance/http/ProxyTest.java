@@ -41,7 +41,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The proxy of one open broker, beside the official Java client. */
+/** Tests the HTTP proxy of one unsecured broker together with Kafka's Java client. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class ProxyTest {
@@ -228,7 +228,9 @@ class ProxyTest {
     assertThat(values(proxy.read("small", 0, "format=json"))).containsExactly("1", "3");
   }
 
-  /** The broker would refuse its whole batch, which holds the records of other requests too. */
+  /**
+   * The broker would reject the whole batch, which also holds the records of other HTTP requests.
+   */
   @Test
   void aKeylessRecordForACompactedTopicIsNeverSent() throws Exception {
     create("table", 1, Map.of("cleanup.policy", "compact"));
@@ -367,7 +369,10 @@ class ProxyTest {
     }
   }
 
-  /** Each costs a request to the registry's leader, while other reads wait for the memory. */
+  /**
+   * Each unknown id costs a request to the registry's leader, while other reads wait for the memory
+   * that this page holds.
+   */
   @Test
   void aPageEndsAfterManyUnknownSchemaIds() throws Exception {
     create("noise", 1, Map.of());
@@ -439,7 +444,7 @@ class ProxyTest {
     assertThat(values(proxy.read("gone", 0, "format=json"))).containsExactly("2");
   }
 
-  /** Each command of the page, with the output that follows it there. */
+  /** Runs each command in docs/http.md and compares its output with the documented output. */
   @Test
   void theManualWorksAsTyped() throws IOException {
     assertThat(Command.run("", List.of("curl", "--version")).exitCode()).isZero();

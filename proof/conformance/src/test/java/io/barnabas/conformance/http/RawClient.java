@@ -26,7 +26,7 @@ public final class RawClient implements AutoCloseable {
   }
 
   /**
-   * The whole response to one request.
+   * Sends one request and returns the whole response.
    *
    * @param start the method and the path
    */
@@ -53,7 +53,7 @@ public final class RawClient implements AutoCloseable {
     return this;
   }
 
-  /** What comes up to that text, and with it. */
+  /** Reads up to and including {@code end}. */
   public String readTo(String end) throws IOException {
     StringBuilder text = new StringBuilder();
     while (text.indexOf(end, Math.max(0, text.length() - end.length())) < 0) {
@@ -66,7 +66,7 @@ public final class RawClient implements AutoCloseable {
     return text.toString();
   }
 
-  /** The next response, which has a length. */
+  /** Reads the next response, which must have a Content-Length. */
   String response() throws IOException {
     String headers = readTo("\r\n\r\n");
     int length =
@@ -74,7 +74,7 @@ public final class RawClient implements AutoCloseable {
     return headers + new String(socket.getInputStream().readNBytes(length), UTF_8);
   }
 
-  /** Has {@link #close} reset the connection. */
+  /** Makes {@link #close} reset the connection. */
   void resetOnClose() throws IOException {
     socket.setSoLinger(true, 0);
   }

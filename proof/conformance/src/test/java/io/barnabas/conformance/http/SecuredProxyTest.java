@@ -54,8 +54,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A broker whose open listener may do everything. The proxy has the users of its SASL listener, and
- * the registry those of its listener with client certificates.
+ * The HTTP proxy authenticates users like the broker's SASL listener, and the registry like its
+ * mutual TLS listener. Clients of the plaintext listener are super users.
  */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -95,7 +95,7 @@ class SecuredProxyTest {
                     "authorizer.class.name",
                     "org.apache.kafka.metadata.authorizer.StandardAuthorizer")
                 .with("super.users", "User:ANONYMOUS")
-                // Long, so that what a test has used still counts after a stall.
+                // A long quota window, so that a test's usage still counts after a stall.
                 .with("quota.window.size.seconds", "30")
                 .with("http.port", "" + proxy.port())
                 .with("schema.registry.port", "" + registryPort)
@@ -122,7 +122,7 @@ class SecuredProxyTest {
     broker.close();
   }
 
-  /** A user with a topic of its name. */
+  /** Creates a user, and a topic with the same name. */
   private ProxyClient user(String name, AclOperation... operations) throws Exception {
     setPassword(name, "secret");
     admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();

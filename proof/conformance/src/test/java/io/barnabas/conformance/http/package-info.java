@@ -1,2 +1,2 @@
-/** The HTTP proxy, and the HTTP front of both servers, on real brokers. */
+/** Tests the HTTP proxy, and the HTTP layer that the servers share, on real brokers. */
 package io.barnabas.conformance.http;

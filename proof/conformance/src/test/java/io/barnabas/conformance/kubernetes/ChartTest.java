@@ -43,7 +43,7 @@ class ChartTest {
     assertThat(output("template", NODES)).contains("image: \"barnabas:" + version + "\"");
   }
 
-  /** Kept volumes refuse any other id. */
+  /** Existing volumes would reject a different cluster id. */
   @Test
   void theClusterIdNeverChanges() throws IOException {
     String id = "e118a144be7804f6a7316A";
@@ -123,7 +123,9 @@ class ChartTest {
     assertThat(all.contains("barnabas replace-pods")).isEqualTo(isReplacing);
   }
 
-  /** Each is the nearest to a mistake that {@link #aMistakeIsRefusedByName} has. */
+  /**
+   * Each case is the valid configuration closest to a mistake in {@link #aMistakeIsRefusedByName}.
+   */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -153,7 +155,9 @@ class ChartTest {
         .doesNotContain("vault");
   }
 
-  /** A link would not outlive {@code cp -r}. */
+  /**
+   * The chart needs a real copy, because {@code cp -r} of the chart would break a symbolic link.
+   */
   @Test
   void theChartHasACopyOfTheAlertRules() {
     assertThat(Path.of(CHART, "files/prometheus-alerts.yml"))

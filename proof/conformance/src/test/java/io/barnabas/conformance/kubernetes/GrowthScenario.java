@@ -18,7 +18,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import org.apache.kafka.clients.admin.Admin;
 
 /**
- * The default install becomes a cluster, whose founder then loses its volume while all are down.
+ * Grows the default single-node install to a cluster. The original node then loses its volume while
+ * all nodes are down.
  */
 final class GrowthScenario {
   private static final String THREE =
@@ -66,7 +67,7 @@ final class GrowthScenario {
     return type("kcat -C -q -c 1 -b " + SERVERS + " -t " + topic);
   }
 
-  /** The entry of a lost volume has no offset. */
+  /** Counts only voters with a log end offset, which excludes the stale entry of a lost volume. */
   private static void awaitThreeVoters(Admin admin) throws Exception {
     await(
         "three voters follow",

@@ -14,7 +14,7 @@ import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
 
-/** What the scenarios do with the release "kafka", inside with-cluster.sh. */
+/** Helpers for the scenarios, which operate on the Helm release "kafka" inside with-cluster.sh. */
 final class HelmRelease {
   static final String DOMAIN = ".default.svc.cluster.local";
   static final String SERVERS = "kafka" + DOMAIN + ":9092";
@@ -27,7 +27,10 @@ final class HelmRelease {
 
   private HelmRelease() {}
 
-  /** Helm 4 may return while a StatefulSet is still going, which an install would then adopt. */
+  /**
+   * The command also waits until the workloads are gone. Helm 4 may return while a StatefulSet is
+   * still terminating, and the next install would adopt it.
+   */
   static String uninstall(String release) {
     return "helm uninstall %s --wait --cascade foreground; until [ -z \"$(kubectl get statefulset,deployment -o name)\" ]; do sleep 1; done"
         .formatted(release);
@@ -42,18 +45,18 @@ final class HelmRelease {
     return TERMINAL.begin("set -e; " + line).awaitExit(exitCode).strip();
   }
 
-  /** Tries an upgrade that the hook has to refuse for this reason. */
+  /** Asserts that the pre-upgrade hook rejects an upgrade with the given reason. */
   static void assertRefused(String options, String reason) {
     assertThat(type(": > pods/kafka-before.log; " + UPGRADE + options, 1)).contains("kafka-before");
     assertThat(type("cat pods/kafka-before.log")).contains(reason);
   }
 
-  /** Differs after any restart of the pod or its container. */
+  /** Returns the broker's process id, which changes whenever the pod or its container restarts. */
   static String process(int broker) {
     return type("cat pods/kafka-%d.pid".formatted(broker));
   }
 
-  /** Runs a line where kubectl port-forward connects from. */
+  /** Runs a command in the pod's network namespace, where kubectl port-forward connects from. */
   static String forwarded(int broker, String line) {
     return type("nsenter --net -t " + process(broker) + " " + line);
   }
@@ -100,7 +103,7 @@ final class HelmRelease {
             .formatted(name, DOMAIN));
   }
 
-  /** At port 9000 of each pod's loopback. */
+  /** Exposes the S3 server on port 9000 of each pod's loopback interface. */
   static void offer(S3Server store) {
     type("echo %d > s3.port".formatted(URI.create(store.endpoint()).getPort()));
   }

@@ -66,7 +66,7 @@ class KubernetesTest {
 
   private void play(Class<?> scenario, Path helm, String controllerGates) throws Exception {
     Programs.assumeWorks("unshare --net --mount which ip bwrap busybox python3 openssl kcat curl");
-    // Builds what stands in for the image, where that is due.
+    // Builds the checkout if necessary. The pods run it in place of the image.
     new Terminal(folder, Map.of())
         .begin("'%s/bin/barnabas' --version".formatted(Programs.CHECKOUT))
         .awaitExit(0);

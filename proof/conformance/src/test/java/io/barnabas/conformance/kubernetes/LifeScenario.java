@@ -21,7 +21,10 @@ import org.apache.kafka.clients.admin.DescribeClusterOptions;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.common.Node;
 
-/** Three nodes under one transactional producer, which any error ends. */
+/**
+ * Takes a three-node cluster through its life cycle while a transactional producer runs. Any
+ * producer error fails the scenario.
+ */
 final class LifeScenario {
   private static final String VALUES = "--set replicas=3,topics.orders.partitions=3";
 
@@ -63,7 +66,7 @@ final class LifeScenario {
   private static void scale(Admin admin) throws Exception {
     List<String> before = List.of(process(0), process(1), process(2));
     type(UPGRADE + "--set replicas=4");
-    // It shares zone a, and so one replica of each of the three partitions, with broker 0.
+    // Brokers 0 and 3 are both in zone a, so they split that zone's three replicas.
     await("broker 3 has its share", () -> replicasOn(admin, 3) > 0 && replicasOn(admin, 0) < 3);
 
     admin.createTopics(List.of(new NewTopic("everywhere", 1, (short) 4))).all().get();

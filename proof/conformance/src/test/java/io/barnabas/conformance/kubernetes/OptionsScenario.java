@@ -17,9 +17,14 @@ import io.barnabas.conformance.store.S3Server;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/** Installs options.yaml, uses each option as a client, and changes what it declares. */
+/**
+ * Installs the chart with options.yaml, exercises each option from a client, and changes the
+ * declared resources.
+ */
 final class OptionsScenario {
-  /** Has what JAAS, properties, the shell and kafka-configs.sh treat specially. */
+  /**
+   * Contains characters that are special to JAAS, properties files, the shell and kafka-configs.sh.
+   */
   private static final String PASSWORD = "a\"b\\c,d=$(e) [f];";
 
   private static final String KCAT =
@@ -135,7 +140,7 @@ final class OptionsScenario {
         .doesNotContain("prometheus");
   }
 
-  /** Without the hook, which would retry for a minute. */
+  /** Provisions invalid declarations directly, because the Helm hook would retry for a minute. */
   private static void declareMistakes() throws Exception {
     Files.writeString(
         Path.of("/proc", process(0), "root/tmp/bad.json"),
@@ -167,7 +172,7 @@ final class OptionsScenario {
     }
   }
 
-  /** As by kubectl exec. */
+  /** Runs a tool inside pod 0, as kubectl exec would. */
   private static String tool(String name, String arguments) {
     return forwarded(
         0,

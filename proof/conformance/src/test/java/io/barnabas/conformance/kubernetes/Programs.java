@@ -10,7 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 
-/** Installs programs from conda-forge, and gives the folder that has them. */
+/** Installs programs from conda-forge, and returns the folder that contains them. */
 final class Programs {
   static final Path CHECKOUT = Path.of("../..").toAbsolutePath().normalize();
   static final Path RESOURCES = Path.of("src/test/resources/kubernetes").toAbsolutePath();

@@ -21,21 +21,21 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The values of each release mean to this chart what they meant to their own, and this version's
- * brokers take the settings that the release's chart makes of them.
+ * Checks that values written for a released chart mean the same in the current chart, and that
+ * current brokers accept the settings that the released chart renders.
  */
 class ReleasedChartTest {
   private static final Path RELEASED = Programs.RESOURCES.resolve("released");
   private static final String CHART = "charts/barnabas";
   private static final String SETTINGS = "(?m)(?<=^ {16})[a-z][\\w.-]*=.*";
 
-  /** What an upgrade has to keep in each object. */
+  /** Patterns for the text that an upgrade must preserve in each Kubernetes object. */
   private static final List<String> KEPT =
       List.of(
           // Names, sizes and numbers from the values.
           "kept[\\w.-]+|\\b\\d{2,}(m|Mi|Gi)?\\b(?![\\w.])",
-          // The cluster's id, its voters and what else tells a node who it is.
-          // PODS and POD_SPECS are digests of the pod templates, which change with the image.
+          // The cluster id, the voters and the other variables that identify a node. Excludes PODS
+          // and POD_SPECS, which are digests of the pod templates and change with the image.
           "- \\{name: (?!PODS,|POD_SPECS,)[A-Z_\\d]+, value.*",
           "declared.json: .*",
           SETTINGS);
@@ -46,7 +46,7 @@ class ReleasedChartTest {
 
   @TempDir Path folder;
 
-  /** Each is named COMMIT-CASE.yaml, beside the chart COMMIT.tgz. */
+  /** Lists the values files. Each is named COMMIT-CASE.yaml and belongs to the chart COMMIT.tgz. */
   static List<String> values() throws IOException {
     try (Stream<Path> files = Files.list(RELEASED)) {
       return files
@@ -64,7 +64,7 @@ class ReleasedChartTest {
     Map<String, String> before = render(released, values);
     assertKept(before, render(Programs.CHECKOUT.resolve(CHART), values));
 
-    // With --reuse-values, Helm takes the defaults of the installed chart for those of the new one.
+    // With --reuse-values, Helm renders the new chart with the installed chart's defaults.
     Path reused = folder.resolve("reused");
     run("cp", "-RL", Programs.CHECKOUT.resolve(CHART).toString(), reused.toString());
     Files.copy(released.resolve("values.yaml"), reused.resolve("values.yaml"), REPLACE_EXISTING);
@@ -81,7 +81,7 @@ class ReleasedChartTest {
       settings.put(line.split("=", 2)[0], line.split("=", 2)[1].replace("$$", "$"));
     }
     assertThat(settings).containsKey("controller.quorum.bootstrap.servers");
-    // What the pod's script adds.
+    // The pod's start script adds these settings.
     settings.put("node.id", "0");
     settings.put("process.roles", "broker");
     settings.put("listeners", "CLIENT://:9092,INTERNAL://:9091,FORWARDED://:9095,EXTERNAL://:9094");
@@ -96,7 +96,7 @@ class ReleasedChartTest {
     assertThat(after.keySet()).containsAll(before.keySet());
     before.forEach(
         (name, object) -> {
-          // Scripts and alert rules are the chart's own.
+          // Ignore scripts and alert rules, which come from the chart and not from the values.
           String decided =
               object.replaceAll("(?s)command:.*?terminationMessagePolicy|groups:.*", "");
           for (String pattern : KEPT) {
@@ -113,7 +113,7 @@ class ReleasedChartTest {
         });
   }
 
-  /** The values may rename the StatefulSet. */
+  /** Finds the brokers' StatefulSet by pattern, because the values may rename it. */
   private static String brokersIn(Map<String, String> objects) {
     List<String> sets =
         objects.entrySet().stream()
@@ -130,7 +130,7 @@ class ReleasedChartTest {
     return folder.resolve(CHART);
   }
 
-  /** By kind and name. */
+  /** Returns the rendered objects, keyed by kind and name. */
   private static Map<String, String> render(Path chart, String values) throws IOException {
     String helm = Programs.helm().resolve("helm").toString();
     String all =

@@ -12,8 +12,8 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * Rolls under a StatefulSet controller that counts unavailable pods, as 1.35.0 to 1.35.3 do. The
- * release begins with the chart of 0.4.0.
+ * Tests rolling restarts under a StatefulSet controller that counts unavailable pods, as in
+ * Kubernetes 1.35.0 to 1.35.3. Starts from the 0.4.0 chart.
  */
 final class RollScenario {
   /** Longer than three failed probes take. */
@@ -32,7 +32,10 @@ final class RollScenario {
     breakAndRepair();
   }
 
-  /** Kubernetes 1.37 would delete all pods of a roll that are not ready and not yet replaced. */
+  /**
+   * Brokers must stay ready while the controller stalls. During a rolling restart, Kubernetes 1.37
+   * would delete all unready pods that it has not yet replaced.
+   */
   private static void stallController() throws Exception {
     type("kill -STOP $(cat pods/kafka-controller-0.pid)");
     for (String broker : List.of("kafka-0", "kafka-1", "kafka-2")) {
@@ -47,7 +50,8 @@ final class RollScenario {
 
   private static void breakAndRepair() throws Exception {
     List<String> before = List.of(process(0), process(1));
-    // Only the brokers' template has the console's password, and this one is too short.
+    // Break the brokers with a console password that is too short. The controllers' pod template
+    // does not use it.
     type("kubectl create secret generic console --from-literal=password=x");
     type(UPGRADE + "--set console.passwordSecret=console --wait=hookOnly --no-hooks");
     await(

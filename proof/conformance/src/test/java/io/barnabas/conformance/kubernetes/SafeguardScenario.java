@@ -11,7 +11,7 @@ import static io.barnabas.conformance.kubernetes.HelmRelease.issueCertificate;
 import static io.barnabas.conformance.kubernetes.HelmRelease.type;
 import static org.assertj.core.api.Assertions.assertThat;
 
-/** One node, whose operator forgets values. */
+/** Tests the chart's safeguards on one node, when an operator forgets to pass values. */
 final class SafeguardScenario {
   private static final String MUTUAL =
       "--set 'tls.secret=kafka-tls,config.ssl\\.client\\.auth=required,topics.orders.partitions=1'";
@@ -42,7 +42,7 @@ final class SafeguardScenario {
 
     type(UNINSTALL + "; helm install kafka charts/barnabas --no-hooks");
     awaitLog("kafka-0", "allowRemoving={tls,ssl.client.auth}");
-    // As the chart of 0.3.0 has left its volumes.
+    // Imitate a volume from the 0.3.0 chart, which has no protection file.
     type("mv volumes/*/protection .");
     awaitLog("kafka-0", "allowRemoving={tls}");
 
@@ -57,7 +57,8 @@ final class SafeguardScenario {
             + UPGRADE
             + "--set 'tls.secret=,allowRemoving={tls},console.ingress.host=console.example.com,console.passwordSecret=console'");
     assertThat(type(KCAT + READ)).isEqualTo("sold");
-    // Logins that never started can be rolled back. Meanwhile the pod can pause.
+    // Enabling authentication can be rolled back if the broker never started with it. Meanwhile the
+    // pod can enter maintenance mode.
     type(
         "helm upgrade kafka charts/barnabas --reuse-values --no-hooks"
             + " --set 'auth.adminSecret=console,console.passwordSecret=,config.num\\.partitions=six'");

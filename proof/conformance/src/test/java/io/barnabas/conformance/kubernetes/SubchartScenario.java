@@ -13,8 +13,8 @@ import java.nio.file.Path;
 import java.time.Instant;
 
 /**
- * The packaged chart below a parent whose pod needs a topic. The pods of 0.3.0's chart run this
- * version's programs too.
+ * Installs the packaged chart as a subchart of a parent whose pod needs a topic. The pods of the
+ * 0.3.0 chart also run the current binaries.
  */
 final class SubchartScenario {
   private static final String KCAT = "kcat -m 30 -b shop-barnabas" + DOMAIN + ":9092 ";
@@ -104,12 +104,12 @@ final class SubchartScenario {
     type(UPGRADE + " --set barnabas.restore.id=first,barnabas.restore.without={orders}", 1);
     type(UPGRADE + WAIT + "; helm rollback shop 1" + WAIT);
 
-    // The restored cluster needs the value no more, not even for a lost volume.
+    // After the restore, restore.id is no longer needed, even if a volume is lost.
     type(UNINSTALL + "; kubectl delete pvc data-shop-barnabas-0; " + INSTALL + WAIT);
     assertThat(type(KCAT + "-C -q -e -t orders")).isEqualTo("1\n2\n3");
   }
 
-  /** As by kubectl exec. */
+  /** Runs a tool inside the broker's pod, as kubectl exec would. */
   private static String exec(int broker, String line) {
     return type(
         "AWS_ACCESS_KEY_ID=test-key AWS_SECRET_ACCESS_KEY=test-secret AWS_EC2_METADATA_DISABLED=true"

@@ -12,9 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/**
- * Runs the hook before an upgrade with what Helm renders for it, and a stand-in for the cluster.
- */
+/** Runs the pre-upgrade hook, as Helm renders it, against a fake cluster. */
 class UpgradeHookTest {
   private static final Path CHART = Programs.CHECKOUT.resolve("charts/barnabas");
   private static final String CLUSTER = "replicas=3,auth.adminSecret=s";

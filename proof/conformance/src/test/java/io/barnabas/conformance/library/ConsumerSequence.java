@@ -20,7 +20,7 @@ import org.apache.kafka.clients.consumer.ConsumerRebalanceListener;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 
-/** Calls of a consumer that a seed chooses, on a topic that does not change. */
+/** A seeded random sequence of consumer calls, on a topic that does not change. */
 final class ConsumerSequence implements ConsumerRebalanceListener {
   static final String TOPIC = "filled";
   static final int END = 6;
@@ -167,7 +167,7 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
           transcript.ask(
               "commitAsync " + one,
               () -> {
-                consumer.committed(Set.of(one)); // after a restart, finds the coordinator again
+                consumer.committed(Set.of(one)); // finds the coordinator again after a restart
                 CompletableFuture<String> heard = new CompletableFuture<>();
                 consumer.commitAsync(
                     Map.of(one, offset),
@@ -193,7 +193,7 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
         });
   }
 
-  /** How records are spread over polls is open, so all are read. */
+  /** Reads all records, because their split across polls is unspecified. */
   private Object drain() {
     Map<Integer, List<String>> read = new TreeMap<>();
     positions();
@@ -217,7 +217,8 @@ final class ConsumerSequence implements ConsumerRebalanceListener {
       lookUp(consumer, one);
       return;
     }
-    // Kafka's consumer may throw the refusal once more from any later call, by timing.
+    // Use a separate consumer: depending on timing, Kafka's consumer may rethrow the authorization
+    // error from any later call.
     var other = side.consumer(cluster);
     lookUp(other, new TopicPartition("forbidden", 0));
     var _ = catchThrowable(other::close);

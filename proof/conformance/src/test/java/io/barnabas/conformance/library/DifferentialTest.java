@@ -223,7 +223,7 @@ class DifferentialTest {
                         + topicAndGroup.getLast().replaceFirst("^.$", "$0" + side + protocol));
             consumer.subscribe(List.of(topicAndGroup.getFirst()));
             transcript.ask("poll " + topicAndGroup, () -> consumer.poll(LONG));
-            var _ = catchThrowable(consumer::close); // Kafka's may report the refusal again
+            var _ = catchThrowable(consumer::close); // Kafka's may rethrow the error.
           }
         });
   }

@@ -19,7 +19,10 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** A broker that refuses things: it creates no topics, and nobody may use the topic "forbidden". */
+/**
+ * A broker for testing errors: it does not auto-create topics, and denies all access to the topic
+ * "forbidden".
+ */
 final class GuardedCluster {
   private GuardedCluster() {}
 
@@ -58,7 +61,7 @@ final class GuardedCluster {
     }
   }
 
-  /** For clients that wait little; each of the others is {@code name=value}. */
+  /** Returns client settings with short waits, plus overrides of the form {@code name=value}. */
   static Map<String, String> settings(TestCluster cluster, String... others) {
     Map<String, String> all =
         new HashMap<>(

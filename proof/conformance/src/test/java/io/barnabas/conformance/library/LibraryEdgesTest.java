@@ -88,7 +88,7 @@ class LibraryEdgesTest {
     return new ProducerRecord<>(topic, partition, null, "k", value, List.of());
   }
 
-  /** The last client's thread does none of the work until the call has given up. */
+  /** Interrupts a call. The newest client's event loop is blocked until the call has thrown. */
   private void interrupt(Runnable call) {
     CompletableFuture<Void> gate = new CompletableFuture<>();
     clients.getLast().cluster().loop().tell(gate::join);
@@ -164,7 +164,7 @@ class LibraryEdgesTest {
     assertThat(gone.committed(read.keySet())).containsOnlyKeys(read.keySet());
   }
 
-  /** Runs {@code consume} until the group has this offset of the first partition. */
+  /** Runs {@code consume} until the group has committed this offset for the first partition. */
   private void consumeUpTo(long offset, String reset) throws Exception {
     Barnabas client = connect("auto.offset.reset=" + reset);
     var consuming =
@@ -193,7 +193,7 @@ class LibraryEdgesTest {
     consumeUpTo(4, "earliest");
   }
 
-  /** Or the next start would skip what has come meanwhile. */
+  /** Without this commit, a restarted consumer would skip the records that arrived in between. */
   @Test
   void consume_commits_where_it_began_before_any_message_has_come() throws Exception {
     consumeUpTo(0, "latest");

@@ -46,7 +46,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The library off its happy paths. */
+/** Tests the client library's failure handling. */
 class LibraryFailuresTest {
   private static final Duration LONG = Duration.ofSeconds(60);
   private static final Duration SHORT = Duration.ofMillis(20);
@@ -165,7 +165,10 @@ class LibraryFailuresTest {
     assertThat(consumer.committed(Set.of(first))).containsEntry(first, CommittedOffset.at(1));
   }
 
-  /** Every so many-th message is slow; the third case has more of those than a commit can name. */
+  /**
+   * One in {@code every} messages is slow. The third case has more slow messages than an offset
+   * commit can list.
+   */
   @ParameterizedTest
   @CsvSource({"close, 3000, 10", "join, 3000, 10", "close, 100000, 20"})
   void a_clean_handover_repeats_nothing(String handover, int count, int every) throws Exception {

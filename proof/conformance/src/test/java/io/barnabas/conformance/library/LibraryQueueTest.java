@@ -34,7 +34,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The library's queue call. */
+/** Tests the client library's {@code queue} method. */
 @Timeout(300)
 class LibraryQueueTest {
   private static final int AT_ONCE = 4;
@@ -197,7 +197,7 @@ class LibraryQueueTest {
     }
   }
 
-  /** The handler waits for a second delivery for as long as two locks last. */
+  /** The handler blocks for two lock durations, during which the record must not be redelivered. */
   private void renewsLocks(String servers) throws Exception {
     create(servers, "slow", Map.of("share.record.lock.duration.ms", "3000"));
     CountDownLatch again = new CountDownLatch(2);

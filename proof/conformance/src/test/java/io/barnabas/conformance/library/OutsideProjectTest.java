@@ -23,13 +23,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * Installs the library from an unbuilt copy of the checkout, and tests Spring Boot projects against
- * it. {@code -Djdk21=HOME} runs the one with the library on Java 21, with brokers as child
- * processes. The one with Avro also runs on Debian's Java 17, or on {@code -Djdk17=HOME}.
+ * it. {@code -Djdk21=HOME} runs the library example on Java 21, with brokers as child processes.
+ * The Avro example also runs on Debian's Java 17, or on {@code -Djdk17=HOME}.
  */
 @Tag("long")
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
 class OutsideProjectTest {
-  /** The repository links to the user's, except for what is installed here. */
+  /**
+   * Installs into a temporary Maven repository, which links to the user's repository for all other
+   * artifacts.
+   */
   private static final String INSTALL =
       """
       mkdir -p checkout repository/io
@@ -41,7 +44,7 @@ class OutsideProjectTest {
       checkout/build/install-library -B -q
       """;
 
-  /** Takes back the two changes of a move to the kit. */
+  /** Reverts the two edits that migrate a project from EmbeddedKafka to the test kit. */
   private static final String BEFORE_THE_MOVE =
       """
       cp -R checkout/examples/spring-boot/avro before
@@ -103,7 +106,10 @@ class OutsideProjectTest {
     return home;
   }
 
-  /** The developer's servers take the place of those at the usual ports. */
+  /**
+   * Returns the command that tests a project. {@code developers} stands in for the servers that a
+   * developer runs on the default ports.
+   */
   private static String testOf(String project, String jdk, String boot, TestCluster developers) {
     return String.join(
         " ",

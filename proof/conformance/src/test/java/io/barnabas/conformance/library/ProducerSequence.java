@@ -23,7 +23,7 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.KafkaException;
 import org.apache.kafka.common.TopicPartition;
 
-/** Calls of a producer that a seed chooses. Odd seeds have transactions. */
+/** A seeded random sequence of producer calls. Odd seeds use transactions. */
 final class ProducerSequence {
   private final Transcript transcript = new Transcript();
   private final TestCluster cluster;
@@ -136,7 +136,10 @@ final class ProducerSequence {
     return record;
   }
 
-  /** One for each transaction: which of two faults is reported first is not promised. */
+  /**
+   * Sends at most one failing record per transaction, because the order in which two errors are
+   * reported is unspecified.
+   */
   private void sendRefused() {
     if ((isInTransaction && !hasFailed()) || !isTransactional) {
       switch (random.nextInt(4)) {
@@ -146,7 +149,7 @@ final class ProducerSequence {
         default ->
             send("over max.message.bytes", new ProducerRecord<>("narrow", "v".repeat(2_000)));
       }
-      // Kafka's producer completes the future before it marks the transaction.
+      // Kafka's producer completes the future before it marks the transaction as failed.
       while (isInTransaction && !hasFailed()) {
         Thread.yield();
       }
@@ -171,12 +174,14 @@ final class ProducerSequence {
           isTaken.set(true);
           return describe(sent.get());
         });
-    // Kafka's producer may queue a record and then throw, and calls back whenever it gets to it.
+    // Kafka's producer may queue a record and then throw. Its callback then runs at an
+    // unpredictable time.
     transcript.ask("callback", () -> isTaken.get() || side == Side.ADAPTER ? heard : List.of());
   }
 
   /**
-   * Markers take offsets, and the two versions of the transaction protocol write different ones.
+   * Omits the offset of transactional records, because the two transaction protocol versions write
+   * different markers, which shift the offsets.
    */
   private String describe(RecordMetadata written) {
     return List.of(

@@ -7,7 +7,7 @@ import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 
-/** Writes down calls, each with its result or the type of its exception. */
+/** Records calls, each with its result or exception type. */
 final class Transcript {
   final List<String> lines = new ArrayList<>();
 
@@ -15,7 +15,7 @@ final class Transcript {
     void run() throws Exception;
   }
 
-  /** Says whether the call returned. */
+  /** Returns false if the call threw. */
   boolean ask(String name, Callable<?> call) {
     try {
       lines.add(name + " = " + text(call.call()));

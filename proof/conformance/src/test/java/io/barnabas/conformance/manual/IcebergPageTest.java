@@ -18,8 +18,8 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Types the page "Write a topic to Apache Iceberg", with Iceberg's own connector and its Python
- * reader. The first comes from Maven Central, the second from conda-forge.
+ * Runs the commands of the page "Write a topic to Apache Iceberg", with Iceberg's connector from
+ * Maven Central and its Python reader from conda-forge.
  */
 @Tag("long")
 @Timeout(1200)
@@ -42,7 +42,7 @@ class IcebergPageTest {
       page.type("--create --topic events");
       page.type("--create --topic control-iceberg");
       Files.writeString(page.home().resolve("worker.properties"), page.block("plugin.path"));
-      // A new task misses the first commit, which then waits for it, 30 s by default.
+      // A new task misses the first Iceberg commit, which by default waits 30 s for that task.
       Files.writeString(
           page.home().resolve("sink.properties"),
           page.block("connector.class") + "iceberg.control.commit.timeout-ms=5000\n");
@@ -54,7 +54,7 @@ class IcebergPageTest {
     }
   }
 
-  /** Runs a worker until the table has so many records. */
+  /** Runs a Connect worker until the table has {@code total} rows. */
   private static void writeAThousand(TypedPage page, int total) {
     try (Job worker = page.begin("connect-standalone.sh")) {
       page.type("seq ");

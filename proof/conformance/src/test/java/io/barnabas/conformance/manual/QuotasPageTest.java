@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the page "Set quotas". */
+/** Runs the commands of the page "Set quotas". */
 @Tag("long")
 @Timeout(300)
 class QuotasPageTest {

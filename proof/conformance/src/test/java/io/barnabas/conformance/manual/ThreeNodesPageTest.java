@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the page "Set up a three-node cluster by hand". Each machine is a folder and two ports. */
+/**
+ * Runs the commands of the page "Set up a three-node cluster by hand". Each machine is a folder and
+ * two ports.
+ */
 @Tag("long")
 @Timeout(600)
 class ThreeNodesPageTest {

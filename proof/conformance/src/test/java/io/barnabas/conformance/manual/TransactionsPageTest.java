@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Runs the programs and types the commands of the page "Transactions and exactly-once". */
+/** Runs the programs and commands of the page "Transactions and exactly-once". */
 @Tag("long")
 @Timeout(300)
 class TransactionsPageTest {
@@ -49,7 +49,10 @@ class TransactionsPageTest {
     }
   }
 
-  /** The installation has Kafka's client among its jars; its runtime has no compiler. */
+  /**
+   * Runs Java statements with the installation's kafka-clients jar. Uses the test's JDK, because
+   * the bundled runtime has no compiler.
+   */
   private static Job run(TypedPage page, String statements) throws IOException {
     Files.writeString(
         page.home().resolve("Example.java"),

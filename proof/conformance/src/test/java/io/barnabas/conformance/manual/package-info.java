@@ -1,4 +1,4 @@
-/** The manual's how-to pages, typed as a reader would. */
+/** Runs the commands of the manual's how-to pages as a reader would. */
 @NullMarked
 package io.barnabas.conformance.manual;
 

@@ -12,7 +12,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A topic and its group move from one Apache Kafka to one Barnabas. */
+/**
+ * Migrates a topic and its consumer group from a single Kafka broker to a single Barnabas broker.
+ */
 class CutoverTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path folder;
@@ -37,7 +39,7 @@ class CutoverTest {
       assertThat(orders.consume("readers", 2)).containsExactly("a", "b");
       assertThat(link.run("--cutover")).contains("still takes writes to orders", "Deny Write");
 
-      // Recovery must not bring the source's producers back.
+      // Crash recovery must not restore the state of the source's producers.
       target.kill(1);
       target.start(1);
       copy.write(resident, "d", "e");

@@ -63,7 +63,9 @@ class CutoverUnderFaultsTest {
     }
   }
 
-  /** An open transaction holds the cutover up, so that the kills are sure to hit it. */
+  /**
+   * An open transaction blocks the cutover, so that the brokers are certain to be killed during it.
+   */
   private static void cutOver(Site source, Site target, Link link) throws Exception {
     source.awaitInSync();
     target.awaitInSync();

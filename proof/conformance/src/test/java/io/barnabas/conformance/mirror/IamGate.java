@@ -21,11 +21,14 @@ import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 
-/** Stands in for Amazon MSK: it takes a login that names the test's key, and then passes all on. */
+/**
+ * Imitates Amazon MSK's IAM authentication: accepts a login with the test's key id, then forwards
+ * all traffic to the broker.
+ */
 final class IamGate implements AutoCloseable {
   static final String KEY_ID = "AKIDEXAMPLE";
 
-  /** The mechanisms of the logins that it took. */
+  /** The SASL mechanisms of the accepted logins. */
   final List<String> logins = new CopyOnWriteArrayList<>();
 
   private final ServerSocket server;

@@ -24,14 +24,14 @@ record Link(Site target) {
     return link;
   }
 
-  /** Gives all output of a command that has to succeed. */
+  /** Runs the tool, asserts that it succeeds, and returns stdout and stderr. */
   String run(String options) throws IOException {
     Command command = attempt(options);
     assertThat(command.exitCode()).as("%s: %s", options, command).isZero();
     return command.output() + command.errors();
   }
 
-  /** Gives all output of a command that has to fail. */
+  /** Runs the tool, asserts that it fails, and returns stdout and stderr. */
   String fail(String options) throws IOException {
     Command command = attempt(options);
     assertThat(command.exitCode()).as("%s: %s", options, command).isNotZero();

@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Amazon's own library logs a link and a tool in, with the file of "Mirror settings". */
+/**
+ * Authenticates a link and a tool through Amazon's IAM library, with the config file from "Mirror
+ * settings".
+ */
 @Tag("long")
 @Timeout(300)
 class LoginPluginTest {

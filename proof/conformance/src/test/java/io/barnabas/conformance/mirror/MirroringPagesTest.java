@@ -18,11 +18,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the pages "Migrate by mirroring" and "Disaster recovery" around a Streams application. */
+/**
+ * Runs the commands of the pages "Migrate by mirroring" and "Disaster recovery" with a Kafka
+ * Streams application.
+ */
 @Tag("long")
 @Timeout(1200)
 class MirroringPagesTest {
-  /** What the application's own settings would change. */
+  /** Restores the Kafka Streams defaults that the test application would otherwise override. */
   private static final String[] DEFAULTS = {
     "group.protocol=classic",
     "processing.guarantee=at_least_once",
@@ -89,7 +92,7 @@ class MirroringPagesTest {
         page.type("--throttle");
         page.type("--alter --mirror-config");
 
-        // The application purges what this cluster misses meanwhile.
+        // While the target is down, Streams purges repartition records that were never mirrored.
         target.kill(1);
         job.write();
         job.awaitAllCounted();
@@ -110,7 +113,10 @@ class MirroringPagesTest {
     return new TypedPage(Files.createTempDirectory(folder, "page"), name, "# ");
   }
 
-  /** The whole output must have each count once, so nothing was skipped or repeated. */
+  /**
+   * Resumes the application on this cluster. Each count must appear once in the output, which shows
+   * that no input was skipped or repeated.
+   */
   private void countOn(Site site, String name) throws Exception {
     try (WordCounting job = new WordCounting(site.servers(), folder, 1)) {
       job.expect(site.topic("sentences").values());
@@ -129,7 +135,7 @@ class MirroringPagesTest {
         .orElseThrow();
   }
 
-  /** As a clean stop would leave them. */
+  /** Waits until the group has committed the end offsets, as it would in a clean shutdown. */
   private static void awaitCommits(Site site) {
     site.await(
         () -> {

@@ -21,8 +21,9 @@ import org.apache.kafka.clients.producer.RecordMetadata;
 import org.apache.kafka.common.TopicPartition;
 
 /**
- * Three applications: one writes orders, one copies them to invoices in transactions, and a group
- * reads those. When they move to another cluster, only their groups' offsets say where they go on.
+ * Three applications: a producer of orders, a transactional copier from orders to invoices, and a
+ * consumer group that reads the invoices. After moving to another cluster, they resume from their
+ * committed offsets alone.
  */
 final class Pipeline implements AutoCloseable {
   static final String ORDERS = "orders";
@@ -76,7 +77,7 @@ final class Pipeline implements AutoCloseable {
     reader.start(site, Pipeline::read);
   }
 
-  /** Waits until orders that are not written yet have gone all the way, in each partition. */
+  /** Waits until new orders have passed through the whole pipeline in each partition. */
   void awaitProgress() throws Exception {
     await(reader, writer.done.size() + 10 * PARTITIONS);
   }
@@ -91,7 +92,7 @@ final class Pipeline implements AutoCloseable {
   }
 
   /**
-   * Every acknowledged record was read once and in order, at the offset that its producer was told.
+   * Asserts that every acknowledged record was read once, in order, and at its acknowledged offset.
    */
   void finishAndVerify() throws Exception {
     writer.stop();
@@ -128,7 +129,7 @@ final class Pipeline implements AutoCloseable {
   }
 
   private static void write(Site site, Application self) throws Exception {
-    // The linger sets the pace.
+    // linger.ms limits the produce rate.
     try (var producer = site.producer(Map.of("linger.ms", 40))) {
       while (!self.isStopped) {
         String value = "order " + self.done.size();
@@ -142,7 +143,7 @@ final class Pipeline implements AutoCloseable {
     }
   }
 
-  @SuppressWarnings("removal") // Kafka 2.1 takes no member id with a transaction's offsets
+  @SuppressWarnings("removal") // TxnOffsetCommit has no member id in Kafka 2.1
   private static void copy(Site site, Application self) throws Exception {
     try (var producer =
             site.producer(Map.of("transactional.id", "copier", "compression.type", "lz4"));

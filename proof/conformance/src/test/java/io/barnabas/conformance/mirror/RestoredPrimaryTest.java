@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A primary comes back from its backup under a new cluster id, behind its standby. */
+/**
+ * A primary cluster is restored from backup with a new cluster id, and has fewer records than its
+ * standby.
+ */
 @Tag("long")
 @Timeout(400)
 class RestoredPrimaryTest {
@@ -33,7 +36,10 @@ class RestoredPrimaryTest {
   private Site standby;
   private Link out;
 
-  /** The backup has a and b of both topics, and the standby the later ones too. */
+  /**
+   * Afterwards the backup has records a and b of both topics. The standby also has {@code
+   * copiedLater}.
+   */
   private void loseThePrimary(String... copiedLater) throws Exception {
     settings =
         BrokerSettings.in(folder.resolve("primary"))
@@ -71,7 +77,7 @@ class RestoredPrimaryTest {
         List.of(("restore --config " + file + " " + options).split(" ")));
   }
 
-  /** Its old clients would refuse the new id. */
+  /** Creates a new {@code Site}, because the old clients would reject the new cluster id. */
   private void startPrimary() throws IOException {
     primary.close();
     primary = Site.of(settings);

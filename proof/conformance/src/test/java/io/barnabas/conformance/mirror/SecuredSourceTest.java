@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The source is an Apache Kafka with TLS, SCRAM and ACLs, as managed ones are. */
+/** Mirrors from an Apache Kafka with TLS, SCRAM and ACLs, like a managed Kafka service. */
 @Tag("long")
 @Timeout(400)
 class SecuredSourceTest {
@@ -82,7 +82,7 @@ class SecuredSourceTest {
           .doesNotContain(SECRET);
       orders.awaitCopy(target);
 
-      // The link keeps trying, so a password may change here first.
+      // The link keeps retrying, so its password can be changed before the source's.
       link.fail("--alter --timeout 30 --mirror-config " + clientFile("next-" + SECRET));
       setPassword(source, "next-" + SECRET);
       orders.write("d");

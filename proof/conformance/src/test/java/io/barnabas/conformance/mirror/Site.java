@@ -37,7 +37,8 @@ import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The cluster at one end of a link, of any make. Node ids count from 1. Closing kills the nodes.
+ * The Kafka or Barnabas cluster at one end of a link. Node ids start at 1. Closing it kills the
+ * nodes.
  */
 final class Site implements AutoCloseable {
   private final List<BrokerSettings> nodes;
@@ -104,7 +105,7 @@ final class Site implements AutoCloseable {
     return new Site(nodes, zooKeeper);
   }
 
-  /** Does not wait, so that both ends of a link start side by side. */
+  /** Starts a node without waiting, so that both clusters of a link start in parallel. */
   void start(int id) throws IOException {
     String replicas = "" + nodes.size();
     String majority = "" + (nodes.size() / 2 + 1);
@@ -135,7 +136,7 @@ final class Site implements AutoCloseable {
         StandardOpenOption.APPEND);
   }
 
-  /** Kills the leader of partition 0 once all replicas are in sync, and gives its id. */
+  /** Kills the leader of partition 0 once all replicas are in sync, and returns its id. */
   int killLeader(String topic) throws Exception {
     awaitInSync();
     int leader =
@@ -166,7 +167,7 @@ final class Site implements AutoCloseable {
         });
   }
 
-  /** Waits until assertions hold; a node that ends by itself ends the wait. */
+  /** Waits until the assertions pass. Fails early if a node exits unexpectedly. */
   void await(ThrowingCallable assertions) {
     long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
     for (Throwable failure; (failure = Assertions.catchThrowable(assertions)) != null; ) {
@@ -206,7 +207,10 @@ final class Site implements AutoCloseable {
     return processes.get(1).broker();
   }
 
-  /** Those that are down too, as in a user's settings. */
+  /**
+   * Returns the addresses of all nodes, including stopped nodes, as a user's bootstrap.servers
+   * would.
+   */
   String servers() {
     return nodes.stream()
         .map(it -> it.configs().get("listeners").replaceFirst("PLAINTEXT://([^,]*).*", "$1"))

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A topic on one cluster, as Kafka's Java client sees it. */
 record SiteTopic(Site site, String name) {
-  /** All of a record that a mirror keeps. */
+  /** The fields of a record that mirroring preserves. */
   record Entry(
       int partition,
       long offset,
@@ -96,7 +96,10 @@ record SiteTopic(Site site, String name) {
     return read().stream().map(Entry::value).toList();
   }
 
-  /** Waits until another cluster has the same records, aborted ones too, and gives its topic. */
+  /**
+   * Waits until the other cluster has the same records, including aborted records. Returns the
+   * topic on that cluster.
+   */
   SiteTopic awaitCopy(Site other) {
     SiteTopic copy = other.topic(name);
     for (String isolation : List.of("read_uncommitted", "read_committed")) {
@@ -106,7 +109,7 @@ record SiteTopic(Site site, String name) {
     return copy;
   }
 
-  /** The first batches of partition 0 on a single broker, as they are stored. */
+  /** Fetches the raw batches of partition 0. Needs a single-broker cluster. */
   List<RecordBatch> batches() throws IOException {
     try (Wire wire = Wire.to(site.broker())) {
       List<RecordBatch> batches = new ArrayList<>();
@@ -130,7 +133,7 @@ record SiteTopic(Site site, String name) {
     site.admin().deleteRecords(Map.of(first(), RecordsToDelete.beforeOffset(offset))).all().get();
   }
 
-  /** A new member of the group reads so many records, commits and leaves. */
+  /** Joins the group, reads {@code count} records, commits and leaves. */
   List<String> consume(String group, int count) {
     try (var consumer = site.consumer(Map.of("group.id", group, "max.poll.records", 1))) {
       consumer.subscribe(List.of(name));

@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the logs of Apache Kafka may hold, and what may happen to them. */
+/**
+ * Mirrors Kafka logs with every codec and message format, and logs that are trimmed or recreated at
+ * the source.
+ */
 @Tag("long")
 @Timeout(600)
 class SourceLogsTest {
@@ -147,7 +150,8 @@ class SourceLogsTest {
         assertThat(topic.batches()).allMatch(it -> topic.name().startsWith("v" + it.magic()));
       }
       Link link = Link.create(source, target, "v.*");
-      // A new leader compares its last batch, which was converted, with the source's.
+      // After each restart, the leader compares its last batch (converted to v2) with the source's
+      // old-format batch.
       for (String codec : List.of("none", "gzip")) {
         topics.forEach(it -> it.awaitCopy(target));
         target.kill(1);
@@ -187,7 +191,8 @@ class SourceLogsTest {
         source.admin().deleteTopics(List.of(name)).all().get();
         source.await(() -> source.create(name, 1));
       }
-      // More than before, so that the mirror's next offset exists in the new logs.
+      // Write more records than before, so that the mirror's next offset exists in the recreated
+      // logs.
       for (SiteTopic topic : topics) {
         topic.write("x", "y", "z");
       }
@@ -280,7 +285,7 @@ class SourceLogsTest {
     }
   }
 
-  /** Ten records. Formats before v2 have neither producer ids nor headers. */
+  /** Writes a batch of ten records. Formats before v2 have neither producer ids nor headers. */
   private static void writeBatch(SiteTopic topic, String codec, boolean isV2) throws Exception {
     try (var producer =
         topic

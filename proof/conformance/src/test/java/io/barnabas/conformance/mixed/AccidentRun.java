@@ -39,7 +39,10 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.assertj.core.api.Assertions;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 
-/** One accident on the nodes of one make: what was acknowledged, and what works afterwards. */
+/**
+ * One accident scenario on a Kafka or Barnabas cluster. Tracks the acknowledged records, and which
+ * recovery goals are met.
+ */
 final class AccidentRun implements AutoCloseable {
   private static final int DEADLINE_SECONDS = Integer.getInteger("accident.deadline", 90);
   private static final int RECORD_BYTES = 1_000;
@@ -58,7 +61,7 @@ final class AccidentRun implements AutoCloseable {
   AccidentRun(Path folder, Make make, String... roles) {
     this.make = make;
     cluster = new MixedCluster(folder, roles).withFixedVoters();
-    // Setting it would turn off the short session, which is ours by default.
+    // An explicit heartbeat interval would disable Barnabas's short default broker session.
     cluster.unset("broker.heartbeat.interval.ms");
     cluster.set("log.retention.check.interval.ms", "500").set("log.initial.task.delay.ms", "0");
   }
@@ -78,14 +81,17 @@ final class AccidentRun implements AutoCloseable {
     mounts.addFirst(at);
   }
 
-  /** Mounts an ext4 at the node's {@code disk}. It gets its blocks from the node's {@code pool}. */
+  /**
+   * Mounts a thin-provisioned ext4 at the node's {@code disk} folder, backed by its {@code pool}
+   * folder.
+   */
   Path mountThinVolume(int id) throws IOException {
     assumeInstalled("mkfs.ext4", "fsfreeze", "fstrim");
     Path pool = cluster.folder(id).resolve("pool");
     Path disk = cluster.folder(id).resolve("disk");
     mount(pool, "tmpfs", "size=520m", "x");
     shell(id, "truncate -s 512m pool/image");
-    // With a journal, ext4 would turn read-only whenever a block of its own metadata is refused.
+    // With a journal, ext4 would turn read-only as soon as one of its metadata writes fails.
     shell(id, "mkfs.ext4 -q -b 4096 -O ^has_journal -E lazy_itable_init=0 pool/image");
     mount(disk, "ext4", "loop", pool.resolve("image").toString());
     return disk;
@@ -122,7 +128,7 @@ final class AccidentRun implements AutoCloseable {
     }
   }
 
-  /** One partition, which the first replica leads. */
+  /** Creates a topic with one partition, led by the first replica. */
   void create(String topic, Integer... replicas) {
     Map<String, String> configs =
         Map.of(
@@ -180,7 +186,10 @@ final class AccidentRun implements AutoCloseable {
     return new KafkaProducer<>(configs, new ByteArraySerializer(), new ByteArraySerializer());
   }
 
-  /** Returns the outcome of the last record. Those that are acknowledged must be kept. */
+  /**
+   * Sends records and returns the last one's future. Acknowledged records are tracked, and must
+   * survive.
+   */
   Future<?> send(KafkaProducer<byte[], byte[]> producer, String topic, int count) {
     return Stream.generate(() -> send(producer, topic, _ -> topic)).limit(count).toList().getLast();
   }
@@ -188,7 +197,7 @@ final class AccidentRun implements AutoCloseable {
   /** Each record holds its number, which is its offset as long as nothing fails. */
   private Future<RecordMetadata> send(
       KafkaProducer<byte[], byte[]> producer, String topic, IntFunction<String> keyOfNumber) {
-    producer.partitionsFor(topic); // throws, where send would wait for each record in turn
+    producer.partitionsFor(topic); // Fail once here, instead of blocking in every send.
     Set<Integer> known = acknowledged.computeIfAbsent(topic, _ -> ConcurrentHashMap.newKeySet());
     int number = sentCounts.merge(topic, 1, Integer::sum) - 1;
     byte[] value = ByteBuffer.allocate(RECORD_BYTES).putInt(number).array();
@@ -205,7 +214,7 @@ final class AccidentRun implements AutoCloseable {
     return acknowledged.get(topic).size();
   }
 
-  /** The operator has deleted these, or compaction may. */
+  /** Stops expecting records that the operator has deleted or that compaction may remove. */
   void giveUp(String topic, Predicate<Integer> numbers) {
     acknowledged.get(topic).removeIf(numbers);
   }
@@ -241,7 +250,10 @@ final class AccidentRun implements AutoCloseable {
     return unread.size();
   }
 
-  /** Notes whether a goal is reached, and when. After a missed one the others get a single try. */
+  /**
+   * Retries the check, and records whether and when it passes. Once a goal is missed, later goals
+   * get a single attempt.
+   */
   void expect(String goal, ThrowingCallable check) {
     long startNs = System.nanoTime();
     long patienceNs = TimeUnit.SECONDS.toNanos(missed.isEmpty() ? DEADLINE_SECONDS : 0);
@@ -255,7 +267,7 @@ final class AccidentRun implements AutoCloseable {
     note(goal, startNs, failure);
   }
 
-  /** Notes whether a goal is reached at the first try. */
+  /** Records whether the check passes on the first attempt. */
   void expectAtOnce(String goal, ThrowingCallable check) {
     note(goal, System.nanoTime(), Assertions.catchThrowable(check));
   }
@@ -268,7 +280,7 @@ final class AccidentRun implements AutoCloseable {
     report.add("%s: %s after %d ms".formatted(goal, failure == null ? "yes" : "NO", ms));
   }
 
-  /** A consumer that is sent a corrupt batch gets no further. */
+  /** Retrying is pointless after this failure, since a consumer cannot get past a corrupt batch. */
   private static boolean isCorruptRecord(Throwable failure) {
     return failure.toString().contains("corrupt");
   }
@@ -281,7 +293,8 @@ final class AccidentRun implements AutoCloseable {
       missed.put("no fatal fault", fault.toString());
     } finally {
       for (Path mount : mounts) {
-        // Lazily: a loop device lets go of its image a moment after it is unmounted.
+        // Unmount lazily, because a loop device releases its image file shortly after being
+        // unmounted.
         Command.run("", List.of("umount", "-l", mount.toString()));
       }
     }

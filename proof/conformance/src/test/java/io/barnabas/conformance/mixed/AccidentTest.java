@@ -26,9 +26,9 @@ import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * The same accidents on Apache Kafka and on Barnabas, which must reach every goal. Kafka must reach
- * those that it is not known to miss, or the accident is unfair. Times are printed. {@code
- * -Daccident.side=Kafka} or {@code Barnabas} runs one side.
+ * Runs the same accidents on Apache Kafka and Barnabas, and prints the recovery times. Barnabas
+ * must meet every goal. Kafka must meet all but its known failures, which shows that the scenario
+ * is fair. {@code -Daccident.side=Kafka} or {@code Barnabas} runs only that broker.
  */
 @Tag("long")
 @Timeout(900)
@@ -39,7 +39,7 @@ class AccidentTest {
   private static final String[] THREE = {BOTH, BOTH, BOTH};
   private static final String[] ONE_AND_THREE = {"controller", "broker", "broker", "broker"};
 
-  /** Longer than a broker's session, so that the controller has decided. */
+  /** Longer than the broker session timeout, so that the controller has reacted. */
   private static final long DWELL_MS = 12_000;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

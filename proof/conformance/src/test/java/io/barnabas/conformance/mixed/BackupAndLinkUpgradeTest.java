@@ -29,7 +29,10 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("long")
 @Timeout(1200)
 class BackupAndLinkUpgradeTest {
-  /** The lowest broker makes the restore points: first as the old release, then as the new one. */
+  /**
+   * The broker with the lowest id takes the restore points. Upgrading it second tests both releases
+   * in that role.
+   */
   private static final List<Integer> UPGRADE_ORDER = List.of(2, 1, 3);
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -38,7 +41,7 @@ class BackupAndLinkUpgradeTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
   Path bucket;
 
-  /** A complete restore point, and how many numbers had arrived before its cut. */
+  /** A complete restore point, and the counts of produced and mirrored records that preceded it. */
   private record Point(Instant time, int numbers, int mirrored) {}
 
   @Test
@@ -49,7 +52,7 @@ class BackupAndLinkUpgradeTest {
     }
   }
 
-  /** Returns a restore point for each upgraded node. */
+  /** Returns one restore point taken after each node's upgrade. */
   private List<Point> upgradeUnderLoad(PreviousRelease previous) throws Exception {
     List<Point> points = new ArrayList<>();
     try (MixedCluster source = MirroredLoad.source(folder.resolve("source"));
@@ -98,7 +101,10 @@ class BackupAndLinkUpgradeTest {
     assertThat(created.exitCode()).as("%s", created).isZero();
   }
 
-  /** Every broker leads partitions, so a complete point needs the responses of all. */
+  /**
+   * Waits for a complete restore point. Every broker leads partitions, so every broker must take
+   * part.
+   */
   private Point awaitPoint(MixedCluster cluster, Load load, MirroredLoad mirrored)
       throws Exception {
     int numbers = load.sent();
@@ -109,7 +115,7 @@ class BackupAndLinkUpgradeTest {
     return new Point(awaitCompletePoint(cluster), numbers, copied);
   }
 
-  /** Returns the time of a point that is cut after this call. */
+  /** Waits for a complete restore point taken after this call, and returns its time. */
   private Instant awaitCompletePoint(MixedCluster cluster) throws IOException {
     Instant now = Instant.now();
     cluster.await(() -> assertThat(RestorePoints.newestComplete(bucket)).isAfter(now));
@@ -134,7 +140,10 @@ class BackupAndLinkUpgradeTest {
     }
   }
 
-  /** Reads at least the numbers below {@code count}. Each has to come once, in its order. */
+  /**
+   * Reads at least the numbers below {@code count}, and asserts that each appears once and in
+   * order.
+   */
   private static void awaitNumbers(MixedCluster cluster, String topic, int count) {
     List<List<Integer>> read =
         Stream.<List<Integer>>generate(ArrayList::new).limit(Load.PARTITIONS).toList();

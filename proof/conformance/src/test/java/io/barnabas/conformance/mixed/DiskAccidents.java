@@ -36,7 +36,10 @@ final class DiskAccidents {
     return new Placement(topics.stream().filter(it -> !hit.contains(it)).toList(), hit);
   }
 
-  /** What is written below a mount point is hidden once the disk is back. */
+  /**
+   * Starts a broker while one disk is unmounted. Anything written to the empty mount point is
+   * hidden once the disk is mounted again.
+   */
   static void bootUnmounted(AccidentRun run) throws Exception {
     Placement topics = beginWithSecondDirectory(run, run.cluster.folder(1).resolve("second"), 2);
     String hit = topics.hit().getFirst();
@@ -61,12 +64,16 @@ final class DiskAccidents {
     run.expectRecords(spared);
   }
 
-  /** Small and large writes take different ways to the disk, and the large ones roll segments. */
+  /**
+   * Freezes one log directory and writes to the other. Mixes small and large writes, because they
+   * take different write paths and large writes roll segments.
+   */
   static void freezeDirectory(AccidentRun run) throws Exception {
     Placement topics = beginWithSecondDirectory(run, run.mountThinVolume(1).resolve("data"), 8);
     try (var stuck = run.producer(180_000, LARGE_BATCH_BYTES);
         Closeable _ = freeze(run)) {
-      // A Metadata request would wait behind the first write.
+      // Fetch metadata first, because a Metadata request would queue behind the first blocked
+      // write.
       topics.hit().forEach(stuck::partitionsFor);
       for (String topic : topics.hit()) {
         var _ = run.send(stuck, topic, 2_000);
@@ -87,7 +94,10 @@ final class DiskAccidents {
     }
   }
 
-  /** The shell thaws the disk when its input closes, so also if this process is killed. */
+  /**
+   * Freezes the disk from a shell that thaws it when stdin closes, which also happens if this JVM
+   * is killed.
+   */
   private static Closeable freeze(AccidentRun run) throws IOException {
     Process shell =
         new ProcessBuilder(
@@ -124,8 +134,8 @@ final class DiskAccidents {
   }
 
   /**
-   * Between the copies, compaction merges segments. The copy keeps half of an old one beside the
-   * new.
+   * Runs rsync twice, with compaction merging segments in between. The copy ends up with half of an
+   * old segment next to the merged segment.
    */
   static void copyTwice(AccidentRun run) throws Exception {
     int versions = 15;
@@ -133,7 +143,7 @@ final class DiskAccidents {
     run.begin(1);
     run.create(ORDERS, 1);
     run.write(ORDERS, 400 * versions, number -> "key" + number / versions);
-    // 24 says that a file has vanished meanwhile.
+    // Exit code 24 means that a file vanished during the copy.
     run.shell(1, "rsync -aS data/ copy || test $? = 24");
     run.write(ORDERS, 590 * versions, number -> "key" + number / versions);
     run.giveUp(ORDERS, number -> number % versions < versions - 1);
@@ -148,8 +158,8 @@ final class DiskAccidents {
   }
 
   /**
-   * The file system has room, but its device has no new blocks. The journal goes on in those that
-   * it has, while the write-back of the segment fails.
+   * The file system has free space, but its device cannot allocate blocks. The journal keeps
+   * working in its allocated blocks, while segment writeback fails.
    */
   static void exhaustThinVolume(AccidentRun run) throws Exception {
     separateMetadata(run, 1);
@@ -159,7 +169,7 @@ final class DiskAccidents {
     run.create(ORDERS, 1);
     try (var producer = run.producer(30_000, SMALL_BATCH_BYTES)) {
       run.send(producer, ORDERS, 12_600).get();
-      // Only free blocks are unmapped, or the file system's own metadata would fail.
+      // Unmap only free blocks. Otherwise the file system's own metadata writes would fail.
       run.shell(1, "sync -f disk; fallocate -l 512m pool/image; fstrim disk");
       run.shell(1, "! cat /dev/zero > pool/filler");
       int before = run.acknowledged(ORDERS);
@@ -172,7 +182,7 @@ final class DiskAccidents {
     }
     run.expect("writes", () -> run.write(ORDERS, 5_000));
     run.expectRecords(ORDERS);
-    // Until now the broker's memory could have hidden a hole in the segment.
+    // Restart the broker, since data in its memory could hide a hole in the segment.
     run.cluster.kill(1);
     run.start(1);
     run.expectFullService(ORDERS);

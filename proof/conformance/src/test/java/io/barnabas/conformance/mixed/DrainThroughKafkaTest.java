@@ -14,7 +14,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Kafka's brokers hide the values of settings that they do not know. */
+/**
+ * The drain command must not trust a Kafka broker, which hides the values of configs that it does
+ * not know.
+ */
 @Tag("long")
 @Timeout(300)
 class DrainThroughKafkaTest {

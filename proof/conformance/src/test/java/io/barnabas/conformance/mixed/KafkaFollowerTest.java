@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Node 2 is ours and leads; node 3 is Kafka's and follows. */
+/** Tests a partition with a Barnabas leader (node 2) and a Kafka follower (node 3). */
 @Tag("long")
 @Timeout(300)
 class KafkaFollowerTest {
@@ -49,7 +49,10 @@ class KafkaFollowerTest {
     }
   }
 
-  /** Several times, because each read has to end a fetch that would wait longer than it may. */
+  /**
+   * Reads the end offset repeatedly. Each read must complete the follower's pending fetch early,
+   * because that fetch waits longer than the read may take.
+   */
   private static void assertEndIsTold(MixedCluster cluster) throws Exception {
     for (int i = 0; i < 20; i++) {
       var ends = cluster.admin().listOffsets(Map.of(PARTITION, OffsetSpec.latest()));

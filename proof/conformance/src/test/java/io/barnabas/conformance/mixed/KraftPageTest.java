@@ -20,7 +20,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the page "Migrate a running KRaft cluster". {@link ReplacementTest} adds the load. */
+/**
+ * Runs the commands of the page "Migrate a running KRaft cluster". {@link ReplacementTest} covers
+ * the migration under load.
+ */
 @Tag("long")
 @Timeout(900)
 class KraftPageTest {

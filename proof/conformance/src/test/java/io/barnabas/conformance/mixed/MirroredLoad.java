@@ -30,7 +30,7 @@ final class MirroredLoad implements AutoCloseable {
         CompletableFuture.runAsync(this::write, task -> Thread.ofPlatform().daemon().start(task));
   }
 
-  /** A single node that {@link #start} takes. Closing it is left to the caller. */
+  /** Creates a single-node cluster for {@link #start}. The caller must close it. */
   static MixedCluster source(Path folder) {
     return new MixedCluster(folder, MixedCluster.BOTH)
         .withFixedVoters()
@@ -59,14 +59,14 @@ final class MirroredLoad implements AutoCloseable {
     }
   }
 
-  /** Waits until each partition has one more number, and returns the count of all. */
+  /** Waits until each partition has one more record, and returns the total count. */
   int awaitProgress() {
     int wanted = acknowledged.get() + Load.PARTITIONS;
     source.await(() -> assertThat(acknowledged).hasValueGreaterThanOrEqualTo(wanted));
     return wanted;
   }
 
-  /** Returns the count of all numbers. */
+  /** Stops the producer and returns the number of acknowledged records. */
   int stop() {
     close();
     return acknowledged.get();

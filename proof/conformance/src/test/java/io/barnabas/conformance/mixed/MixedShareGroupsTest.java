@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Leaders and share coordinators of either make work for each other. */
+/** Partition leaders and share coordinators interoperate between Kafka and Barnabas. */
 @Tag("long")
 @Timeout(900)
 class MixedShareGroupsTest {

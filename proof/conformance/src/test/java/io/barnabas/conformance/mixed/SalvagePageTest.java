@@ -22,14 +22,17 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types "Verify and salvage" on a cluster's node that has the only replica of a partition. */
+/**
+ * Runs the commands of "Verify and salvage" on a cluster node that has the only replica of a
+ * partition.
+ */
 @Tag("long")
 @Timeout(600)
 class SalvagePageTest {
   private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
   private static final String EXAMPLE = "/var/lib/barnabas";
 
-  /** Its bytes read "LOST". */
+  /** The value of the record to corrupt. Its bytes spell "LOST". */
   private static final int DOOMED = 0x4c4f5354;
 
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)

@@ -20,15 +20,16 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 
 /**
- * What the deliberate differences from Kafka cost kcat and the Java client. Three nodes have slow
- * syncs, then slow links; over those, one dies and comes back with a corrupt segment.
+ * Measures how our deliberate differences from Kafka affect kcat and the Java client. Three nodes
+ * first have slow syncs, then a slow network. On the slow network, one node dies and restarts with
+ * a corrupt segment.
  */
 final class SlowDay {
   private static final int SYNC_MS = 300;
   private static final Duration ROUND_TRIP = Duration.ofMillis(1_200);
 
   /**
-   * Over slower links a new connection to the quorum times out, and Kafka does not start either.
+   * With a longer round trip, a restarting node times out connecting to the quorum, in Kafka too.
    */
   private static final Duration ROUND_TRIP_OF_RESTART = Duration.ofMillis(500);
 
@@ -70,7 +71,10 @@ final class SlowDay {
     loseFollowingVoter();
   }
 
-  /** Leader epochs are only reported: on a busy machine they may change at any time. */
+  /**
+   * Runs each kind of client on the topic. Leader epoch changes are reported but not asserted,
+   * since a busy machine can cause them at any time.
+   */
   private void serve(String topic) throws Exception {
     int epoch = leaderEpoch(topic);
     run.expect(topic + ", kcat writes", () -> write(topic, "enable.idempotence=true"));
@@ -81,7 +85,10 @@ final class SlowDay {
     run.report.add("%s, new leader epochs: %d".formatted(topic, leaderEpoch(topic) - epoch));
   }
 
-  /** An election over these links would take longer than its time-out, in Kafka too. */
+  /**
+   * Kills a voter that is not the active controller. On this slow network an election would time
+   * out, in Kafka too.
+   */
   private void loseFollowingVoter() throws Exception {
     int lost = run.cluster.activeController() == 1 ? 2 : 1;
     run.cluster.kill(lost);

@@ -10,8 +10,8 @@ import java.util.concurrent.TimeUnit;
 import org.apache.kafka.clients.producer.KafkaProducer;
 
 /**
- * One node of three takes a second for each sync. A write that takes less has not waited for it,
- * and one such write is all that a goal asks for. The other times are only reported.
+ * One of three nodes takes a second per sync, so a faster write cannot have waited for that node.
+ * One such write meets a goal; the other latencies are only reported.
  */
 final class SlowNode {
   private static final int SYNC_MS = 1_000;
@@ -71,7 +71,10 @@ final class SlowNode {
     }
   }
 
-  /** These two topics have no other replica to move to. */
+  /**
+   * Reports one topic's write latency while another topic rolls a segment. Both have their only
+   * replica on the slow node.
+   */
   private void reportRoll() throws Exception {
     try (var other = run.producer(90_000, 500_000)) {
       Future<?> rolled = run.send(other, ROLLING, 200);

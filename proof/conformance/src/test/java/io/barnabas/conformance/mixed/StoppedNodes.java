@@ -12,12 +12,12 @@ import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
 
-/** Ordinary days on which nodes are shut down, and Kafka goes on with what is left. */
+/** Routine shutdowns, after which Kafka keeps serving from the remaining nodes. */
 final class StoppedNodes {
   private static final String ORDERS = "orders";
   private static final TopicPartition PARTITION = new TopicPartition(ORDERS, 0);
 
-  /** Over twice as long as a broker takes to call its disk slow. */
+  /** More than twice the time that a broker needs to detect a slow disk. */
   private static final Duration SLOW_PERIOD = Duration.ofSeconds(12);
 
   private StoppedNodes() {}

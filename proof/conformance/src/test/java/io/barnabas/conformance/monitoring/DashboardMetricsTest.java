@@ -25,7 +25,9 @@ import org.apache.kafka.common.quota.ClientQuotaEntity;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The metrics that stock dashboards read follow what clients do, under both usual names. */
+/**
+ * The metrics used by stock dashboards reflect client activity, under both common naming schemes.
+ */
 class DashboardMetricsTest {
   private static final String ERRORS = "kafka_network_requestmetrics_errors";
   private static final String CONNECTIONS =
@@ -87,14 +89,17 @@ class DashboardMetricsTest {
     }
   }
 
-  /** A client above its quota is not served for a minute, and its next requests wait. */
+  /**
+   * Fills the request queue: a client over its quota is throttled for a minute, so its next
+   * requests wait.
+   */
   private void throttle(Operator operator, int port) throws Exception {
     var quota =
         new ClientQuotaAlteration(
             new ClientQuotaEntity(Map.of("client-id", "q")),
             List.of(new ClientQuotaAlteration.Op("request_percentage", 1e-9)));
     operator.admin().alterClientQuotas(List.of(quota)).all().get();
-    // Metadata v1 of no topic, from the client q.
+    // A Metadata v1 request with no topics and client id "q".
     byte[] request =
         HexFormat.of().parseHex("0000000f" + "0003000100000001" + "000171" + "00000000");
     try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), port)) {

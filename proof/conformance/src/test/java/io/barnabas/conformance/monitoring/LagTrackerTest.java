@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the console's lag check reads of a real broker, and that it reads nothing twice. */
+/** Tests the console's lag check against a real broker, including that it reads nothing twice. */
 class LagTrackerTest {
   private static final long NOW_MS = System.currentTimeMillis();
   private static final TopicPartition FIRST = new TopicPartition("orders", 0);
@@ -52,7 +52,7 @@ class LagTrackerTest {
             "lag"));
   }
 
-  /** Three records that are three, two and one second old. */
+  /** Writes three records to each partition, with timestamps three, two and one seconds ago. */
   private static void write(Operator operator, int partitions, int bytes) {
     for (int partition = 0; partition < partitions; partition++) {
       for (int age = 3; age > 0; age--) {
@@ -62,7 +62,7 @@ class LagTrackerTest {
                 .send(
                     new ProducerRecord<>(
                         "orders", partition, NOW_MS - age * 1_000L, "key", "x".repeat(bytes)));
-        // To a topic that was created anew, retries could bring them in another order.
+        // Flush each record, because retries could reorder writes to a recreated topic.
         operator.producer().flush();
       }
     }
@@ -209,7 +209,10 @@ class LagTrackerTest {
     }
   }
 
-  /** Reads on until the tracker relies on what it has, so that the next change must be noticed. */
+  /**
+   * Waits for the expected lag, then reads again until the tracker uses its cache. The next change
+   * thus tests cache invalidation.
+   */
   private void awaitLag(Cluster cluster, String expected) {
     Eventually.holds(
         () -> lags(tracker.read(cluster)).contains(expected), () -> lags(tracker.read(cluster)));

@@ -46,7 +46,7 @@ class MBeansTest {
   private final int jmxPort = Ports.free();
 
   @Test
-  @SuppressWarnings("BanJNDI") // the registry is that of the broker which this test starts
+  @SuppressWarnings("BanJNDI") // connects only to this test's own broker
   void eachOfKafkasIsServedOrHasAReasonInTheReference() throws Exception {
     try (BrokerProcess broker = BrokerProcess.start(settings());
         Operator operator = new Operator(broker)) {
@@ -57,7 +57,7 @@ class MBeansTest {
               new JMXServiceURL(
                   "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi"))) {
         MBeanServerConnection beans = jmx.getMBeanServerConnection();
-        // The MBeans are renewed one after the other, so none of them tells that all are.
+        // MBeans are refreshed one at a time, so retry all assertions together.
         Supplier<Throwable> complaint = () -> catchThrowable(() -> assertShowTheUse(beans));
         Eventually.holds(() -> complaint.get() == null, complaint);
       }
@@ -171,7 +171,10 @@ class MBeansTest {
     }
   }
 
-  /** Each attribute behind its MBean's name, with the list's version and directory. */
+  /**
+   * Returns an "MBean attribute" line per attribute, with the version and directory normalized to
+   * match Kafka's list.
+   */
   private static Set<String> served(MBeanServerConnection beans) throws JMException, IOException {
     Set<String> served = new TreeSet<>();
     for (ObjectName name : beans.queryNames(new ObjectName("kafka.*:*"), null)) {
@@ -207,7 +210,7 @@ class MBeansTest {
         .isEmpty();
   }
 
-  /** The names in the first column of the reference's table. */
+  /** Returns the metrics in the "Not served" table of the metrics reference. */
   private static List<String> notServed() throws IOException {
     String page = Files.readString(Path.of("../../docs/reference/metrics.md"));
     return page.substring(

@@ -176,7 +176,10 @@ class NodeAlertsTest {
     return settings;
   }
 
-  /** A test can't choose how full this machine's disk is, so promtool plays the samples. */
+  /**
+   * Feeds synthetic samples to promtool, because a test cannot control the machine's free disk
+   * space.
+   */
   @Test
   void littleFreeSpaceFiresItsRuleAfterFiveMinutes() throws Exception {
     play(

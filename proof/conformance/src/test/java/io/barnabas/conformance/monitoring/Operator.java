@@ -16,7 +16,8 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The official clients on one broker, for tests that cause something and look at what it reports.
+ * Kafka's admin client and producer, for tests that trigger an event and check how the broker
+ * reports it.
  */
 public final class Operator implements AutoCloseable {
   private static final Pattern CONSOLE =
@@ -43,7 +44,7 @@ public final class Operator implements AutoCloseable {
             new StringSerializer());
   }
 
-  /** Waits until the node is ready. */
+  /** Waits until the node is ready, and returns its console port. */
   public static int consolePort(BrokerProcess process) throws IOException {
     return Integer.parseInt(process.awaitOutput(CONSOLE).group(1));
   }
@@ -60,7 +61,7 @@ public final class Operator implements AutoCloseable {
     return producer;
   }
 
-  /** A topic of one partition, with the preferred leader first. */
+  /** Creates a topic with one partition. The first replica is the preferred leader. */
   public void create(String topic, List<Integer> replicas, Map<String, String> configs)
       throws Exception {
     admin
@@ -69,7 +70,7 @@ public final class Operator implements AutoCloseable {
         .get();
   }
 
-  /** Records of 200 bytes. */
+  /** Writes records of 200 bytes. */
   public void write(String topic, int count) throws Exception {
     String value = "x".repeat(200);
     for (int i = 1; i < count; i++) {

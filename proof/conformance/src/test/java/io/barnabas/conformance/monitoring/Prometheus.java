@@ -25,7 +25,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
 /**
- * A real Prometheus with the shipped rules, which fire here without waiting for their {@code for}.
+ * A real Prometheus with the shipped alert rules. Their {@code for} clauses are removed, so alerts
+ * fire immediately.
  */
 public final class Prometheus implements AutoCloseable {
   static final Path RULES = Path.of("../../config/prometheus-alerts.yml").toAbsolutePath();
@@ -90,12 +91,12 @@ public final class Prometheus implements AutoCloseable {
     Eventually.holds(() -> firing().containsAll(List.of(alerts)), this::firing);
   }
 
-  /** Waits until none fires but perhaps the one for this machine's own free space. */
+  /** Waits until no alert fires, ignoring the alert about the test machine's free disk space. */
   public void awaitQuiet() {
     Eventually.holds(() -> Set.of("LogDirectoryLowOnSpace").containsAll(firing()), this::firing);
   }
 
-  /** The names of the alerts, without their prefix. */
+  /** Returns the names of the firing alerts, without the "Barnabas" prefix. */
   public Set<String> firing() {
     return query("ALERTS{alertstate='firing'}").findValuesAsText("alertname").stream()
         .map(name -> name.replace("Barnabas", ""))
@@ -103,7 +104,7 @@ public final class Prometheus implements AutoCloseable {
   }
 
   private JsonNode query(String query) {
-    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100)); // the pace of polling
+    LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(100)); // limits the polling rate
     URI uri =
         URI.create(
             "http://127.0.0.1:" + port + "/api/v1/query?query=" + URLEncoder.encode(query, UTF_8));

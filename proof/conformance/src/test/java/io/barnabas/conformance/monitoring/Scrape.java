@@ -18,7 +18,7 @@ record Scrape(String page) {
     }
   }
 
-  /** Of the series that begin so. */
+  /** Sums the series that start with the given text. */
   double sum(String start) {
     return page.lines()
         .filter(line -> line.startsWith(start))

@@ -65,11 +65,16 @@ import org.apache.kafka.server.policy.CreateTopicPolicy;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporter;
 import org.apache.kafka.server.telemetry.ClientTelemetryExporterProvider;
 
-/** A company's plugins, one of each kind. They note their calls in the file of {@code acme.log}. */
+/**
+ * A fictional company's plugins, one of each kind. They log their calls to the file set by {@code
+ * acme.log}.
+ */
 public final class Acme {
   private Acme() {}
 
-  /** Misbehaves for names that ask for it. */
+  /**
+   * Base class that logs calls. Special names in a call make it misbehave, for example by hanging.
+   */
   public abstract static class Noting {
     private Path log;
 
@@ -111,7 +116,7 @@ public final class Acme {
     }
   }
 
-  /** Reads a file of the system class path, and gives its text or length. */
+  /** Provides the text or length of a resource on the system class path. */
   public static final class Shelf implements ConfigProvider {
     @Override
     public ConfigData get(String path) {
@@ -135,7 +140,10 @@ public final class Acme {
     public void close() {}
   }
 
-  /** A password is its user's name and a JAAS option; a token is "badge-" and the name. */
+  /**
+   * Accepts the user name plus the JAAS option {@code suffix} as a password, and "badge-" plus the
+   * user name as a token.
+   */
   public static final class Directory extends Noting implements AuthenticateCallbackHandler {
     private String mechanism;
     private Object suffix;
@@ -185,7 +193,7 @@ public final class Acme {
         text, Set.of(), nowMs + 3_600_000, text.replace("badge-", ""), nowMs);
   }
 
-  /** Gives its JAAS option as the token or the password. */
+  /** Supplies the JAAS option {@code secret} as the token or password. */
   public static final class Wallet implements AuthenticateCallbackHandler {
     private String secret;
 
@@ -207,7 +215,9 @@ public final class Acme {
     public void close() {}
   }
 
-  /** Kafka's own modules for passwords never ask their handler. */
+  /**
+   * Gets the password from the callback handler, which Kafka's own password login modules never do.
+   */
   public static final class AskingModule extends ScramLoginModule {
     @Override
     public void initialize(
@@ -226,7 +236,7 @@ public final class Acme {
     }
   }
 
-  /** Has more than a type and a name. */
+  /** A principal with a custom field in addition to its type and name. */
   static final class Employee extends KafkaPrincipal {
     final String door;
 
@@ -272,9 +282,15 @@ public final class Acme {
     }
   }
 
-  /** Allows all but secrets, and what an ACL names. Only nodes may create any topic they like. */
+  /**
+   * Denies names that contain "secret", and treats every ACL as a denial. Only nodes have Create on
+   * the cluster.
+   */
   public static final class Guard extends Noting implements Authorizer {
-    /** Kafka has one instance for the broker, and one for the controller. */
+    /**
+     * Static, because Kafka creates separate authorizer instances for the broker and the
+     * controller.
+     */
     private static final Set<AclBinding> ACLS = ConcurrentHashMap.newKeySet();
 
     private Object isReady;

@@ -42,8 +42,8 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
 /**
- * The settings of a node with all of {@link Acme}'s plugins, and its clients. Staff log in at a
- * port of their own.
+ * The settings and clients of a node with all of {@link Acme}'s plugins. Staff users authenticate
+ * on a separate listener.
  */
 public record AcmeNode(BrokerSettings settings, int staffPort) {
   private static final String KAFKA = "org.apache.kafka.common.security.";
@@ -114,7 +114,7 @@ public record AcmeNode(BrokerSettings settings, int staffPort) {
     return jar;
   }
 
-  /** A line without a value removes the setting. */
+  /** Applies {@code name=value} lines. A line without a value removes the setting. */
   AcmeNode with(String... lines) {
     BrokerSettings changed = settings;
     for (String line : String.join("\n", lines).lines().toList()) {
@@ -236,7 +236,7 @@ public record AcmeNode(BrokerSettings settings, int staffPort) {
             .encodeToString((user + ":" + password).getBytes(StandardCharsets.UTF_8));
   }
 
-  /** The status and the body of a GET at the port that a setting names. */
+  /** Sends a GET to the port configured by {@code portSetting}, and returns the status and body. */
   String get(String portSetting, String path, String authorization) throws IOException {
     var http =
         (HttpURLConnection)

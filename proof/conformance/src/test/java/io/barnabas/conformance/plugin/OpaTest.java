@@ -28,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The manual's recipe for an authorizer that keeps no ACLs. */
+/** Tests the manual's setup for Open Policy Agent, an authorizer that stores no ACLs. */
 @Tag("long")
 @Timeout(240)
 class OpaTest {
@@ -43,7 +43,7 @@ class OpaTest {
         .with("opa.authorizer.url", "http://127.0.0.1:" + agentPort + "/allow");
   }
 
-  /** Allows all but secrets. */
+  /** Starts a fake policy agent that denies only requests containing "secret". */
   private static HttpServer agent() throws IOException {
     var address = new InetSocketAddress(InetAddress.getLoopbackAddress(), Ports.free());
     HttpServer agent =

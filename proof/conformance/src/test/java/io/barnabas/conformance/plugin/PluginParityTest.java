@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The same jar runs on Apache Kafka and here. */
+/** Runs the same plugin jar on Apache Kafka and Barnabas, and compares the results. */
 @Tag("long")
 @Timeout(300)
 class PluginParityTest {
@@ -77,7 +77,8 @@ class PluginParityTest {
       produceAndConsume(node);
       administer(ann);
     }
-    // Each make has its own configs for internal topics, and creates them at its own time.
+    // Ignore internal topics: Kafka and Barnabas create them at different times and with different
+    // configs.
     node.calls().stream().filter(it -> !it.contains("__")).forEach(seen::add);
     return List.copyOf(seen);
   }

@@ -40,7 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Public plugins, bad ones, and clusters. */
+/** Tests third-party plugins, faulty plugins, and plugins in a cluster. */
 @Tag("long")
 @Timeout(240)
 class PluginSetupsTest {
@@ -69,7 +69,7 @@ class PluginSetupsTest {
       }
       node.awaitCall("create hang-create");
       assertThat(ann.listTopics().names().get()).isEmpty();
-      // It waits for its turn behind the creation.
+      // The deletion queues behind the hanging creation.
       assertThatThrownBy(ann.deleteTopics(List.of("hang-create")).all()::get)
           .hasCauseInstanceOf(UnknownTopicOrPartitionException.class);
       for (String plugin : List.of("Directory", "Badges", "Guard", "Rules")) {
@@ -169,7 +169,7 @@ class PluginSetupsTest {
               .hasCauseInstanceOf(SaslAuthenticationException.class);
         }
       }
-      try (Admin ann = node.admin()) { // until it has authenticated again
+      try (Admin ann = node.admin()) { // Keep the client busy until it has re-authenticated.
         while (node.calls().stream().filter(it -> it.startsWith("build ann")).count() < 4) {
           ann.listGroups().all().get();
         }
@@ -359,7 +359,7 @@ class PluginSetupsTest {
     String classPath = "CLASSPATH=" + files + ":" + AcmeNode.jar(folder);
     String bootstrap = "--bootstrap-server=127.0.0.1:" + Ports.free();
 
-    // Each gets as far as the mistake behind the provider's value.
+    // Each program must resolve the provider's value, and then fail on a deliberate config error.
     assertThat(
             Command.run(
                     "",

@@ -78,7 +78,7 @@ class PluginsTest {
     assertThat(broker.stdout() + " " + broker.stderr()).doesNotContain("lacks a verdict");
   }
 
-  /** Without idempotence and retries, nothing would put them back in order. */
+  /** Without idempotence and retries, nothing would correct a reordering by the broker. */
   @ParameterizedTest
   @ValueSource(booleans = {false, true})
   void requestsKeepTheirOrderWhileDecisionsTakeUnevenTimes(boolean isIdempotent) throws Exception {

@@ -36,8 +36,9 @@ import org.apache.kafka.common.serialization.ByteArraySerializer;
 import org.slf4j.Logger;
 
 /**
- * Does what the scripts do with Confluent's Java client, in a class loader of its own. Its
- * serializers are not on Maven Central, so the five bytes before a value are written here.
+ * Runs the Python and JavaScript scripts' scenario with Confluent's Java client, in a separate
+ * class loader. Confluent's serializers are not on Maven Central, so this class writes the
+ * five-byte value prefix itself.
  */
 final class JavaClient {
   private static final String TOPIC = "java-avro";
@@ -51,7 +52,7 @@ final class JavaClient {
     this.cluster = cluster;
   }
 
-  /** What a script would have printed so far. */
+  /** Returns the output so far, in the scripts' format. */
   String output() {
     return String.join("\n", lines);
   }
@@ -151,7 +152,9 @@ final class JavaClient {
     return Map.of("bootstrap.servers", cluster.bootstrapServers());
   }
 
-  /** With a new client, which has nothing cached, and fails over by itself. */
+  /**
+   * Calls a method on a new registry client, which has an empty cache and does its own failover.
+   */
   private Object call(
       ClassLoader loader, int first, String method, List<Class<?>> types, Object... arguments) {
     List<String> urls = new ArrayList<>(cluster.urls());

@@ -43,7 +43,7 @@ class RegistryClientsTest {
 
   @TempDir Path folder;
 
-  /** A client that runs, and what it has printed. */
+  /** A running client and its output. */
   private record Running(BooleanSupplier isAlive, Supplier<String> output) {
     List<String> registrations() {
       return output.get().lines().filter(line -> line.startsWith("registered ")).toList();
@@ -71,7 +71,8 @@ class RegistryClientsTest {
         List<Running> clients = new ArrayList<>();
         clients.add(new Running(python.process()::isAlive, python::output));
         clients.add(new Running(node.process()::isAlive, node::output));
-        // Java starts in no time, and would be hundreds of versions ahead.
+        // Wait for the scripts first. The Java client starts much faster, and would get hundreds of
+        // versions ahead.
         awaitMore(clients, 1);
         Thread.ofPlatform().daemon().start(javaRun);
         clients.add(new Running(() -> !javaRun.isDone(), java::output));
@@ -122,7 +123,10 @@ class RegistryClientsTest {
                     program, script, cluster.bootstrapServers(), String.join(" ", cluster.urls())));
   }
 
-  /** Ends early if a client fails; the class's time-out ends one that hangs. */
+  /**
+   * Waits until each client has registered {@code count} more schemas or has exited. The test's
+   * timeout catches a hanging client.
+   */
   private static void awaitMore(List<Running> clients, int count) throws InterruptedException {
     List<Integer> before = clients.stream().map(it -> it.registrations().size()).toList();
     for (int i = 0; i < clients.size(); i++) {
@@ -137,7 +141,7 @@ class RegistryClientsTest {
     }
   }
 
-  /** Each node has exactly the versions that the clients were told, each with an id of its own. */
+  /** Asserts that each node has exactly the acknowledged schema versions, each with a unique id. */
   private static void verify(RegistryCluster cluster, List<Running> clients) {
     List<String> told = clients.stream().flatMap(it -> it.registrations().stream()).toList();
     assertThat(clients)

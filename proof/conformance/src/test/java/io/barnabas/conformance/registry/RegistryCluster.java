@@ -65,7 +65,7 @@ final class RegistryCluster implements AutoCloseable {
         .collect(Collectors.joining(","));
   }
 
-  /** Waits until {@code _schemas} is in sync on all nodes, and gives its leader. */
+  /** Waits until {@code _schemas} is in sync on all nodes, and returns its leader. */
   int awaitReplicated() {
     IntStream.rangeClosed(1, 3).forEach(node -> get(node, "/subjects"));
     try (OfficialAdmin admin = Clients.newest(nodes.broker(1)).admin()) {
@@ -92,7 +92,10 @@ final class RegistryCluster implements AutoCloseable {
             .POST(HttpRequest.BodyPublishers.ofString(body)));
   }
 
-  /** Repeats what is retriable, and goes on to the next node only where one is down. */
+  /**
+   * Retries retriable errors on the same node, and moves to the next node only if the current node
+   * is down.
+   */
   private JsonNode succeed(int firstNode, String path, HttpRequest.Builder request) {
     AtomicInteger node = new AtomicInteger(firstNode - 1);
     AtomicReference<HttpResponse<String>> last = new AtomicReference<>();
@@ -119,7 +122,7 @@ final class RegistryCluster implements AutoCloseable {
     }
   }
 
-  /** Kills the nodes: the last to shut down would wait for a quorum that is gone. */
+  /** Kills the nodes, because in a clean shutdown the last node would wait for the lost quorum. */
   @Override
   public void close() throws IOException {
     http.shutdownNow();

@@ -59,7 +59,7 @@ class RegistryFailoverTest {
         var one = Map.of(new TopicPartition("_schemas", 0), List.of(first));
         assertThat(new ReassignmentAdmin(client).begin(one)).isEmpty();
       }
-      // A running node leaves the reassignment alone.
+      // Restart a node, because a node that is already running does not undo the reassignment.
       int restarted = first % 3 + 1;
       cluster.nodes().process(restarted).kill();
       cluster.nodes().restart(restarted);
@@ -90,7 +90,10 @@ class RegistryFailoverTest {
     }
   }
 
-  /** The request waits in the socket, and is the first thing that the node sees. */
+  /**
+   * Pauses the leader, and requests a schema registered during the pause. The request waits in the
+   * socket, so the node sees it as soon as it resumes.
+   */
   private void pauseAndAskForWhatItMissed(RegistryCluster cluster, int leader) throws IOException {
     String pid = Long.toString(cluster.nodes().process(leader).pid());
     URI url = URI.create(cluster.urls().get(leader - 1));

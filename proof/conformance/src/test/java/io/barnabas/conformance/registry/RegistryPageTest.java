@@ -23,7 +23,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the curl commands of the page "Schema registry", and compares what it shows. */
+/**
+ * Runs the curl commands of the page "Schema registry", and compares their output with the page.
+ */
 @Tag("long")
 class RegistryPageTest {
   private static final Pattern EXAMPLE = Pattern.compile("(?m)^\\$ (.*)\n(.*)$");

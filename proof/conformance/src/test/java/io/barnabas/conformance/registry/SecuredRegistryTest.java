@@ -26,7 +26,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three nodes with SASL and an authorizer, which compact and expire producers at once. */
+/**
+ * Tests the registry on three nodes with SASL and an authorizer, and with immediate compaction and
+ * producer expiry.
+ */
 @Tag("long")
 @Timeout(600)
 class SecuredRegistryTest {
@@ -89,7 +92,10 @@ class SecuredRegistryTest {
         "/subjects/%s/versions --json {\"schema\":\"\\\"%s\\\"\"}".formatted(subject, type));
   }
 
-  /** Repeats what is retriable. The request is a path, and then further arguments of curl. */
+  /**
+   * Calls the registry, retrying retriable errors. {@code request} is a path followed by further
+   * curl arguments.
+   */
   private String call(String user, int node, String request) {
     String curl = "curl -s -m 60 -u " + user + ":secret " + urls.get(node - 1) + request;
     AtomicReference<String> body = new AtomicReference<>("");

@@ -11,7 +11,7 @@ import org.apache.kafka.clients.producer.KafkaProducer;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.serialization.ByteArraySerializer;
 
-/** Kafka's producer, which sends each list of records as one batch. */
+/** Wraps Kafka's producer to send each list of records as one batch. */
 record ValidatedWriter(KafkaProducer<byte[], byte[]> producer) implements AutoCloseable {
   static final String VALUES = "confluent.value.schema.validation";
 
@@ -35,7 +35,7 @@ record ValidatedWriter(KafkaProducer<byte[], byte[]> producer) implements AutoCl
             .toList());
   }
 
-  /** For each record its offset, or its error. */
+  /** Returns each record's offset or error. */
   List<String> send(List<ProducerRecord<byte[], byte[]>> records) {
     var sent = records.stream().map(producer::send).toList();
     producer.flush();

@@ -38,9 +38,9 @@ import javassist.CtClass;
 import javassist.Modifier;
 import javassist.NotFoundException;
 
-/** Compares two builds, each as {@link KeepApi} has written it. */
+/** Compares the public APIs of two builds, using the signature jars written by {@link KeepApi}. */
 record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts artifacts) {
-  /** Each release of Kafka may add to these, so a switch over one needs a default. */
+  /** Enums that any Kafka release may extend, so callers' switches over them need a default. */
   private static final Set<String> GROW_WITH_KAFKA =
       Set.of(
           "io.barnabas.protocol.ApiKey",
@@ -52,7 +52,8 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
     JApiCmpArchive old = unzipped(oldJarGz, scratch);
     JApiCmpArchive current = unzipped(currentJarGz, scratch);
     Options options = Options.newDefault();
-    // Optional dependencies, and libraries that only an old release used.
+    // Ignore missing third-party classes: optional dependencies, and libraries that only an old
+    // release used.
     options.addIgnoreMissingClassRegularExpression("(?!io\\.barnabas\\.).*");
     return new ApiComparison(
         new JarArchiveComparator(JarArchiveComparatorOptions.of(options)).compare(old, current),
@@ -74,7 +75,7 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
     return breaks;
   }
 
-  /** The types that are a promise now, and were none. */
+  /** Returns the types that are public API now but were not in the old build. */
   List<String> addedPromises() {
     return classes.stream()
         .filter(it -> !wasPromised(it))
@@ -83,7 +84,10 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
         .toList();
   }
 
-  /** A class may move, as long as each artifact that gave it still does. */
+  /**
+   * Finds artifacts that no longer provide a class. A class may move, if every artifact that
+   * provided it still does so transitively.
+   */
   private Set<String> lostFromClassPaths() {
     Set<String> kept =
         classes.stream()
@@ -103,7 +107,7 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
 
   private static List<String> signatureChanges(JApiClass type) {
     List<String> changes = new ArrayList<>();
-    // No program implements a sealed type, so a new method in it breaks none.
+    // Applications cannot implement a sealed type, so adding a method to it is compatible.
     boolean wasSealed = Cases.isSealed(type.getOldClass().orElseThrow());
     Map<JApiCompatibility, String> parts = new LinkedHashMap<>();
     parts.put(type, "");
@@ -157,7 +161,7 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
     if (wasOpen && Cases.isSealed(current)) {
       changes.add("became sealed");
     }
-    // A record pattern lists the components, so no added constructor or accessor keeps it working.
+    // Changed components break record patterns, even if the old constructor and accessors are kept.
     Optional<RecordComponents> components = RecordComponents.of(model(old));
     if (components.isPresent()
         && RecordComponents.of(model(current)).filter(components.get()::hasPatternOf).isEmpty()) {
@@ -183,7 +187,10 @@ record ApiComparison(List<JApiClass> classes, Artifacts oldArtifacts, Artifacts 
     return type.getOldClass().filter(ApiComparison::isPromised).isPresent();
   }
 
-  /** Whether other packages see it, and neither it nor anything around it is internal. */
+  /**
+   * Whether the type is public API: visible to other packages, and not marked internal by itself,
+   * an enclosing type or its package.
+   */
   private static boolean isPromised(CtClass type) {
     int modifiers = type.getModifiers();
     if (!(Modifier.isPublic(modifiers) || Modifier.isProtected(modifiers))

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Plants breaks in small checkouts. */
+/** Checks that deliberate API breaks in small sample checkouts are detected. */
 class ApiComparisonTest {
   @TempDir Path folder;
   private Checkout old;
@@ -36,7 +36,7 @@ class ApiComparisonTest {
       module(path, dependency, source, "", "21");
     }
 
-    /** Its artifact has the name of its folder. */
+    /** Creates and compiles a module whose artifact id is its folder name. */
     void module(String path, String dependency, String source, String packageMark, String java)
         throws IOException {
       Path module = root.resolve(path);

@@ -22,14 +22,18 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 
-/** Which shipped module may use which. Maven alone would allow every transitive dependency. */
+/**
+ * Enforces the allowed dependencies between shipped modules. Maven alone would allow every
+ * transitive dependency.
+ */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("quick")
 class ArchitectureTest {
   private static final Path ROOT = Path.of("../..");
 
   /**
-   * What the node uses. It must not use a feature, or the code in core that only a feature needs.
+   * The modules that broker/node may use. Excludes the features, and the core modules that only
+   * features need.
    */
   private static final List<String> OF_NODE =
       List.of(
@@ -59,7 +63,8 @@ class ArchitectureTest {
           entry("core/mirror-source", List.of("log", "replication")),
           entry("io/security", List.of()),
           entry("io/network", List.of("security")),
-          // Of network only NettyTransport, which a deprecated method of ClientSecurity takes.
+          // The library needs network only for NettyTransport, a parameter of a deprecated
+          // ClientSecurity method.
           entry("client/library", List.of("network", "security")),
           entry("broker/plugin", List.of("config", "metadata", "security")),
           entry("io/object-store", List.of("config", "security")),
@@ -91,7 +96,7 @@ class ArchitectureTest {
   private static final List<String> BASE =
       List.of("core/environment", "core/protocol", "core/record");
 
-  /** They put the others together, and may use all. */
+  /** The modules that assemble the product, and may use any module. */
   private static final List<String> TOP =
       List.of(
           "broker/assembly",

@@ -22,9 +22,10 @@ import org.w3c.dom.Document;
 import org.xml.sax.SAXException;
 
 /**
- * The Maven artifacts that programs may depend on.
+ * The Maven artifacts that applications may depend on.
  *
- * @param contents by artifact: its classes, and those of our artifacts that it passes on
+ * @param contents for each artifact, its class names and the Barnabas artifacts that it exposes
+ *     transitively
  */
 record Artifacts(Map<String, Set<String>> contents) {
   /** The top folders of the product. A module uses only modules of its own or an earlier folder. */

@@ -8,11 +8,13 @@ import javassist.CtClass;
 import javassist.CtField;
 import javassist.Modifier;
 
-/** Compares what a switch without a default has to name, which japicmp does not. */
+/** Finds changes that break exhaustive switches, which japicmp does not detect. */
 final class Cases {
   private Cases() {}
 
-  /** What a switch that was exhaustive over the old type misses of the current one. */
+  /**
+   * Returns the cases of the current type that an exhaustive switch over the old type would miss.
+   */
   static List<String> added(CtClass old, CtClass current) {
     if (old.isEnum()) {
       List<String> added = new ArrayList<>(constants(current));
@@ -33,13 +35,16 @@ final class Cases {
     return isSealed(type) && Modifier.isAbstract(type.getModifiers());
   }
 
-  /** With a hidden case, every switch outside the package has a default. */
+  /** Whether other packages can name every case. If not, their switches already have a default. */
   private static boolean canBeNamed(CtClass sealed) {
     return permitted(sealed).stream()
         .allMatch(it -> Modifier.isPublic(it.getModifiers()) || (isClosed(it) && canBeNamed(it)));
   }
 
-  /** A new sealed type between the parent and its old cases is no new case. */
+  /**
+   * Returns the subtypes that the old cases do not cover. A sealed type inserted between the parent
+   * and its old cases does not count.
+   */
   private static List<String> uncovered(CtClass type, List<CtClass> oldCases) {
     if (oldCases.stream().anyMatch(it -> it.getName().equals(type.getName()))) {
       return List.of();

@@ -47,7 +47,10 @@ import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** A node with every feature that has routes or metrics of its own, and what it shows of them. */
+/**
+ * Starts a node with every feature that has HTTP routes or metrics, and lists those routes and
+ * metrics.
+ */
 final class FullNode implements AutoCloseable {
   private static final Pattern LABEL = Pattern.compile("[{,](\\w+)=\"");
   private static final Pattern REGISTRATION = Pattern.compile("REGISTER_(\\w+)_RECORD");
@@ -116,7 +119,7 @@ final class FullNode implements AutoCloseable {
         () -> send(Port.METRICS, "GET /ready").body());
   }
 
-  /** The series of topics, groups and links appear with the first of them. */
+  /** Creates a topic, groups and a link, because their metrics appear only once one exists. */
   void use(String mirrorSource) throws Exception {
     String servers = process.broker().bootstrapServers();
     String link =
@@ -148,7 +151,10 @@ final class FullNode implements AutoCloseable {
     assertThat(send(Port.PROXY, "GET /topics/t/partitions/0/records").body()).contains("offset");
   }
 
-  /** What the node has registered with beyond Kafka's, as in {@code BROKER barnabas.backup 0-1}. */
+  /**
+   * Returns the Barnabas-only features in the node's registration, such as {@code BROKER
+   * barnabas.backup 0-1}.
+   */
   Set<String> privateFeatures() {
     Set<String> lines = new TreeSet<>();
     for (String record : metadataLog().lines().toList()) {
@@ -177,7 +183,7 @@ final class FullNode implements AutoCloseable {
     }
   }
 
-  /** As in {@code GET /subjects/{subject}}. */
+  /** Returns a server's routes, such as {@code GET /subjects/{subject}}. */
   Set<String> routes(Port port) throws IOException {
     Files.writeString(askedRoutes, "");
     var _ = send(port, "GET " + port.pathThatAsksAllRouters);
@@ -189,7 +195,7 @@ final class FullNode implements AutoCloseable {
     return routes;
   }
 
-  /** Sends no body. */
+  /** Sends a request without a body. */
   HttpResponse<String> send(Port port, String methodAndPath) {
     String[] words = methodAndPath.split(" ", 2);
     URI uri = URI.create("http://127.0.0.1:" + settings.configs().get(port.setting) + words[1]);
@@ -198,7 +204,7 @@ final class FullNode implements AutoCloseable {
     return http.sendAsync(request, HttpResponse.BodyHandlers.ofString()).join();
   }
 
-  /** Each name of Prometheus, and once more with each of its labels. */
+  /** Returns each Prometheus metric name, plus a "name label" line for each of its labels. */
   Set<String> metrics() {
     Set<String> lines = new TreeSet<>();
     for (String sample : send(Port.METRICS, "GET /metrics").body().lines().toList()) {
@@ -211,8 +217,11 @@ final class FullNode implements AutoCloseable {
     return lines;
   }
 
-  /** Each attribute of each MBean but the JVM's. Of keys other than type and name, no value. */
-  @SuppressWarnings("BanJNDI") // the registry is that of the node which this class starts
+  /**
+   * Returns every attribute of every MBean except the JVM's. Only the keys type and name keep their
+   * values.
+   */
+  @SuppressWarnings("BanJNDI") // connects only to this class's own node
   Set<String> mbeans() {
     String url = "service:jmx:rmi:///jndi/rmi://127.0.0.1:" + jmxPort + "/jmxrmi";
     Set<String> lines = new TreeSet<>();

@@ -18,19 +18,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 
-/** Finds in bytecode where a stage could keep a failure that nobody sees. */
+/** Scans bytecode for completion stages whose failure could go unnoticed. */
 final class HiddenFailures {
   static final String DISCARDED = "discards a stage: end it with Stages.whenDone or its like";
   static final String UNCHECKED = "handles failures unchecked: use Stages.recovery or outcome";
 
   private static final Set<String> STAGES = Set.of("CompletionStage", "CompletableFuture");
 
-  /** They return the stage that they are called on. */
+  /** Methods that return the stage they are called on. */
   private static final Set<String> FLUENT = Set.of("orTimeout", "completeOnTimeout");
 
   private HiddenFailures() {}
 
-  /** One line for each place. */
+  /** Returns one line per finding. */
   static List<String> in(ClassModel type) {
     List<String> found = new ArrayList<>();
     type.methods().stream()
@@ -72,7 +72,10 @@ final class HiddenFailures {
             && !isRead(store.slot(), steps, at + 2));
   }
 
-  /** Up to the next store: a variable that is read at all is usually read before it. */
+  /**
+   * Whether the local variable is read before the next store to it. This heuristic finds most
+   * variables that are read at all.
+   */
   private static boolean isRead(int slot, List<Instruction> steps, int from) {
     boolean hasJumped = false;
     for (Instruction step : steps.subList(from, steps.size())) {
@@ -87,7 +90,10 @@ final class HiddenFailures {
     return false;
   }
 
-  /** Such as {@code logs.forEach(directory::delete)}. */
+  /**
+   * Detects a method reference whose returned stage is discarded, such as {@code
+   * logs.forEach(directory::delete)}.
+   */
   private static boolean isDiscardingReference(Instruction step) {
     return step instanceof InvokeDynamicInstruction lambda
         && lambda.bootstrapArgs().size() >= 3
@@ -103,7 +109,10 @@ final class HiddenFailures {
         && call.name().stringValue().matches("(handle|exceptionally).*");
   }
 
-  /** The handler is the last argument, or the last before an executor. Failure wraps recovery. */
+  /**
+   * Whether the handler comes from {@code Stages}, or from {@code Failure}, which wraps {@code
+   * Stages.recovery}. The handler is the last argument, or precedes the executor.
+   */
   private static boolean isCheckedHandler(List<Instruction> steps, int at) {
     boolean hasExecutor = ((InvokeInstruction) steps.get(at)).typeSymbol().parameterCount() == 2;
     return steps.subList(Math.max(0, at - (hasExecutor ? 4 : 1)), at).stream()

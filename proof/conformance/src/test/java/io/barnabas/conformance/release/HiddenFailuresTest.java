@@ -21,7 +21,10 @@ import org.junit.jupiter.api.Test;
 class HiddenFailuresTest {
   private static final Path ROOT = Path.of("../..");
 
-  /** Their failures go to the application or the terminal, which may expect any type. */
+  /**
+   * Modules exempt from the handler check. Their failures reach the application or the terminal,
+   * where any exception type may be expected.
+   */
   private static final List<String> CLIENTS = List.of("client/library", "app/cli", "adapters");
 
   @Test

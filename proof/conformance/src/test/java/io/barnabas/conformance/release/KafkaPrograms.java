@@ -32,9 +32,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * The programs of a release of Apache Kafka, asked for their options in this JVM. A program runs
- * until it calls its option parser, which hands itself over and never returns. So nothing is
- * printed, and nothing exits.
+ * Extracts the options of a Kafka release's tools by running them in this JVM. The option parsers
+ * are patched to pass themselves to this loader and never return, so no tool prints or exits.
  */
 final class KafkaPrograms extends URLClassLoader implements Consumer<Object> {
   private static final Map<String, String> PARSE_METHODS =
@@ -64,7 +63,10 @@ final class KafkaPrograms extends URLClassLoader implements Consumer<Object> {
     return new KafkaPrograms(jars);
   }
 
-  /** Maven has no bin folder, but each of its scripts runs one of these classes. */
+  /**
+   * Returns the main classes in Kafka's jars. They stand in for the bin scripts, which are not
+   * published to Maven.
+   */
   Set<String> mainClasses() throws IOException {
     Set<String> names = new TreeSet<>();
     for (Path jar : jars) {
@@ -88,7 +90,7 @@ final class KafkaPrograms extends URLClassLoader implements Consumer<Object> {
     return method.methodName().equalsString("main") && method.flags().has(AccessFlag.STATIC);
   }
 
-  /** Its subcommands and options, written as {@link ToolCatalog#options} writes ours. */
+  /** Returns a tool's subcommands and options in the format of {@link ToolCatalog#options}. */
   Set<String> options(String script, String mainClass) throws ReflectiveOperationException {
     Method main = loadClass(mainClass).getMethod("main", String[].class);
     CompletableFuture<Object> awaited = new CompletableFuture<>();
@@ -186,7 +188,7 @@ final class KafkaPrograms extends URLClassLoader implements Consumer<Object> {
     }
   }
 
-  /** {@code ((Consumer) getClass().getClassLoader()).accept(this)}. */
+  /** Emits {@code ((Consumer) getClass().getClassLoader()).accept(this)}. */
   private static void handOver(CodeBuilder code) {
     ClassDesc type = ClassDesc.of(Class.class.getName());
     ClassDesc loader = ClassDesc.of(ClassLoader.class.getName());

@@ -16,7 +16,9 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Every script, subcommand and option of Kafka's is here, or the manual says why it is not. */
+/**
+ * Barnabas has every Kafka script, subcommand and option, unless the manual explains its absence.
+ */
 @Timeout(300)
 class KafkaToolsTest {
   private static final String NEWEST = "4.4";
@@ -28,10 +30,10 @@ class KafkaToolsTest {
               + "|ClientCompatibilityTest|LogCompactionTester|OAuthCompatibilityTool"
               + "|TransactionalMessageCopier)");
 
-  /** These take a file of settings, and have no parser. */
+  /** Servers, which take a config file and have no option parser. */
   private static final Pattern SERVER = Pattern.compile("kafka\\.Kafka|.*\\.connect\\.cli\\..*");
 
-  /** {@code UsageTest} types these. */
+  /** Standard options, which {@code UsageTest} covers. */
   private static final Pattern STANDARD = Pattern.compile(".* (--help|-h|--version)|\\S+ -v");
 
   private static final Set<String> KAFKAS = new TreeSet<>();

@@ -22,11 +22,11 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 
 /**
- * Keeps the signatures of a release for {@link PublicApiTest}. With them CI compiles no old
- * release, and needs none of its libraries.
+ * Saves a release's signatures for {@link PublicApiTest}, so that CI need not compile old releases
+ * or fetch their libraries.
  */
 final class KeepApi {
-  /** The entry that has the release's {@link Artifacts}. */
+  /** The jar entry that holds the release's {@link Artifacts}. */
   static final String ARTIFACTS = "artifacts.txt";
 
   private static final String INTERNAL = "Lio/barnabas/environment/Internal;";
@@ -53,7 +53,10 @@ final class KeepApi {
     return write(builtCheckout, jarGz, SIGNATURES_ONLY);
   }
 
-  /** With internal methods, since an abstract one breaks the implementors of its type. */
+  /**
+   * Also keeps internal methods, because a new abstract method breaks implementations even if it is
+   * internal.
+   */
   static Path ofCandidate(Path builtCheckout, Path jarGz) throws IOException {
     return write(builtCheckout, jarGz, WITHOUT_CODE);
   }
@@ -63,7 +66,7 @@ final class KeepApi {
     ClassFile classFiles = ClassFile.of(ConstantPoolSharingOption.NEW_POOL);
     try (ZipOutputStream jar =
         new ZipOutputStream(new GZIPOutputStream(Files.newOutputStream(jarGz)))) {
-      // Compressed as a whole, it is smaller.
+      // Gzipping the whole jar gives a smaller file than compressing each entry.
       jar.setLevel(Deflater.NO_COMPRESSION);
       add(jar, ARTIFACTS, Artifacts.of(builtCheckout).text().getBytes(UTF_8));
       for (Path module : Artifacts.modules(builtCheckout)) {

@@ -35,8 +35,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Has a release write the data for {@link KeptDataTest}; only {@code proof/conformance/keep-data}
- * runs it. The cluster with ZooKeeper shuts down cleanly, the others are killed.
+ * Runs a release to write the data for {@link KeptDataTest}. Only {@code
+ * proof/conformance/keep-data} runs this class. The ZooKeeper cluster shuts down cleanly; the other
+ * clusters are killed.
  */
 @Timeout(900)
 class KeepData {
@@ -48,7 +49,10 @@ class KeepData {
           new ResourcePattern(ResourceType.TOPIC, "ke", PatternType.PREFIXED),
           new AccessControlEntry("User:bob", "*", AclOperation.READ, AclPermissionType.ALLOW));
 
-  /** The first of two samples has reached the file, even if the process is then killed. */
+  /**
+   * Matches a lag history with two samples. By then the first sample is in the file, and survives a
+   * kill.
+   */
   private static final Pattern TWO_SAMPLES = Pattern.compile("\"times\":\\[(\\d+),\\d");
 
   @Execution(ExecutionMode.CONCURRENT)
@@ -107,7 +111,7 @@ class KeepData {
     }
   }
 
-  /** Each producer aborts the open transaction of the one before. The last one stays open. */
+  /** Each producer aborts its predecessor's open transaction. The last transaction stays open. */
   private static void writeTransactions(KeptCluster cluster) throws Exception {
     for (String codec : CODECS) {
       var producer = cluster.producer(codec);
@@ -131,7 +135,7 @@ class KeepData {
     return samples.group(1);
   }
 
-  /** The disk reserve is megabytes of noise, which a broker writes again. */
+  /** Excludes the disk reserve, which is megabytes of random data that a broker recreates. */
   private static void pack(Path folder, String name) throws IOException {
     Path archive = Files.createDirectories(KeptCluster.ARCHIVES).resolve(name + ".tgz");
     String tar =

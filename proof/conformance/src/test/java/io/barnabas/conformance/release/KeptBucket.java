@@ -41,7 +41,7 @@ final class KeptBucket {
   /** Records a minute apart are in different segments. */
   private static final long MINUTE_MS = 60_000;
 
-  /** More than a page of the catalog takes. */
+  /** More segments than fit in one catalog page. */
   private static final int MANY_SEGMENTS = 260;
 
   private static final int FEW_SEGMENTS = 5;
@@ -147,10 +147,14 @@ final class KeptBucket {
     return producer.send(record).get().offset();
   }
 
-  /** A local segment goes only when the bucket has it, so this needs the bucket's claim. */
+  /**
+   * Also shows that the cluster owns the bucket, because a local segment is deleted only after its
+   * upload.
+   */
   private void appendAndAwaitOffload(int round) throws Exception {
     try (var producer = cluster.producer(Map.of())) {
-      // Later than any clock that stamps a marker, so that each record begins a segment.
+      // Use timestamps later than any transaction marker's, so that each record starts a new
+      // segment.
       int minute = 100_000_000 + 2 * round;
       long first = send(producer, TIERED, minute, null, "sealed " + round);
       send(producer, TIERED, minute + 1, null, "active " + round);
@@ -160,7 +164,7 @@ final class KeptBucket {
     }
   }
 
-  /** Returns when a restore would find all that was written so far. The spare may be down. */
+  /** Waits until the backup covers everything written so far. The spare broker may be down. */
   void awaitBackup() throws Exception {
     cluster.createTopic("last");
     cluster.send("last", List.of("written last"));
@@ -180,7 +184,10 @@ final class KeptBucket {
         .formatted(partition, cluster.offset(partition, OffsetSpec.latest()));
   }
 
-  /** The tool of 0.3.0 does not read restore points. */
+  /**
+   * Repeats a restore dry run until it prints the line. Uses the tool of the nodes' release,
+   * because the 0.3.0 tool cannot read restore points.
+   */
   private String awaitInBackup(String line, String options) throws IOException {
     String dryRun = "restore --dry-run --config " + cluster.propertiesFile() + options;
     AtomicReference<String> output = new AtomicReference<>("");
@@ -190,7 +197,7 @@ final class KeptBucket {
     return output.get();
   }
 
-  /** Each round, counted from 1, reads all, and has the owner of the bucket upload more. */
+  /** Verifies all data, then makes the cluster upload more. Rounds start at 1. */
   void writeOnAndCheck(int round) throws Exception {
     List<String> owners = keys("owner");
     String sequence = keys("sequence").getLast();
@@ -211,7 +218,8 @@ final class KeptBucket {
     appendAndAwaitOffload(round);
     checkTiered(round);
     awaitBackupOf(COMPACTED);
-    // 0.3.0 raises the number only for an append that comes a second or more after the last rise.
+    // Keep writing: 0.3.0 increments the bucket's sequence number only on an append at least a
+    // second after the previous increment.
     try (var producer = cluster.producer(Map.of())) {
       var again = new ProducerRecord<>(COMPACTED.topic(), "round", "" + round);
       Eventually.holds(
@@ -244,7 +252,10 @@ final class KeptBucket {
         .isEqualTo(middle);
   }
 
-  /** A backup may still have records that compaction has removed, so the latest ones count. */
+  /**
+   * Checks only each key's latest value, because a backup may still have records that compaction
+   * has removed.
+   */
   private void checkCompacted(int round) {
     Map<String, String> latest = new HashMap<>();
     cluster
@@ -260,7 +271,7 @@ final class KeptBucket {
     assertThat(configs.get("max.message.bytes").value()).isEqualTo("54321");
   }
 
-  /** In order. */
+  /** Returns the sorted object keys under the prefix. */
   private List<String> keys(String prefix) {
     while (Files.isDirectory(bucket.resolve(prefix))) {
       try (Stream<Path> files = Files.walk(bucket.resolve(prefix))) {

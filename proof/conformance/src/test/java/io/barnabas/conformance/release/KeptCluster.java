@@ -49,7 +49,7 @@ import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** Runs the cluster whose data is kept: the same settings for every release, on new ports. */
+/** Runs the cluster whose data is archived. Every release gets the same settings, on new ports. */
 final class KeptCluster implements AutoCloseable {
   static final Path ARCHIVES = Path.of("src", "test", "resources", "data-by-mode");
   static final String USER = "alice";
@@ -108,7 +108,7 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
-  /** All nodes but the spare. */
+  /** Starts all nodes except the spare broker. */
   void start(Make make) throws IOException {
     nodes = make;
     tools = make;
@@ -124,7 +124,7 @@ final class KeptCluster implements AutoCloseable {
     return mode != Mode.SINGLE;
   }
 
-  /** The id of one more broker, which is no voter and has only the replicas that it is given. */
+  /** The id of the spare: an extra, non-voting broker with only explicitly assigned replicas. */
   int spare() {
     return mode.nodes + 1;
   }
@@ -164,12 +164,12 @@ final class KeptCluster implements AutoCloseable {
     return tool(BARNABAS, arguments);
   }
 
-  /** The same of the release that the nodes run. */
+  /** Runs {@code bin/barnabas} of the release that the nodes are running. */
   Command barnabasOfNodes(String arguments) {
     return tool(nodes, BARNABAS, arguments);
   }
 
-  /** The output of a command that has to succeed. */
+  /** Asserts that the command succeeded, and returns its output. */
   static String outputOf(Command command) {
     assertThat(command.exitCode()).as("%s", command).isZero();
     return command.output();
@@ -181,7 +181,7 @@ final class KeptCluster implements AutoCloseable {
         Files.createDirectories(folder).resolve("server.properties"), settings(1).properties());
   }
 
-  /** Restarts one node after the other, each when all replicas are in sync. */
+  /** Does a rolling restart onto another release. Waits for full ISRs before each node. */
   void rollTo(Make make) throws IOException {
     nodes = make;
     tools = make;
@@ -299,7 +299,7 @@ final class KeptCluster implements AutoCloseable {
     return Admin.create(Map.<String, Object>of("bootstrap.servers", bootstrapServers()));
   }
 
-  /** One partition on all nodes, whose records never expire. */
+  /** Creates a topic with one partition, a replica on each node, and unlimited retention. */
   void createTopic(String name) throws Exception {
     createTopic(name, Map.of());
   }
@@ -313,7 +313,7 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
-  /** Gives the kept SCRAM user its password. */
+  /** Creates the SCRAM user that is part of the archived data. */
   void createUser() throws Exception {
     var scram = new ScramCredentialInfo(ScramMechanism.SCRAM_SHA_256, 4096);
     var user = new UserScramCredentialUpsertion(USER, scram, PASSWORD);
@@ -331,14 +331,14 @@ final class KeptCluster implements AutoCloseable {
     return ask(it -> it.listOffsets(Map.of(partition, spec)).partitionResult(partition)).offset();
   }
 
-  /** The result of one call of the admin client. */
+  /** Makes one admin client call and returns its result. */
   <T> T ask(Function<Admin, KafkaFuture<T>> call) {
     try (Admin admin = admin()) {
       return call.apply(admin).toCompletionStage().toCompletableFuture().join();
     }
   }
 
-  /** Each value is a batch of its own, not compressed. */
+  /** Sends each value as a separate, uncompressed batch. */
   void send(String topic, List<String> values) throws Exception {
     try (var producer = producer(Map.of())) {
       for (String value : values) {
@@ -347,7 +347,10 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
-  /** Always with the same transactional id, so it aborts what the one before has left open. */
+  /**
+   * Always uses the same transactional id, so the new producer aborts its predecessor's open
+   * transaction.
+   */
   KafkaProducer<String, String> producer(String compression) {
     Map<String, Object> settings =
         Map.of(
@@ -381,7 +384,8 @@ final class KeptCluster implements AutoCloseable {
       consumer.assign(List.of(partition));
       Eventually.holds(
           () -> {
-            // A fetch from the bucket brings one segment, and there are hundreds.
+            // Poll without pausing: a fetch from the bucket returns one segment, and there are
+            // hundreds.
             for (int before = -1; before < read.size() && !has(read, last); ) {
               before = read.size();
               consumer.poll(Duration.ofMillis(100)).forEach(read::add);
@@ -397,7 +401,7 @@ final class KeptCluster implements AutoCloseable {
     return records.stream().anyMatch(it -> value.equals(it.value()));
   }
 
-  /** Authenticates as the kept SCRAM user. */
+  /** Authenticates as the SCRAM user from the archived data. */
   private KafkaConsumer<String, String> consumer(String isolationLevel) {
     Map<String, Object> settings =
         Map.of(
@@ -448,7 +452,7 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
-  /** The body of a successful response. A registry that still loads its schemas is asked again. */
+  /** Returns the body of a successful response. Retries while the registry is loading. */
   String askRegistry(String method, String path, String body) {
     String login = Base64.getEncoder().encodeToString((USER + ":" + PASSWORD).getBytes(UTF_8));
     HttpRequest.Builder request =
@@ -476,7 +480,7 @@ final class KeptCluster implements AutoCloseable {
     }
   }
 
-  /** As by kill -9. */
+  /** Kills the nodes, like kill -9. */
   @Override
   public void close() throws IOException {
     for (BrokerProcess process : processes) {

@@ -41,8 +41,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** This version finds all that {@link KeepData} had earlier releases write, and writes on. */
-@Order(1) // the longest class must not start late
+/**
+ * The current version can read and extend all the data that earlier releases wrote through {@link
+ * KeepData}.
+ */
+@Order(1) // the slowest test class starts first
 @Timeout(240)
 class KeptDataTest {
   @TempDir(cleanup = CleanupMode.ON_SUCCESS)
@@ -61,7 +64,7 @@ class KeptDataTest {
     source.close();
   }
 
-  /** {@code -Dkept=TEXT} leaves those whose names have the text. */
+  /** {@code -Dkept=TEXT} selects the archives whose names contain the text. */
   static List<Path> archives() throws IOException {
     String wanted = System.getProperty("kept", "");
     try (Stream<Path> files = Files.list(KeptCluster.ARCHIVES)) {
@@ -69,7 +72,7 @@ class KeptDataTest {
     }
   }
 
-  /** Each format on a single node, and the clusters of the last release. */
+  /** Returns every release's single-node archive, and the latest release's cluster archives. */
   static List<Path> usualArchives() throws IOException {
     String last = PreviousRelease.ofRollingUpgrades().getLast();
     return archives().stream()
@@ -201,7 +204,10 @@ class KeptDataTest {
     }
   }
 
-  /** The nodes' folders are not used. A new single node gets what an application would read. */
+  /**
+   * Restores a new single node from the bucket alone, and checks the data that applications would
+   * read.
+   */
   private void restoreAndCheck(Path archive) throws Exception {
     extract(archive);
     Mode writtenIn = modeOf(archive);
@@ -262,7 +268,7 @@ class KeptDataTest {
     return Mode.valueOf(archive.toString().replaceAll(".*-|\\.tgz", "").toUpperCase(Locale.ROOT));
   }
 
-  /** Buckets, links and drains came with the same release. */
+  /** Also indicates links and drains, which were introduced in the same release as buckets. */
   private boolean hasBucket() {
     return Files.isDirectory(folder.resolve(KeptBucket.FOLDER));
   }
@@ -281,7 +287,7 @@ class KeptDataTest {
     }
   }
 
-  /** The links are checked first, for with their source they go on. */
+  /** Checks the links' archived states first, because the links resume once the source is up. */
   private void startSource(KeptCluster cluster) throws IOException {
     if (hasBucket()) {
       new KeptLinks(cluster, source, folder).checkStates();
@@ -289,7 +295,10 @@ class KeptDataTest {
     }
   }
 
-  /** Each round, counted from 1, finds the kept data and what the rounds before it wrote. */
+  /**
+   * Verifies the archived data and the writes of earlier rounds, and writes more. Rounds start at
+   * 1.
+   */
   private void writeOnAndCheck(KeptCluster cluster, Path archive, int round) throws Exception {
     if (hasBucket()) {
       new KeptBucket(cluster, folder).writeOnAndCheck(round);
@@ -306,7 +315,7 @@ class KeptDataTest {
     try (Admin admin = cluster.admin()) {
       assertMetadata(admin);
     }
-    // The first release had none of these.
+    // The first release had none of the following features.
     if (!archive.getFileName().toString().startsWith(PreviousRelease.FIRST)) {
       new KeptSchemas(cluster).writeOnAndCheck(round);
       if (cluster.hasShareGroups()) {
@@ -332,9 +341,9 @@ class KeptDataTest {
   }
 
   /**
-   * A console forgets samples after a week, so the kept ones are moved to an hour ago.
+   * Shifts the archived lag samples to an hour ago, because the console drops samples after a week.
    *
-   * @return the new time of the first, in seconds since the epoch
+   * @return the new time of the first sample, in seconds since the epoch
    */
   private static long makeHistoryRecent(Path folder, Mode mode) throws IOException, SQLException {
     long kept = Long.parseLong(Files.readString(folder.resolve("first-sample")));
@@ -342,7 +351,7 @@ class KeptDataTest {
     for (int id = 1; id <= mode.nodes; id++) {
       Path file = folder.resolve("node-" + id, "data", "console.mv.db");
       if (Files.exists(file)) {
-        // As in the console: H2's compaction at close would lose rows.
+        // Disable H2's compaction on close, as the console does, because it would lose rows.
         String url = "jdbc:h2:file:" + file.resolveSibling("console") + ";MAX_COMPACT_TIME=0";
         try (Connection database = DriverManager.getConnection(url);
             PreparedStatement move = database.prepareStatement("update lag set at = at + ?")) {

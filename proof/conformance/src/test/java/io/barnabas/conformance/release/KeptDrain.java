@@ -27,7 +27,7 @@ final class KeptDrain {
     this.cluster = cluster;
   }
 
-  /** The settings of a node whose balancer takes no step while the data is written. */
+  /** Returns settings that keep the balancer idle while the data is written. */
   static BrokerSettings held(BrokerSettings node) {
     return node.with("balancer.interval.ms", "3600000");
   }
@@ -43,7 +43,7 @@ final class KeptDrain {
     checkSpareTakesNothing();
   }
 
-  /** Nobody asks for the drain again before the replica has moved. */
+  /** Checks that the stored drain moves the replica without being requested again. */
   void check() {
     Eventually.holds(() -> !replicas().contains(cluster.spare()), this::replicas);
     assertThat(cluster.read(PARTITION, "read_uncommitted", VALUE)).containsExactly(VALUE);

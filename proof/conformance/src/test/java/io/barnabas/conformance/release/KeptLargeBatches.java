@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 
-/** Batches that bypass the journal, between small ones that go through it. */
+/** Large batches that bypass the journal, interleaved with small batches that go through it. */
 final class KeptLargeBatches {
   private static final TopicPartition PARTITION = new TopicPartition("large", 0);
 

@@ -42,7 +42,7 @@ import org.apache.kafka.common.resource.PatternType;
 import org.apache.kafka.common.resource.ResourcePattern;
 import org.apache.kafka.common.resource.ResourceType;
 
-/** Two links, with a mirror topic in each state. A topic is named for what happened to it. */
+/** Two links, with a mirror topic in each state. Each topic is named after its state. */
 final class KeptLinks {
   /** Copied from the source, which revokes it in the first round. */
   static final AclBinding ACL =
@@ -86,7 +86,7 @@ final class KeptLinks {
     hasSpare = writtenIn != Mode.SINGLE;
   }
 
-  /** Those that a failover could not finish, because the spare broker was down. */
+  /** Returns the topics whose failover could not finish because the spare broker was down. */
   private List<String> unfinished() {
     return hasSpare ? List.of(STOPPING, SEALING) : List.of();
   }
@@ -126,7 +126,9 @@ final class KeptLinks {
     Eventually.holds(this::hasAcl, () -> "the ACL is not copied");
   }
 
-  /** ZooKeeper stores no secrets, so there both links name a file. */
+  /**
+   * Secrets are not stored in ZooKeeper, so in that mode both links refer to a credentials file.
+   */
   private void createLinks() {
     String byFile =
         "--config bootstrap.servers=%s --config mirror.security.file=%s"
@@ -171,7 +173,10 @@ final class KeptLinks {
     cluster.read(new TopicPartition(topic, 0), "read_uncommitted", "open");
   }
 
-  /** Without the spare, one topic has no leader, and the other can't commit its markers. */
+  /**
+   * Moves replicas to the spare broker. Once it is down, STOPPING has no leader and SEALING cannot
+   * commit its markers.
+   */
   void placeOnSpare() {
     var moves =
         Map.of(
@@ -189,7 +194,10 @@ final class KeptLinks {
     cluster.ask(admin -> admin.incrementalAlterConfigs(Map.of(topic, List.of(both))).all());
   }
 
-  /** Stops the source, begins the promotions, and keeps what the release's tool then describes. */
+  /**
+   * Stops the source, starts the promotions, and saves the {@code --describe} output of the
+   * release's tool.
+   */
   void writePromotions() throws IOException {
     source.cluster().shutDownCleanly();
     run("--mirror east --failover --topics " + FAILED_OVER);
@@ -212,7 +220,7 @@ final class KeptLinks {
   /** To be called while the source is down, so that the cutover is still pending. */
   void checkStates() throws IOException {
     JsonNode released = JSON.readTree(description.toFile());
-    // A setting that the release did not have is described with its default.
+    // The current tool reports the default for a setting that the old release did not have.
     released.forEach(
         link ->
             link.withObjectProperty("settings")
@@ -220,7 +228,7 @@ final class KeptLinks {
     Map<String, Object> kept = stored(released);
     JsonNode links = describe();
     Map<String, Object> found = stored(links);
-    // A failover needs no source, so it may have gone on.
+    // A failover does not need the source, so it may have progressed.
     for (String topic : unfinished()) {
       assertThat(state(links, topic)).isIn(kept.get(topic + " state"), "SEALING", "PROMOTED");
       Stream.of(kept, found)
@@ -235,7 +243,9 @@ final class KeptLinks {
     Stream.of(MIRRORING, PAUSED, DRAINING).forEach(this::assertReadOnly);
   }
 
-  /** The part of a description that does not depend on who runs. */
+  /**
+   * Extracts the persisted part of a description, which does not depend on which nodes are running.
+   */
   private static Map<String, Object> stored(JsonNode links) {
     Map<String, Object> stored = new TreeMap<>();
     for (JsonNode link : links) {
@@ -255,7 +265,10 @@ final class KeptLinks {
     return stored;
   }
 
-  /** Each round, counted from 1, has the running source write more, and finds it copied. */
+  /**
+   * Writes more records to the running source, and checks that they are mirrored. Rounds start at
+   * 1.
+   */
   void writeOnAndCheck(int round) throws Exception {
     KeptCluster from = source.cluster();
     String value = "new " + round;
@@ -285,7 +298,10 @@ final class KeptLinks {
     assertThat(read(FAILED, FIRST)).containsExactly(FIRST);
   }
 
-  /** What was pending finishes unasked, and what was open in a copy stays aborted. */
+  /**
+   * Checks that pending promotions finish on their own, and that transactions left open in a mirror
+   * topic stay aborted.
+   */
   private void checkPromoted(int round) throws Exception {
     List<String> promoted = new ArrayList<>(List.of(DRAINING, CUT_OVER, FAILED_OVER));
     promoted.addAll(unfinished());
@@ -343,7 +359,7 @@ final class KeptLinks {
     Eventually.holds(() -> condition.test(last.updateAndGet(_ -> describe())), last::get);
   }
 
-  /** The tool exits with 1 while a partition has failed or the source is down. */
+  /** Ignores the exit code, which is 1 while a partition has failed or the source is down. */
   private JsonNode describe() {
     Command described = attempt("--describe --json");
     assertThat(described.output()).as("%s", described).startsWith("[");

@@ -26,7 +26,7 @@ import org.apache.kafka.common.config.ConfigResource;
  * from that point. Releases have restore points since 0.4.0.
  */
 final class KeptPoints {
-  /** Holds the time of the earlier point. */
+  /** The file that holds the time of the earlier restore point. */
   static final String FILE = "earlier-point";
 
   private static final TopicPartition PURGED = new TopicPartition("purged", 0);
@@ -35,7 +35,10 @@ final class KeptPoints {
   private static final String LATE = "late";
   private static final Pattern POINT = Pattern.compile("at the restore point of (\\S+),");
 
-  /** Records of 1970 have expired, but the retention hold of a restored topic outlasts us. */
+  /**
+   * Fifty years: records from 1970 are expired, but a restored topic's retention hold lasts for
+   * decades.
+   */
   private static final String RETENTION_MS = "" + Duration.ofDays(50 * 365).toMillis();
 
   private static final long EXPIRED_TIMESTAMP_MS = 1_000;
@@ -106,7 +109,7 @@ final class KeptPoints {
     assertThat(cluster.read(PURGED, "read_committed", LATE)).containsExactly(LATE);
   }
 
-  /** For a cluster that was restored to the earlier point. */
+  /** Checks a cluster that was restored to the earlier restore point. */
   void checkEarlier() {
     assertThat(cluster.read(PURGED, "read_committed", EARLY.getLast())).isEqualTo(EARLY);
     assertThat(cluster.offset(PURGED, OffsetSpec.latest())).isEqualTo(EARLY.size());

@@ -14,7 +14,7 @@ final class KeptSchemas {
 
   private record Schema(String subject, String type, String text) {}
 
-  /** In the order of their ids. */
+  /** The schemas, ordered by id. */
   private static final List<Schema> SCHEMAS =
       List.of(
           new Schema("avro", "AVRO", avro("Order")),
@@ -42,7 +42,7 @@ final class KeptSchemas {
     ask("PUT", "/config/avro", "{\"compatibility\": \"FULL\"}");
   }
 
-  /** A producer's schema keeps its id, and no id is given twice. */
+  /** Checks that existing schemas keep their ids, and that no id is reused. */
   void writeOnAndCheck(int round) throws IOException {
     writeOnAndCheck(round, SCHEMAS.size() + 1 + round);
   }

@@ -34,7 +34,10 @@ final class KeptShareGroup {
     assertThat(consume(values.size())).map(ConsumerRecord::value).isEqualTo(values);
   }
 
-  /** Only the unfinished record is delivered again, and its delivery count goes on. */
+  /**
+   * Checks that only the unfinished record is redelivered, and that its delivery count keeps
+   * increasing.
+   */
   void writeOnAndCheck(int round) throws Exception {
     cluster.send(NAME, List.of("new"));
     List<ConsumerRecord<String, String>> delivered = consume(2);

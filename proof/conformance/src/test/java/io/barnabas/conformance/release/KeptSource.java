@@ -15,8 +15,8 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Assumptions;
 
 /**
- * The single node that the kept links copy from. A link stores its source's name and port, so those
- * are fixed, and each test resolves the name to a loopback address of its own.
+ * The single-node source of the archived links. Its host name and port are fixed, because links
+ * store them. Each test resolves the name to its own loopback address.
  */
 final class KeptSource implements AutoCloseable {
   static final String SECURITY_FILE = "source.properties";
@@ -65,7 +65,7 @@ final class KeptSource implements AutoCloseable {
         .with("mirror.config.dir", credentials.toString());
   }
 
-  /** A client's settings for it, with the password. */
+  /** Returns the client config file for this source, which includes the password. */
   Path clientFile() {
     return credentials.resolve(SECURITY_FILE);
   }

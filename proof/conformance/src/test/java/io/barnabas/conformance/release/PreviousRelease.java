@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * An earlier Barnabas.
+ * An earlier Barnabas release.
  *
  * @param home its unpacked archive
  */
@@ -28,7 +28,7 @@ public record PreviousRelease(Path home) implements Make {
     return List.of(FIRST_WITH_A_BUCKET, commit());
   }
 
-  /** The latest release, as the files that are kept of it name it. */
+  /** Returns the latest release's short commit hash, as used in the names of its archived files. */
   static String name() throws IOException {
     return commit().substring(0, FIRST.length());
   }
@@ -41,7 +41,7 @@ public record PreviousRelease(Path home) implements Make {
     return build(commit());
   }
 
-  /** Builds it from the Git history; the first call in a checkout takes minutes. */
+  /** Builds the release from the Git history. The first call in a checkout takes minutes. */
   public static synchronized PreviousRelease build(String commit) throws IOException {
     Process script =
         new ProcessBuilder("./previous-release", commit).redirectErrorStream(true).start();

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * Compares the shipped modules and the simulated environment with the signatures of each release.
- * {@code -Dapi.record=COMMIT} keeps those of this build as a release.
+ * {@code -Dapi.record=COMMIT} saves this build's signatures as a new release.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Tag("quick")
@@ -26,7 +26,10 @@ class PublicApiTest {
   private static final Path ROOT = Path.of("../..");
   private static final Path RELEASED = Path.of("src/test/resources/released");
 
-  /** Where new public types are wanted: the library, messages, the simulator, and the mark. */
+  /**
+   * Where new public types are allowed: the client library, protocol messages, the simulated
+   * environment, and the {@code Internal} annotation.
+   */
   private static final Pattern PUBLIC_SURFACE =
       Pattern.compile(
           "io\\.barnabas\\.(client|adapter|test|protocol\\.message|environment\\.simulated)\\..*|io\\.barnabas\\.environment\\.Internal");

@@ -11,7 +11,7 @@ import java.util.stream.IntStream;
 
 /** A record's components in their order, which japicmp does not compare. */
 record RecordComponents(List<String> names, List<String> types) {
-  /** Empty if the type is no record. */
+  /** Returns empty if the type is not a record. */
   static Optional<RecordComponents> of(ClassModel type) {
     return type.findAttribute(Attributes.record())
         .map(RecordAttribute::components)
@@ -22,7 +22,10 @@ record RecordComponents(List<String> names, List<String> types) {
                     components.stream().map(RecordComponents::genericType).toList()));
   }
 
-  /** Whether a record pattern binds the same values in both. A component may be renamed. */
+  /**
+   * Whether a record pattern binds the same values in both versions. Components may be renamed, but
+   * not reordered.
+   */
   boolean hasPatternOf(RecordComponents other) {
     return types.equals(other.types)
         && IntStream.range(0, names.size())

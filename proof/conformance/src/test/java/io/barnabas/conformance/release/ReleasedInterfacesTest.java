@@ -29,8 +29,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * No script, option, setting, API version, registration feature, route or metric of a release has
- * gone. {@code -Dapi.record=COMMIT} adds those of this build to the lists.
+ * Checks that no released script, option, setting, API version, registration feature, route or
+ * metric has been removed. {@code -Dapi.record=COMMIT} adds this build's entries to the lists.
  */
 class ReleasedInterfacesTest {
   private static final Path LISTS = Path.of("src", "test", "resources", "released");
@@ -79,7 +79,9 @@ class ReleasedInterfacesTest {
     }
   }
 
-  /** Released nodes compare a feature's whole range, so the range can't grow either. */
+  /**
+   * A feature's version range must not grow either, because released nodes compare the whole range.
+   */
   @Test
   void aNodeStillRegistersWithEveryPrivateFeature(@TempDir Path folder) throws IOException {
     try (FullNode node = new FullNode(folder)) {
@@ -99,12 +101,14 @@ class ReleasedInterfacesTest {
       source.awaitReady();
       node.awaitReady();
       node.use(source.broker().bootstrapServers());
-      // A new feature's page names its metrics, so this fails until FullNode switches it on.
+      // Also require every documented metric, so that this fails until FullNode enables a new
+      // feature.
       Set<String> metrics = metricsInTheManual();
       metrics.addAll(released("metrics.txt"));
       awaitAll(metrics, node::metrics);
       assertNoneHasGone("metrics.txt", node.metrics());
-      // The MBeans are renewed every five seconds. The share partition came last.
+      // MBeans are refreshed every five seconds. Wait for those of the share partition, which was
+      // created last.
       Eventually.holds(() -> node.mbeans().toString().contains("GivenUpRecords"), node::mbeans);
       awaitAll(released("mbeans.txt"), node::mbeans);
       assertNoneHasGone("mbeans.txt", node.mbeans());
@@ -117,7 +121,7 @@ class ReleasedInterfacesTest {
   private static void assertRoutesAreServed(FullNode node, Port port) throws IOException {
     String list = port.name().toLowerCase(Locale.ROOT) + "-routes.txt";
     Set<String> routes = new TreeSet<>();
-    // The name in braces is not a part of the interface.
+    // The names of path parameters are not part of the interface.
     node.routes(port).forEach(it -> routes.add(it.replaceAll("\\{\\w+}", "{}")));
     assertNoneHasGone(list, routes);
     assertThat(released(list))
@@ -171,7 +175,8 @@ class ReleasedInterfacesTest {
   }
 
   /**
-   * The request has no body and names nothing that exists, so a handler may refuse it, not fail.
+   * Whether a handler received the request. A 4xx from the handler counts, since the request has no
+   * body and names no existing resource; a 5xx does not.
    */
   private static boolean isServing(int status, String body) {
     return status < 500

@@ -23,8 +23,8 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /**
- * Runs in a node's process, and appends the table of each {@link Router} that is asked to a file.
- * So one request tells all routes of a port, and the product needs no code for that.
+ * A Java agent that appends a {@link Router}'s routes to a file whenever the router is consulted.
+ * One request thus reveals all routes of a port, without a test hook in the product.
  */
 public final class RouteAgent implements ClassFileTransformer, CodeTransform {
   private static final String FILE_PROPERTY = "route.agent.file";
@@ -32,7 +32,7 @@ public final class RouteAgent implements ClassFileTransformer, CodeTransform {
 
   private RouteAgent() {}
 
-  /** The JVM's option. */
+  /** Packs the agent jar and returns the {@code -javaagent} option. */
   static String option(Path file) throws IOException {
     Manifest manifest = new Manifest();
     manifest.getMainAttributes().put(Attributes.Name.MANIFEST_VERSION, "1.0");
@@ -52,7 +52,10 @@ public final class RouteAgent implements ClassFileTransformer, CodeTransform {
     jvm.addTransformer(new RouteAgent());
   }
 
-  /** Takes an Object, or the search for premain would load Router before it can be changed. */
+  /**
+   * The parameter is an Object, because otherwise the JVM's look-up of premain would load Router
+   * before it can be instrumented.
+   */
   public static synchronized void asked(Object router) throws IOException {
     Files.write(
         Path.of(System.getProperty(FILE_PROPERTY)),

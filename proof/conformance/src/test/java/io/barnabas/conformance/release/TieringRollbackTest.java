@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The last release without tiered storage, on the data of a broker that has tiered. */
+/** Rolls a broker that has used tiered storage back to the last release without that feature. */
 @Tag("long")
 @Timeout(900)
 class TieringRollbackTest {

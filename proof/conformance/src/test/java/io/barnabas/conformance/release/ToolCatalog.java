@@ -34,7 +34,7 @@ final class ToolCatalog {
     return scripts;
   }
 
-  /** Our own commands and subcommands, by what is typed for them. */
+  /** Returns our commands and subcommands, keyed by their name on the command line. */
   static Map<String, CommandSpec> commands() throws IOException, ReflectiveOperationException {
     Map<String, CommandSpec> commands = new TreeMap<>();
     for (var script : scripts().entrySet()) {

@@ -36,7 +36,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Readers get their data from the page cache, and what the device gave is verified first. */
+/**
+ * Fetches are served from the page cache, and data read from the device is verified before it is
+ * sent.
+ */
 class ColdReadTest {
   private static final int RECORDS = 400;
   private static final int VALUE_BYTES = 50_001;
@@ -94,7 +97,7 @@ class ColdReadTest {
   /** How a byte goes bad after it was verified. */
   enum Damage {
     ANOTHER_WRITER,
-    /** The device's copy changes, and the file system does not know. */
+    /** The data on the device changes without the file system noticing. */
     ROT_AFTER_EVICTION
   }
 
@@ -150,7 +153,10 @@ class ColdReadTest {
     }
   }
 
-  /** GNU dd asks for it by posix_fadvise(2) when it is to copy nothing. */
+  /**
+   * Evicts the segment from the page cache. GNU dd calls posix_fadvise(2) when given iflag=nocache
+   * and count=0.
+   */
   private static void evict(Path segment) throws Exception {
     try (FileChannel channel = FileChannel.open(segment)) {
       channel.force(false);
@@ -171,7 +177,7 @@ class ColdReadTest {
     }
   }
 
-  /** It checks no checksums, so that only the broker stands between it and a corrupt byte. */
+  /** Disables the consumer's CRC check, so that only the broker can catch corruption. */
   private static KafkaConsumer<byte[], byte[]> consumerOf(
       Protocol protocol, String topic, Map<String, Object> more) {
     Map<String, Object> settings = settings(protocol);
@@ -190,7 +196,7 @@ class ColdReadTest {
     }
   }
 
-  /** Returns how many records were read in all. */
+  /** Returns the total number of records read. */
   private static long pollWhileThereIsMore(KafkaConsumer<byte[], byte[]> consumer) {
     TopicPartition partition = consumer.assignment().iterator().next();
     long next = consumer.position(partition);

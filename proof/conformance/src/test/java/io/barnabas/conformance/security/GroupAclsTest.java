@@ -43,7 +43,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A token's groups count for Kafka's client, the registry and the proxy. */
+/** ACLs on the groups in an OAuth token apply to Kafka clients, the registry and the HTTP proxy. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class GroupAclsTest {
   private final int port = Ports.free();
@@ -51,7 +51,7 @@ class GroupAclsTest {
   private final int proxyPort = Ports.free();
   private BrokerProcess broker;
 
-  /** Gives Kafka's client the token in its login module's options. */
+  /** Supplies Kafka's client with the token from its JAAS options. */
   public static final class GivenToken implements AuthenticateCallbackHandler {
     private String token;
 

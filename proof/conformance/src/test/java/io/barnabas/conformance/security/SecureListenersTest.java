@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** {@code barnabas secure} on files that are not the stock one. */
+/** Tests {@code barnabas secure} on customized config files. */
 @Timeout(180)
 class SecureListenersTest {
   @TempDir Path folder;

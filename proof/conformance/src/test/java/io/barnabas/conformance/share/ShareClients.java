@@ -21,12 +21,12 @@ import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.serialization.StringDeserializer;
 import org.apache.kafka.common.serialization.StringSerializer;
 
-/** The official clients of one cluster, for a share group that is named as its topic. */
+/** Creates Kafka clients for a share group and a topic that have the same name. */
 public record ShareClients(String bootstrapServers, String name) {
-  /** What a member does with a record. */
+  /** Chooses how a member acknowledges a record. */
   public interface Handler extends Function<ConsumerRecord<String, String>, AcknowledgeType> {}
 
-  /** Sets the group's configs; it starts at the earliest offset. */
+  /** Sets the group's configs, plus {@code share.auto.offset.reset=earliest}. */
   public void configure(Admin admin, Map<String, String> configs) throws Exception {
     Map<String, String> all = new HashMap<>(configs);
     all.put("share.auto.offset.reset", "earliest");
@@ -63,7 +63,7 @@ public record ShareClients(String bootstrapServers, String name) {
     return member;
   }
 
-  /** Handles deliveries until there were so many, and commits each poll's acknowledgements. */
+  /** Handles at least {@code count} deliveries, committing the acknowledgements after each poll. */
   public static List<ConsumerRecord<String, String>> handle(
       KafkaShareConsumer<String, String> member, int count, Handler handler) {
     List<ConsumerRecord<String, String>> seen = new ArrayList<>();

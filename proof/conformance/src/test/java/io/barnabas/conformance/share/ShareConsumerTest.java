@@ -67,7 +67,7 @@ class ShareConsumerTest {
     process.close();
   }
 
-  /** A topic of one partition, and its group. */
+  /** Creates a topic with one partition, and configures its share group. */
   private static ShareClients queue(String name, Map<String, String> configs) throws Exception {
     admin.createTopics(List.of(new NewTopic(name, 1, (short) 1))).all().get();
     ShareClients clients = new ShareClients(process.broker().bootstrapServers(), name);
@@ -75,7 +75,7 @@ class ShareConsumerTest {
     return clients;
   }
 
-  /** Each has its first character as its key, and a header. */
+  /** Sends each value with its first character as the key, and with a header. */
   private static void send(ShareClients clients, List<String> values) {
     try (var producer = clients.producer(Map.of("linger.ms", 60_000, "compression.type", "lz4"))) {
       for (String value : values) {
@@ -139,7 +139,7 @@ class ShareConsumerTest {
     assertThat(lag("untouched")).isZero();
   }
 
-  /** The sizes are those of Kafka 4.4. */
+  /** The expected sizes are those of Kafka 4.4. */
   @Test
   void fromHalfTheDeliveryLimitOnEachAttemptHasHalfAsManyRecords() throws Exception {
     ShareClients clients = queue("halved", Map.of("share.delivery.count.limit", "8"));
@@ -177,9 +177,10 @@ class ShareConsumerTest {
   }
 
   /**
-   * Locks a new record by hand: the official client might fetch again behind the test's back.
+   * Acquires a new record with a raw request, because Kafka's client might fetch again in the
+   * background.
    *
-   * @param lockMs of this lock only; later ones last as long as a broker allows
+   * @param lockMs the duration of this lock; later locks get the broker's maximum
    */
   private static Wire hold(ShareClients clients, int lockMs) throws Exception {
     send(clients, List.of("first"));

@@ -28,8 +28,8 @@ import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.errors.RetriableException;
 
 /**
- * A producer and two members on three brokers. Members release every seventh record once and reject
- * every fiftieth; a third reads the dead letters.
+ * A producer and two share consumers on three brokers. The consumers release every seventh record
+ * once and reject every fiftieth. A third consumer reads the dead letters.
  */
 public final class ShareLoad implements AutoCloseable {
   private static final int PARTITIONS = 6;
@@ -144,7 +144,7 @@ public final class ShareLoad implements AutoCloseable {
     }
   }
 
-  /** Waits until more has been confirmed in every partition. */
+  /** Waits until more accepts have been confirmed in every partition. */
   public void awaitProgress() throws Exception {
     Map<Integer, Integer> before = Map.copyOf(confirmedByPartition);
     awaitWorkers(
@@ -156,7 +156,10 @@ public final class ShareLoad implements AutoCloseable {
         () -> before + " to " + confirmedByPartition);
   }
 
-  /** Every record ends as accepted or as a dead letter, and none comes after a confirmed accept. */
+  /**
+   * Asserts that every record is accepted or dead-lettered, and that none is redelivered after a
+   * confirmed accept.
+   */
   public void assertPromisesKept() throws Exception {
     isProducing = false;
     workers.getFirst().get();
@@ -179,7 +182,10 @@ public final class ShareLoad implements AutoCloseable {
     return worker.state() == Future.State.FAILED;
   }
 
-  /** Waits longer than a lock lasts, for one may have been taken by a response that was lost. */
+  /**
+   * Waits longer than the lock duration, because a fetch whose response was lost may have locked
+   * records.
+   */
   public static void await(BooleanSupplier condition, Supplier<?> seen) {
     long endNs = System.nanoTime() + TimeUnit.MINUTES.toNanos(2);
     while (!condition.getAsBoolean()) {

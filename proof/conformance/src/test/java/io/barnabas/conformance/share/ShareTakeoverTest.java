@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Each make goes on with the share state that the other has written. */
+/** Kafka and Barnabas each resume from the share group state that the other wrote. */
 @Tag("long")
 @Timeout(600)
 class ShareTakeoverTest {
@@ -47,7 +47,7 @@ class ShareTakeoverTest {
       assertThat(offsetOfANewProducer(clients)).isEqualTo(1);
       ours.stop();
     }
-    // The rollback of the migration guide.
+    // Roll back as the migration guide describes.
     Path metadata = settings.dataFolder().resolve("__cluster_metadata-0");
     Folders.delete(metadata);
     Files.move(metadata.resolveSibling("__cluster_metadata-0.kafka"), metadata);
@@ -57,7 +57,7 @@ class ShareTakeoverTest {
     }
   }
 
-  /** With a producer id that was used before, the record would pass for a duplicate. */
+  /** Detects a reused producer id, with which the broker would drop the record as a duplicate. */
   private static long offsetOfANewProducer(ShareClients clients) throws Exception {
     try (var producer = clients.producer(Map.of())) {
       return producer.send(new ProducerRecord<>("plain", "v")).get().offset();
@@ -74,7 +74,10 @@ class ShareTakeoverTest {
     }
   }
 
-  /** Releases the others. A client that closes may have fetched them once more, which counts. */
+  /**
+   * Accepts the given offsets and releases the rest. Delivery counts may exceed the round, because
+   * a closing client may fetch once more.
+   */
   private static List<Long> acceptOnly(
       ShareClients clients, int round, int deliveries, Set<Long> offsets) {
     try (var member = clients.member(Map.of())) {

@@ -11,7 +11,10 @@ import java.util.stream.Stream;
 public final class RestorePoints {
   private RestorePoints() {}
 
-  /** The start of the epoch if none is complete. */
+  /**
+   * Returns the time of the newest complete restore point, or {@link Instant#EPOCH} if there is
+   * none.
+   */
   public static Instant newestComplete(Path bucket) throws IOException {
     try (Stream<Path> files = Files.list(bucket.resolve("backup/points"))) {
       return Instant.ofEpochMilli(

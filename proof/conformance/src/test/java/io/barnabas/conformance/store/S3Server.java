@@ -39,7 +39,7 @@ public final class S3Server implements AutoCloseable {
     this.folder = folder;
   }
 
-  /** Returns once it answers. Its data and output are in the folder. */
+  /** Starts a server and waits until it responds. Its data and output go to the folder. */
   public static S3Server start(Kind kind, Path folder) throws IOException {
     Files.createDirectories(folder.resolve("data").resolve(BUCKET));
     S3Server server = new S3Server(kind, folder.toAbsolutePath());
@@ -51,7 +51,7 @@ public final class S3Server implements AutoCloseable {
     return "http://127.0.0.1:" + port;
   }
 
-  /** A broker's settings for a prefix of the bucket, in a map that may be changed. */
+  /** Returns a mutable map of the broker settings for a prefix of the bucket. */
   public Map<String, String> settings(String prefix) {
     return settingsAt(endpoint(), prefix);
   }
@@ -64,7 +64,7 @@ public final class S3Server implements AutoCloseable {
     return result;
   }
 
-  /** With keys and a region, the SDK asks nobody for them. */
+  /** Sets credentials and a region explicitly, so that the AWS SDK does not look them up. */
   private static Map<String, String> settingsAt(String endpoint, String prefix) {
     return new TreeMap<>(
         Map.of(
@@ -75,14 +75,14 @@ public final class S3Server implements AutoCloseable {
             "remote.storage.s3.secret.access.key", SECRET));
   }
 
-  /** Kills it. */
+  /** Kills the server process. */
   public void stop() {
     if (process != null) {
       process.destroyForcibly().onExit().join();
     }
   }
 
-  /** Starts it again, on the same port and data. */
+  /** Restarts the server with the same port and data. */
   public void restart() throws IOException {
     stop();
     Path output = folder.resolve("output");
@@ -147,7 +147,7 @@ public final class S3Server implements AutoCloseable {
             "target/s3proxy.jar",
             "org.gaul.s3proxy.Main",
             List.of("--properties", file.toString()));
-    // It holds each signed upload in memory.
+    // S3Proxy holds each signed upload in memory.
     command.add(command.indexOf("-cp"), "-Xmx512m");
     return command;
   }

@@ -13,7 +13,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The stores' libraries among the archive's jars. The stores are tested in io/object-store. */
+/**
+ * Checks how the cloud SDKs are packaged in the archive. The stores themselves are tested in
+ * io/object-store.
+ */
 class ShippedStoresTest {
   private static final List<String> LIBRARIES =
       List.of("awssdk.services", "com.azure", "com.google.auth");

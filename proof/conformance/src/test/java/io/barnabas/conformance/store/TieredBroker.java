@@ -29,7 +29,7 @@ import org.apache.kafka.common.serialization.StringDeserializer;
 
 /** A broker that offloads every sealed segment at once, and Kafka's clients for it. */
 final class TieredBroker implements AutoCloseable {
-  /** Records are a second apart from then on. */
+  /** The first record's timestamp. Later records are one second apart. */
   static final long FIRST_MS = 1_700_000_000_000L;
 
   final BrokerProcess process;
@@ -74,7 +74,10 @@ final class TieredBroker implements AutoCloseable {
     return new ShareClients(servers, "").producer(settings);
   }
 
-  /** Three records fill a segment. Values count from 0 to 17; 4 to 11 are aborted. */
+  /**
+   * Creates a topic with the values 0 to 17, of which 4 to 11 are aborted. Three records fill a
+   * segment.
+   */
   String createWithTransactions() throws Exception {
     String topic = create(1, 1);
     try (var producer = producer(Map.of("transactional.id", topic, "retry.backoff.ms", 10))) {
@@ -125,7 +128,7 @@ final class TieredBroker implements AutoCloseable {
         .join();
   }
 
-  /** At the start of all partitions of the topics. */
+  /** Returns a consumer positioned at offset 0 of all the topics' partitions. */
   KafkaConsumer<String, String> consumer(Map<String, Object> more, String... topics) {
     Map<String, Object> settings = new HashMap<>(more);
     settings.put("bootstrap.servers", servers);
@@ -142,7 +145,7 @@ final class TieredBroker implements AutoCloseable {
     return consumer;
   }
 
-  /** Fails when nothing comes for long. */
+  /** Reads {@code count} values. Fails if a poll makes no progress for 40 seconds. */
   static List<String> values(KafkaConsumer<String, String> consumer, int count) {
     List<String> values = new ArrayList<>();
     while (values.size() < count) {

@@ -50,7 +50,9 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Clients read what a real broker has left in a real S3 server only. */
+/**
+ * Clients read records that exist only in remote storage, with a real broker and a real S3 server.
+ */
 @Timeout(300)
 class TieredClientsTest {
   private static final List<String> ALL =
@@ -104,7 +106,9 @@ class TieredClientsTest {
     }
   }
 
-  /** Each has its own topic, so nothing is cached and each first fetch comes back empty. */
+  /**
+   * Each client reads its own topic, so nothing is cached and its first fetch returns no records.
+   */
   @Test
   @Tag("long")
   void noClientTakesASlowStoreForTheEndOrAGap() throws Exception {
@@ -149,7 +153,7 @@ class TieredClientsTest {
     broker.awaitLocalStart(fresh, 0, 6);
   }
 
-  /** The memory is that of a container of 256 MB, whose cache has room for a few blocks. */
+  /** The broker has the memory of a 256 MB container, so its cache holds only a few blocks. */
   @ParameterizedTest
   @CsvSource({"200, 16, 60000", "6, 3, 5000000", "60, 1, 900000"})
   @Tag("long")

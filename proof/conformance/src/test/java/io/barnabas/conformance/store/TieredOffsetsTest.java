@@ -19,7 +19,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Apache Kafka tiers with the plugin of its own tests. */
+/**
+ * Compares the offsets of tiered topics with Apache Kafka, which uses its LocalTieredStorage test
+ * plugin.
+ */
 @Tag("long")
 @Timeout(300)
 class TieredOffsetsTest {

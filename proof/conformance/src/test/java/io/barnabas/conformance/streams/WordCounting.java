@@ -37,7 +37,7 @@ import org.apache.kafka.common.serialization.StringSerializer;
 public final class WordCounting implements AutoCloseable {
   public static final String GROUP = "words";
 
-  /** What brokers need for short sessions and one standby. */
+  /** Broker configs for short sessions and one standby replica. */
   public static final Map<String, String> BROKER_CONFIGS =
       Map.of(
           "group.streams.min.heartbeat.interval.ms", "500",
@@ -58,7 +58,10 @@ public final class WordCounting implements AutoCloseable {
   private final Admin admin;
   private final KafkaConsumer<String, String> reader;
 
-  /** One for all writes: after a rollback, Kafka may give a new producer an id that is taken. */
+  /**
+   * Shared by all writes, because after a rollback Kafka may give a new producer an id that is
+   * already in use.
+   */
   private final KafkaProducer<String, String> producer;
 
   private final Map<String, Process> counters = new TreeMap<>();
@@ -142,7 +145,7 @@ public final class WordCounting implements AutoCloseable {
     }
   }
 
-  /** For a restored cluster: the input that it has already. */
+  /** Adds input that is already in the topic, as after a restore, to the expected counts. */
   public void expect(List<String> sentences) {
     sentences.stream()
         .flatMap(it -> Stream.of(it.split(" ")))
@@ -150,7 +153,8 @@ public final class WordCounting implements AutoCloseable {
   }
 
   /**
-   * Sends new words through all partitions. When they are counted, no duplicate is still to come.
+   * Sends new words to all partitions as end markers. Once they are counted, any duplicates have
+   * appeared too.
    */
   public void writeLast() throws Exception {
     String sentence =
@@ -163,7 +167,7 @@ public final class WordCounting implements AutoCloseable {
     }
   }
 
-  /** Each word must come with each count from 1 on, once and in order. */
+  /** Waits for all counts, and asserts that each word's counts arrive as 1, 2, 3 and so on. */
   public void awaitAllCounted() throws Exception {
     await(
         () -> {
@@ -182,7 +186,10 @@ public final class WordCounting implements AutoCloseable {
     return admin.describeStreamsGroups(List.of(GROUP)).describedGroups().get(GROUP).get();
   }
 
-  /** Waits until the running processes have all 8 tasks, and a standby of the 4 stateful ones. */
+  /**
+   * Waits until the running processes own all 8 tasks, plus a standby for each of the 4 stateful
+   * tasks.
+   */
   public StreamsGroupDescription awaitStable(int members) throws Exception {
     StreamsGroupDescription[] seen = new StreamsGroupDescription[1];
     await(

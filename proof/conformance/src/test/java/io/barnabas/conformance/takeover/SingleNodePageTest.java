@@ -20,7 +20,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Types the page "Migrate a single Kafka node". */
+/** Runs the commands of the page "Migrate a single Kafka node". */
 @Tag("long")
 @Timeout(1200)
 class SingleNodePageTest {
@@ -28,7 +28,7 @@ class SingleNodePageTest {
   private BrokerSettings settings;
   private Ledger ledger;
 
-  /** Formats a Kafka as the configuration that its release ships with would. */
+  /** Formats, starts and stops a Kafka node configured like that release's sample config. */
   private TypedPage startAndStop(KafkaServer release) throws Exception {
     String clients = "127.0.0.1:" + Ports.free();
     String controller = "127.0.0.1:" + Ports.free();

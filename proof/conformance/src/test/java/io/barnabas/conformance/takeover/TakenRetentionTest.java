@@ -27,7 +27,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Kafka has kept a record for eight days, and its directory is started with other settings. */
+/**
+ * Takes over a Kafka log directory that holds an eight-day-old record, with different retention
+ * settings.
+ */
 @Tag("long")
 @DisabledIfSystemProperty(named = "conformance.kafka", matches = ".+")
 class TakenRetentionTest {

@@ -18,7 +18,10 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Apache Kafka's own programs in an installation: beside ours, and in place of them. */
+/**
+ * Runs Apache Kafka's own tools from a Barnabas installation, both alongside our tools and instead
+ * of them.
+ */
 @Tag("long")
 @Timeout(600)
 class ApacheProgramsTest {

@@ -20,7 +20,10 @@ import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A group's first offset is in an open transaction while something is deleted. */
+/**
+ * Deletes the topic, group or offset while the group's first offset commit is in an open
+ * transaction.
+ */
 @ExtendWith(SharedBroker.class)
 class PendingOffsetsTest {
   @ParameterizedTest

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Which id a new broker without one gets. */
+/** Tests the id that a new broker gets if none is configured. */
 @Tag("long")
 @Timeout(200)
 class BrokerIdsTest {

@@ -42,7 +42,8 @@ class ZooKeeperBackupTest {
       write(cluster, "monday", "first note");
       cluster.stop();
       cluster.start(Make.barnabas());
-      // A point that is cut during the restart is partial, and restore would refuse it.
+      // Wait for a complete restore point. Points taken during the restart are partial, and restore
+      // would reject them.
       long restartedMs = System.currentTimeMillis();
       cluster.await(() -> RestorePoints.newestComplete(bucket).toEpochMilli() > restartedMs);
 
@@ -60,7 +61,7 @@ class ZooKeeperBackupTest {
 
       cluster.stop();
 
-      // The way back leads through a node without ZooKeeper.
+      // Restore to a node without ZooKeeper, then move its metadata to ZooKeeper.
       BrokerSettings node =
           cluster
               .settings(0)

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Types the page "Migrate from Kafka with ZooKeeper". */
+/** Runs the commands of the page "Migrate from Kafka with ZooKeeper". */
 @Tag("long")
 @Timeout(600)
 class ZooKeeperPageTest {

@@ -35,7 +35,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * What {@code zookeeper.ssl.*} does to the handshake of ZooKeeper's client, seen by a TLS server.
+ * Uses a TLS server to observe how {@code zookeeper.ssl.*} affects the ZooKeeper client's
+ * handshake.
  */
 @Timeout(value = 120, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
 class ZooKeeperTlsTest {
@@ -61,7 +62,10 @@ class ZooKeeperTlsTest {
     store("truststore", ca.identity());
   }
 
-  /** The file has no extension, so only the setting tells its type. Its name is its password. */
+  /**
+   * Writes a key store whose password is its name. The file has no extension, so its type must come
+   * from the setting.
+   */
   private void store(String name, Identity identity) throws Exception {
     KeyStore store = KeyStore.getInstance("PKCS12");
     store.load(null, null);
@@ -160,7 +164,10 @@ class ZooKeeperTlsTest {
         .isEqualTo("CN=broker");
   }
 
-  /** In a process of its own: ZooKeeper's client turns these checks on for the whole JVM. */
+  /**
+   * Runs the broker in a separate process, because ZooKeeper's client enables revocation checks for
+   * the whole JVM.
+   */
   @Tag("long")
   @ParameterizedTest
   @ValueSource(strings = {"zookeeper.ssl.crl.enable", "zookeeper.ssl.ocsp.enable"})
