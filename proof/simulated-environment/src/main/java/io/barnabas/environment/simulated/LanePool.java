@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * Disk threads that the shards of a process share. Slow syncs hold up the lanes of one thread. A
- * hung folder holds up all, since any two keys may share a thread.
+ * The disk threads that a process's shards share. Slow syncs delay the lanes of one thread. A hung
+ * folder blocks the whole pool, since any two lanes may share a thread.
  */
 final class LanePool {
 
@@ -22,7 +22,7 @@ final class LanePool {
     this.process = process;
   }
 
-  /** The thread that a key shares with others. */
+  /** Maps a lane's key to the index of its thread. */
   int threadOf(int key) {
     return ((key * 0x9e3779b9) >>> 8) % process.world().diskThreads();
   }
@@ -35,7 +35,7 @@ final class LanePool {
     return isStuck && process.world().nowNs() - stuckNs >= DiskWait.STALL_MS * 1_000_000;
   }
 
-  /** Runs a step now, or when no work here waits for a hung folder any more. */
+  /** Runs the step now, or once the pool is no longer blocked by a hung folder. */
   void whenFree(Runnable step) {
     if (isStuck) {
       held.add(step);
@@ -48,7 +48,10 @@ final class LanePool {
     return isStuck;
   }
 
-  /** Work has touched a hung folder. Returns what is to be run when that responds again. */
+  /**
+   * Blocks the pool because work has accessed a hung folder. Returns the action to run when the
+   * folder responds again.
+   */
   Runnable stick() {
     isStuck = true;
     stuckNs = process.world().nowNs();

@@ -3,8 +3,8 @@ package io.barnabas.environment.simulated;
 import java.util.ArrayDeque;
 
 /**
- * The thread of a lane, which slow syncs keep busy. Its work is done at one moment, but sees the
- * clock move with each sync, and what it hands on arrives that much later.
+ * A simulated disk thread that slow syncs keep busy. Work runs within one event, but sees the clock
+ * advance with each sync, and its result is delayed by that time.
  */
 final class LaneThread {
   private final SimulatedProcess process;
@@ -29,7 +29,7 @@ final class LaneThread {
             });
   }
 
-  /** Hands a result on, unless its work still waits for a hung folder. */
+  /** Delivers a result once the pool is not blocked by a hung folder. */
   void handOn(Runnable result) {
     pool.whenFree(result);
   }

@@ -21,10 +21,13 @@ import java.util.function.BiConsumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** One bucket, which outlives the processes that {@linkplain #connect use} it. It begins calm. */
+/**
+ * A simulated bucket that outlives the processes that {@linkplain #connect use} it. It has no
+ * faults until they are enabled.
+ */
 @Internal
 public final class SimulatedObjectStore {
-  /** After this a request without an answer fails. */
+  /** The time after which a request without a response fails. */
   public static final long TIMEOUT_NS = 2_000_000_000L;
 
   /** A failed request takes effect within this time of the call, or never. */
@@ -66,25 +69,28 @@ public final class SimulatedObjectStore {
     randomness = world.randomness().fork();
   }
 
-  /** A client whose answers pause and end with the process. What it has sent still takes effect. */
+  /**
+   * Returns a client whose responses are held while the process is paused, and dropped when it
+   * ends. Requests already sent still take effect.
+   */
   public ObjectStore connect(SimulatedProcess process) {
     return new Client(process);
   }
 
-  /** A client outside of all processes. */
+  /** Returns a client that belongs to no simulated process. */
   public ObjectStore connect() {
     return new Client(null);
   }
 
-  /** Sets the range of a round trip; at first 1 to 30 ms. */
+  /** Sets the range of round-trip times. The default is 1 to 30 ms. */
   public void delay(long minNs, long maxNs) {
     minDelayNs = minNs;
     maxDelayNs = maxNs;
   }
 
   /**
-   * So many of a thousand requests are throttled, slow, lost, carried out without an answer,
-   * carried out after they failed, or carried out twice.
+   * Sets how many requests in a thousand get a fault. A faulty request is throttled, slow, lost,
+   * executed without a response, executed after it failed, or executed twice.
    */
   public void misbehave(int perMille) {
     faultsPerMille = perMille;
@@ -96,24 +102,27 @@ public final class SimulatedObjectStore {
     refusesUntilNs = world.nowNs() + Math.min(durationNs, Long.MAX_VALUE / 2);
   }
 
-  /** Has {@code putIfAbsent} overwrite, as some stores do. */
+  /** Makes {@code putIfAbsent} overwrite existing objects, as some stores do. */
   public void ignoreConditions() {
     ignoresConditions = true;
   }
 
-  /** Ends all faults for new requests. Late ones still arrive, within {@link #LATE_MAX_NS}. */
+  /**
+   * Disables faults for new requests. Delayed requests may still take effect within {@link
+   * #LATE_MAX_NS}.
+   */
   public void calm() {
     faultsPerMille = 0;
     refusesUntilNs = 0;
     ignoresConditions = false;
   }
 
-  /** Loses an object that exists. */
+  /** Simulates the loss of an existing object. */
   public void remove(String key) {
     Objects.requireNonNull(objects.remove(key), key);
   }
 
-  /** Flips one bit of an object. Reads do not notice. */
+  /** Flips one bit of an object. Reads return the corrupt data without an error. */
   public void corrupt(String key) {
     Stored stored = find(key);
     ByteBuffer changed = copy(stored.content());
@@ -122,24 +131,27 @@ public final class SimulatedObjectStore {
     objects.put(key, new Stored(changed, stored.modifiedMs()));
   }
 
-  /** A read-only snapshot of all objects, which counts as no request. */
+  /** Returns a read-only snapshot of all objects. Not counted as a request. */
   public NavigableMap<String, ByteBuffer> content() {
     NavigableMap<String, ByteBuffer> all = new TreeMap<>();
     objects.forEach((key, stored) -> all.put(key, stored.content().asReadOnlyBuffer()));
     return all;
   }
 
-  /** One object, read-only, which counts as no request. */
+  /** Returns a read-only view of one object. Not counted as a request. */
   public Optional<ByteBuffer> content(String key) {
     return Optional.ofNullable(objects.get(key)).map(it -> it.content().asReadOnlyBuffer());
   }
 
-  /** Tells the key or prefix of each request that has just been carried out. */
+  /**
+   * Sets a listener that is called with the key or prefix of each request, right after it is
+   * executed.
+   */
   public void observe(BiConsumer<Request, String> next) {
     observer = next;
   }
 
-  /** Calls so far, failed ones too. */
+  /** Returns the number of requests so far, including failed requests. */
   public long requests(Request kind) {
     return counts.getOrDefault(kind, 0L);
   }
