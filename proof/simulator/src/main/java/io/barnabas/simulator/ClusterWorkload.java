@@ -4,13 +4,13 @@ package io.barnabas.simulator;
 public interface ClusterWorkload {
   void start();
 
-  /** The faults are over: the clients stop misbehaving too, and begin to wind up. */
+  /** Called when the faults end. The clients stop misbehaving and start to finish their work. */
   void calm();
 
   /** Waits until the clients have made progress since {@link #calm}, and checks the result. */
   void finish(Patience patience);
 
-  /** What must hold of each restore point that is cut from now on. */
+  /** Returns the rule that every restore point taken from now on must satisfy. */
   default SavedState.Rule promised() {
     return _ -> {};
   }

@@ -16,17 +16,17 @@ import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that a committed offset is never read stale: an OffsetFetch that is sent after a commit
- * was acknowledged returns that offset, a later one or an error. It asks every broker that ever had
- * a replica of the group's partition, and so the deposed coordinators too. Each commit must have a
- * higher offset than those before it.
+ * Checks that a committed offset is never read stale: an OffsetFetch sent after a commit was
+ * acknowledged returns that offset, a later offset or an error. Queries every broker that ever had
+ * a replica of the group's partition, which includes former coordinators. The workload must commit
+ * strictly increasing offsets.
  */
 public final class OffsetFreshness {
   private static final int VERSION = 9;
   private static final long MAX_PAUSE_NS = 200_000_000;
   private static final long NO_OFFSET = -1;
 
-  /** Requests queue up in the socket of a paused broker, up to so many. */
+  /** Limits the requests that queue in a paused broker's socket. */
   private static final int MAX_IN_FLIGHT = 8;
 
   private final SimulatedWorld world;
@@ -34,11 +34,11 @@ public final class OffsetFreshness {
   private final @Nullable Routes routes;
   private final BooleanSupplier isRunning;
 
-  /** By group, then by partition. */
+  /** The highest acknowledged offsets, by group and then by partition. */
   private final Map<String, Map<String, Long>> acknowledged = new HashMap<>();
 
   /**
-   * @param routes null for a single broker, which nobody deposes
+   * @param routes null for a single broker, where the coordinator never changes
    * @param isRunning whether the workload's clients may send requests
    */
   public OffsetFreshness(
@@ -49,7 +49,7 @@ public final class OffsetFreshness {
     this.isRunning = isRunning;
   }
 
-  /** A commit, or the transaction that holds it, was acknowledged. */
+  /** Called when an offset commit, or the transaction that contains it, is acknowledged. */
   public void onAcknowledged(String group, String topic, int partition, long offset) {
     boolean isFirst = !acknowledged.containsKey(group);
     acknowledged

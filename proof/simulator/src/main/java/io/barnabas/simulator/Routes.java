@@ -2,17 +2,17 @@ package io.barnabas.simulator;
 
 import java.util.List;
 
-/** Tells clients on which ports they find leaders and coordinators now. */
+/** Looks up the ports of the current leaders and coordinators for simulated clients. */
 public interface Routes {
-  /** The port of a partition's leader; one where nobody listens if it has none. */
+  /** Returns the port of the partition's leader, or an unused port if it has no leader. */
   int leader(String topic, int partition);
 
   int leaderEpoch(String topic, int partition);
 
-  /** The ports of all its replicas. */
+  /** Returns the ports of the partition's replicas. */
   List<Integer> replicas(String topic, int partition);
 
-  /** The partition of a coordinators' topic that a group or a transactional id lives in. */
+  /** Returns the partition of the internal topic that stores this group or transactional id. */
   int partitionOf(String topic, String key);
 
   default int coordinator(String topic, String key) {

@@ -9,18 +9,18 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What applications would find after the restore of one point.
+ * The state that applications would see after restoring one restore point.
  *
- * @param isComplete else its partitions may be of different cuts, or missing
- * @param logs by the partition's name
- * @param offsets as they were saved; a restore lowers those beyond a log's end
+ * @param isComplete false if partitions may be missing or saved at different times
+ * @param logs the logs by partition name
+ * @param offsets the committed offsets as saved; a restore lowers any offset beyond its log's end
  */
 public record SavedState(
     String name,
     boolean isComplete,
     Map<String, Log> logs,
     Map<Bookmark, OffsetCommitValue> offsets) {
-  /** Throws {@link Violation} unless a state keeps what an application was promised. */
+  /** Throws {@link Violation} if a saved state breaks a guarantee given to an application. */
   public interface Rule {
     void check(SavedState state);
   }
@@ -36,12 +36,12 @@ public record SavedState(
 
   public record Bookmark(String group, String topic, int partition) {}
 
-  /** A missing partition is empty. */
+  /** Returns an empty log if the partition is missing. */
   public Log log(String topic, int partition) {
     return logs.getOrDefault(topic + "-" + partition, new Log(0, 0, new TreeMap<>()));
   }
 
-  /** -1 if the group has none. */
+  /** Returns the committed offset, or -1 if the group has none. */
   public long offset(Bookmark bookmark) {
     OffsetCommitValue found = offsets.get(bookmark);
     return found == null ? -1 : found.offset();

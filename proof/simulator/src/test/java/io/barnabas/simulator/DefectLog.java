@@ -11,8 +11,8 @@ import org.tinylog.core.LogEntryValue;
 import org.tinylog.writers.Writer;
 
 /**
- * The log of simulated brokers. An error that names a defect is reported as one. Prints only if
- * {@code tinylog.level} is set.
+ * The log writer for simulated brokers. Reports an error line as a defect if it indicates a bug.
+ * Prints only if {@code tinylog.level} is set.
  */
 public final class DefectLog implements Writer {
   private static final Pattern DEFECT =
@@ -24,7 +24,7 @@ public final class DefectLog implements Writer {
   /** Called by the logging library. */
   public DefectLog(Map<String, String> properties) {}
 
-  /** The same simulation, whose seeds also fail if a defect is logged. */
+  /** Wraps a simulation so that a logged defect fails the seed. */
   public static Simulation watching(Simulation simulation) {
     return simulation::runChecked;
   }

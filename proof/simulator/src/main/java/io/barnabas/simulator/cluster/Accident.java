@@ -11,19 +11,19 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
- * Something that happens to a healthy cluster under load, told from beginning to end. Afterwards
- * the run starts all nodes, mends links and disks, and requires that the cluster heals.
+ * A scripted failure scenario for a healthy cluster under load. Afterwards the simulation starts
+ * all nodes, repairs network links and disks, and requires the cluster to recover.
  */
 interface Accident {
-  /** Lets time pass, and throws a violation if the cluster does not cope meanwhile. */
+  /** Runs the scenario in virtual time, and throws a violation if the cluster misbehaves. */
   void happen(Scene scene);
 
-  /** Whether a node has a reason in this accident to give a log up. */
+  /** Whether this accident justifies the node quarantining a log. */
   default boolean excuses(ClusterNode node) {
     return false;
   }
 
-  /** To add an accident, add its line. */
+  /** All accidents. To add one, add a constant here. */
   enum Kind {
     CLONED_NODE(ClonedNode::new),
     SLOW_SYNCS(() -> Accidents::slowSyncs),
@@ -54,7 +54,7 @@ interface Accident {
       this.needs = List.of(needs);
     }
 
-    /** A cluster that is to have this accident gets these features. */
+    /** The features that a cluster must enable for this accident. */
     List<Feature> needs() {
       return needs;
     }
@@ -65,9 +65,9 @@ interface Accident {
   }
 
   /**
-   * What an accident works with.
+   * The cluster and helpers available to an accident.
    *
-   * @param plainPartitions those whose checks can be told that records were deleted
+   * @param plainPartitions the partitions whose checks can allow for deleted records
    */
   record Scene(
       SimulatedWorld world,
@@ -87,7 +87,7 @@ interface Accident {
       return site.bucket();
     }
 
-    /** In any order, and none that is drained. */
+    /** Returns three random brokers, excluding drained brokers. */
     List<ClusterNode> threeBrokers() {
       return Stream.generate(() -> chance.oneOf(cluster().brokers()))
           .filter(it -> !Drains.of(site.image()).brokers().contains(it.id()))
@@ -106,7 +106,7 @@ interface Accident {
       node.end(false);
     }
 
-    /** By a clean shutdown, a kill or a power cut. */
+    /** Stops the node by a random choice of clean shutdown, kill or power cut. */
     void endAnyhow(ClusterNode node) {
       if (chance.chance(400)) {
         shutDown(node);

@@ -11,14 +11,17 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The accidents that need no state. They last longer than the {@link Troubles} of their kind. */
+/** The stateless accidents. They last longer than the similar faults in {@link Troubles}. */
 final class Accidents {
   private static final int HOUR_MS = 3_600_000;
   private static final long REDIRECT_NS = 10_000_000_000L;
 
   private Accidents() {}
 
-  /** The simulated election timeout is a fifth of the default, so this stands for up to 500 ms. */
+  /**
+   * Slows syncs by up to 100 ms. This corresponds to 500 ms in production, since the simulated
+   * election timeout is a fifth of the default.
+   */
   static void slowSyncs(Scene scene) {
     long syncNs = (20 + scene.chance().nextInt(80)) * 1_000_000L;
     boolean hitsAll = scene.chance().chance(500);
@@ -35,7 +38,10 @@ final class Accidents {
         .poll(() -> scene.cluster().image().offset() > offset, () -> "No metadata is committed");
   }
 
-  /** One node hears nobody, or nobody hears it. Clients still reach it. */
+  /**
+   * Drops either all inbound or all outbound traffic between one node and its peers. Clients still
+   * reach the node.
+   */
   static void oneWayPartition(Scene scene) {
     SimulatedNetwork network = scene.world().network();
     List<ClusterNode> nodes = scene.cluster().nodes();
@@ -55,7 +61,10 @@ final class Accidents {
     scene.pass(1_000, 3_000);
   }
 
-  /** A leader reaches no other node. A client that asks only it must still find its successor. */
+  /**
+   * Isolates a leader from all other nodes. A client that gets metadata only from that leader must
+   * still find the new leader.
+   */
   static void isolatedLeader(Scene scene) {
     List<ClusterNode> replicas = scene.threeBrokers();
     ClusterNode leader = replicas.getFirst();
@@ -82,7 +91,7 @@ final class Accidents {
 
   /** One wall clock is wrong by up to an hour, and is then corrected. */
   static void clockJump(Scene scene) {
-    // The first broker dates the restore points.
+    // Prefer the first broker, whose clock timestamps the restore points.
     ClusterNode node =
         scene.site().mix().hasBackup() && scene.chance().chance(700)
             ? scene.cluster().brokers().getFirst()
@@ -95,8 +104,8 @@ final class Accidents {
   }
 
   /**
-   * A broker starts first, on a copy from its run before the last. A voter keeps its metadata log:
-   * Raft counts on that.
+   * Stops all brokers, reverts one broker's disk to a copy from before its last run, and starts
+   * that broker first. A voter keeps its current metadata log, as Raft requires.
    */
   static void revertedFolder(Scene scene) {
     List<ClusterNode> brokers = scene.cluster().brokers();
@@ -140,7 +149,7 @@ final class Accidents {
     return file.toString().contains("__cluster_metadata");
   }
 
-  /** All brokers lose all files of one kind that holds no records. */
+  /** Deletes one type of auxiliary file, such as the indexes or a checkpoint, on all brokers. */
   static void sameFilesDeleted(Scene scene) {
     String ending =
         scene
@@ -166,7 +175,10 @@ final class Accidents {
     }
   }
 
-  /** As in Kafka, only a checkpoint knows a log start within a segment, unless the bucket does. */
+  /**
+   * Lowers the expected log start offsets after their checkpoints are lost. As in Kafka, a start
+   * offset inside a segment is stored only there, unless the bucket has it too.
+   */
   static void onLogStartsLost(List<SimulatedPartition> partitions, Optional<Bucket> bucket) {
     for (SimulatedPartition partition : partitions) {
       PartitionHistory history = partition.history();
@@ -181,9 +193,9 @@ final class Accidents {
   }
 
   /**
-   * The first aid for full disks. Replicas roll at their own pace, so they lose different offsets.
-   * Nobody deletes a partition's only segment. Of a tiered one, only an uploaded segment goes, and
-   * then nothing may be lost.
+   * Deletes each replica's oldest segment, as an operator might on a full disk, but never its only
+   * segment. Replicas roll independently, so they lose different offsets. For a tiered partition
+   * only an uploaded segment is deleted, and no record may be lost.
    */
   static void oldestSegmentDeleted(Scene scene) {
     if (scene.chance().chance(500)) {
@@ -221,7 +233,9 @@ final class Accidents {
     }
   }
 
-  /** A broker's restart gives the controller something to write. */
+  /**
+   * Fills the active controller's disk, and restarts a broker so that the controller has to write.
+   */
   static void fullControllerDisk(Scene scene) {
     ClusterNode active = scene.quorum().activeController();
     active.fillDisk(scene.chance().chance(500) ? 0 : scene.chance().nextInt(2_000));

@@ -38,7 +38,9 @@ final class BadDisk {
       return this == BIT_FLIP || this == SHORTENED_FILE || this == LOST_FILE;
     }
 
-    /** Damage comes in far more forms than the rest, and so more often. */
+    /**
+     * Picks a fault, favouring file damage because it has far more variants than the other faults.
+     */
     static Kind any(SeededRandomness chance) {
       return chance.chance(350)
           ? List.of(BIT_FLIP, BIT_FLIP, SHORTENED_FILE, LOST_FILE).get(chance.nextInt(4))
@@ -72,7 +74,7 @@ final class BadDisk {
     directory = chance.oneOf(directories);
   }
 
-  /** Whether a node has a reason in this fault to give a log up. */
+  /** Whether this fault justifies the node quarantining a log. */
   boolean excuses(ClusterNode other) {
     return other == node && (kind.damagesFile() || kind == Kind.FAILED);
   }
@@ -86,7 +88,10 @@ final class BadDisk {
         && (kind != Kind.FAILED || holds(partition));
   }
 
-  /** A replica that was taken away and given back lies elsewhere, beside its undeletable folder. */
+  /**
+   * Whether the partition's files are all in the faulty directory. A replica that was reassigned
+   * away and back lives in another directory, but leaves an undeletable folder behind.
+   */
   private boolean holds(SimulatedPartition partition) {
     List<Path> files =
         node.volume().fileSizes().keySet().stream()
@@ -95,12 +100,18 @@ final class BadDisk {
     return !files.isEmpty() && files.stream().allMatch(it -> it.startsWith(directory));
   }
 
-  /** Whether the damage is in a partition's folder, where only the scrub may come across it. */
+  /**
+   * Whether the damage is in a partition's folder, where it may go unnoticed until the scrubber
+   * reads it.
+   */
   boolean needsScrub() {
     return isInPartition;
   }
 
-  /** A process may never miss a file that it has open, or has read already. Its next start does. */
+  /**
+   * Restarts a node that was damaged while running. A process may not notice damage to a file that
+   * it has open or has already read.
+   */
   void restartIfUnnoticed() {
     if (wasRunning) {
       LOG.info("Restarting {}", node);
@@ -129,11 +140,11 @@ final class BadDisk {
     }
   }
 
-  /** The disk works again, and has room. */
+  /** Ends the fault: the disk works again and has free space. */
   void end() {
     LOG.info("End of {}", this);
     if (kind.damagesFile() && details.isEmpty()) {
-      damageWhileRunning(); // it never came to its clean shutdown
+      damageWhileRunning(); // The planned clean shutdown never happened.
     }
     node.makeRoom();
     node.volume().setFaults(FaultPlan.NONE);
@@ -189,7 +200,10 @@ final class BadDisk {
     }
   }
 
-  /** Draws the type of file first, or the many indexes would hide the one journal. */
+  /**
+   * Picks the file type first. Otherwise the single journal would rarely be picked among the many
+   * indexes.
+   */
   private Path anyFile() {
     Map<String, List<Path>> byType = new TreeMap<>();
     node.volume()

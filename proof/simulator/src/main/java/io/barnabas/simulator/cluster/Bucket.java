@@ -29,7 +29,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Watches a cluster's bucket, disturbs it, and copies it for a restore. */
+/** Checks a cluster's bucket, injects faults into it, and copies it for a restore. */
 final class Bucket {
   private static final Logger LOG = LoggerFactory.getLogger(Bucket.class);
   private static final long MS = 1_000_000;
@@ -40,7 +40,10 @@ final class Bucket {
   private final SeededRandomness chance;
   private final Supplier<List<SimulatedPartition>> partitions;
 
-  /** By topic id and index. Partitions come and go, so each gets its witness on first use. */
+  /**
+   * Keyed by topic id and partition index. Created on first use, because partitions are added and
+   * deleted.
+   */
   private final Map<String, BucketWitness> witnesses = new HashMap<>();
 
   private final Map<BucketWitness, OffsetProbe> probes = new HashMap<>();
@@ -98,7 +101,10 @@ final class Bucket {
     return probes.computeIfAbsent(witness, _ -> new OffsetProbe(clients, witness.partition()));
   }
 
-  /** Until {@link #endCut} the logs are no measure for the bucket. */
+  /**
+   * Allows these topics to be truncated. Until {@link #endCut}, the logs are not compared with the
+   * bucket.
+   */
   void beginCut(List<String> topics) {
     cutTopics.addAll(topics);
     isCutting = true;
@@ -136,7 +142,7 @@ final class Bucket {
     }
   }
 
-  /** What would have been left, had all machines been lost at some moment. */
+  /** Returns a snapshot of the bucket at a random moment, as if all machines had been lost then. */
   Optional<BucketCopy> copy() {
     return Optional.ofNullable(copy);
   }
@@ -162,7 +168,7 @@ final class Bucket {
     cluster.bucket().calm();
   }
 
-  /** After the writers have finished. */
+  /** Runs the final checks. Call after the writers have finished. */
   void finish(Patience patience, ToLongFunction<SimulatedPartition> endOffset) {
     if (tiering.has(Option.COLD_START)) {
       startCold(patience);
@@ -173,7 +179,7 @@ final class Bucket {
     if (tiering.has(Option.BACKUP)) {
       finishBackup(patience, endOffset);
     } else if (tiering.has(Option.COLD_START) && !tiering.has(Option.STORE_FAULTS)) {
-      // Late requests of a faulty store would be counted too, and a backup's checks.
+      // Skipped with store faults or backup, whose extra requests would distort the count.
       requireCheapRead(patience);
     }
   }
@@ -194,7 +200,10 @@ final class Bucket {
     copyBucket();
   }
 
-  /** A replica's batches, preceded by those that only the bucket has. The backup must agree. */
+  /**
+   * Returns a replica's batches, preceded by the batches that are only in the bucket. Also checks
+   * that the backup matches them.
+   */
   StoredLog complete(SimulatedPartition partition, StoredLog local, ClusterNode node) {
     StoredLog whole = witnessOf(partition).complete(local, node);
     SavedLog.Key key = partition.key();
@@ -218,7 +227,7 @@ final class Bucket {
   }
 
   private boolean isIdle(Patience patience) {
-    // A backup keeps looking for lost objects.
+    // With backup, count only writes, because it keeps scanning for lost objects.
     ToLongFunction<BucketWitness> count =
         tiering.has(Option.BACKUP) ? BucketWitness::writes : BucketWitness::requests;
     long before = tiered().mapToLong(count).sum();
@@ -226,7 +235,10 @@ final class Bucket {
     return before == tiered().mapToLong(count).sum();
   }
 
-  /** One manifest and one block, however many segments follow. */
+  /**
+   * Reading the first batch must cost at most one manifest and one block, however many segments
+   * follow.
+   */
   private void requireCheapRead(Patience patience) {
     BucketWitness first = plain().getFirst();
     long before = first.dataReads();
@@ -238,7 +250,10 @@ final class Bucket {
     }
   }
 
-  /** What has yet to be uploaded or deleted. A follower keeps what its leader has not sealed. */
+  /**
+   * Describes an upload or deletion that is still outstanding, if any. A follower may keep records
+   * whose segment the leader has not rolled.
+   */
   private Optional<String> backlog(BucketWitness witness) {
     SimulatedPartition partition = witness.partition();
     long end = witness.catalog().endOffset();
@@ -265,7 +280,7 @@ final class Bucket {
         .map(key -> "The bucket leaks " + key);
   }
 
-  /** Sizes by base offset. */
+  /** Returns the sizes of the replica's local segments, by base offset. */
   private static NavigableMap<Long, Long> segments(SimulatedPartition partition, ClusterNode node) {
     NavigableMap<Long, Long> sizes = new TreeMap<>();
     node.volume()

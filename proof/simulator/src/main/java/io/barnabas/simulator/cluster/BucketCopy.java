@@ -9,9 +9,9 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * The bucket at one moment, and the point that is to be restored from it.
+ * A snapshot of the bucket, and the restore point to restore from it.
  *
- * @param partitions the applications', as far as the point has them
+ * @param partitions the applications' partitions that the restore point contains
  */
 record BucketCopy(
     Map<String, ByteBuffer> objects,
@@ -19,7 +19,7 @@ record BucketCopy(
     PointContent point,
     RestorePoints.Choice choice,
     List<SimulatedPartition> partitions) {
-  /** Empty if the bucket has no point. */
+  /** Returns empty if the bucket has no restore point. */
   static Optional<BucketCopy> of(
       Map<String, ByteBuffer> objects,
       List<PointContent> kept,
@@ -39,7 +39,10 @@ record BucketCopy(
             objects, kept, point, choice, partitions.stream().filter(point::has).toList()));
   }
 
-  /** By its id, or by its time unless a second broker has written a point of that time too. */
+  /**
+   * Selects a restore point by id or by time. Always uses the id if another broker wrote a point
+   * with the same time.
+   */
   private static RestorePoints.Choice asListed(
       RestorePoint.Name name, List<RestorePoint.Name> all, SeededRandomness chance) {
     return chance.chance(500)

@@ -19,7 +19,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Sees each request for one partition's objects take effect, and checks the bucket after it. */
+/** Checks one partition's objects in the bucket after every request to them. */
 final class BucketWitness {
   private static final Logger LOG = LoggerFactory.getLogger(BucketWitness.class);
 
@@ -28,13 +28,16 @@ final class BucketWitness {
   private final RemotePartition objects;
   private final Set<String> data = new TreeSet<>();
 
-  /** Those that were the latest once. A late write under a freed number awaits the next sweep. */
+  /**
+   * The catalogs that were once the latest. Excludes a late write that reuses a deleted catalog's
+   * number, which stays until the next sweep.
+   */
   private final Set<String> catalogs = new HashSet<>();
 
-  /** What the latest catalog names, itself too. */
+  /** The keys of the latest catalog and of the objects that it references. */
   private Set<String> needed = Set.of();
 
-  /** What a catalog has dropped or expired, and is still there. */
+  /** The objects that a catalog has dropped or expired, but that are not yet deleted. */
   private final Set<String> garbage = new TreeSet<>();
 
   private NavigableMap<Long, RecordBatch> batches = new TreeMap<>();
@@ -58,7 +61,7 @@ final class BucketWitness {
     return catalog;
   }
 
-  /** Of the latest catalog, by base offset. */
+  /** Returns the batches of the latest catalog, by base offset. */
   NavigableMap<Long, RecordBatch> batches() {
     return batches;
   }
@@ -91,7 +94,7 @@ final class BucketWitness {
         .containsKey("remote.storage.enable");
   }
 
-  /** A failback, a recovery or an unclean election may now take records back. */
+  /** Allows truncation from now on, by a failback, a recovery or an unclean election. */
   void allowCut() {
     mayBeCut = true;
   }
@@ -134,7 +137,8 @@ final class BucketWitness {
         next.startOffset(),
         next.endOffset(),
         next.author());
-    // A backup's copy of a compacted log begins anew.
+    // Offsets must not decrease, except on truncation or when the backup of a compacted log starts
+    // over.
     require(
         mayBeCut
             || (!isTiered() && next.extents().isEmpty())
@@ -147,7 +151,8 @@ final class BucketWitness {
     boolean expires = next.expiredNumber() > catalog.expiredNumber();
     catalog = next;
     catalogs.add(key);
-    // What is cut off is kept until it expires, and so is a page that was unfolded.
+    // Truncated objects are kept until they expire, and so is a page whose entries moved back into
+    // the catalog.
     if (!isCut(next)) {
       needed.stream().filter(it -> !it.endsWith(".page")).forEach(garbage::add);
     }
@@ -155,7 +160,8 @@ final class BucketWitness {
     needed = read.needed().keySet();
     batches = read.batches();
     String end = objects.dataPrefix() + "%020d".formatted(next.expiredNumber() + 1);
-    // A write that arrives after a sweep stays until the next.
+    // Expired objects become garbage only at a sweep. A write that arrives later stays until the
+    // next sweep.
     data.stream().filter(it -> expires && it.compareTo(end) < 0).forEach(garbage::add);
     garbage.removeAll(needed);
     if (isTiered()) {
@@ -168,7 +174,7 @@ final class BucketWitness {
     return data.stream().anyMatch(it -> it.startsWith(prefix) && it.endsWith(".diverged"));
   }
 
-  /** A replica's batches, preceded by those that only the bucket has. */
+  /** Returns a replica's batches, preceded by the batches that are only in the bucket. */
   StoredLog complete(StoredLog local, ClusterNode node) {
     if (!isTiered()) {
       return local;
@@ -181,7 +187,7 @@ final class BucketWitness {
           "has diverged from " + local.name());
     }
     if (start > catalog.endOffset() && startsAtOrAbove(node, start)) {
-      return local; // a deposed leader may have deleted records that its successor keeps
+      return local; // A former leader may have deleted records that its successor keeps.
     }
     return new StoredLog(
         local.name(),

@@ -22,8 +22,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 
 /**
- * A topic of one partition with a writer, which lives for one accident. The accident decides where
- * it lies. With a single replica, no peer hides what a broker loses.
+ * A single-partition topic and its writer, created for one accident on the brokers that the
+ * accident chooses. With a single replica, no peer can mask a broker's data loss.
  */
 final class Canary {
   private static final int MAX_PAUSE_NS = 300_000_000;
@@ -70,7 +70,7 @@ final class Canary {
     return clients.acknowledged();
   }
 
-  /** Once the balancer has moved it, only its records are checked. */
+  /** Whether the balancer has moved the partition. From then on, only its records are checked. */
   boolean wasReassigned() {
     wasReassigned |= !image().replicas().equals(replicas);
     return wasReassigned;
@@ -100,7 +100,7 @@ final class Canary {
         "lacks a replica or its preferred leader");
   }
 
-  /** A batch that is yet to be sent must be acknowledged. */
+  /** Requires that a batch sent after this call is acknowledged. */
   void requireWrites(String when) {
     int sent = acknowledged() + writer.inFlight();
     require(() -> acknowledged() > sent, "takes no writes " + when);
@@ -131,7 +131,9 @@ final class Canary {
     }
   }
 
-  /** Requires that it takes writes and serves every acknowledged record, and deletes it. */
+  /**
+   * Requires that the topic accepts writes and serves every acknowledged record, then deletes it.
+   */
   void finish() {
     requireWrites("after the accident");
     clients.stop();

@@ -4,8 +4,9 @@ import io.barnabas.simulator.Violation;
 import java.util.List;
 
 /**
- * A second process starts with a live broker's id, on an empty disk or a copy of the broker's, and
- * goes on trying while the controller changes. Voters are not cloned: Raft counts on their ids.
+ * Starts a second process with a live broker's id, on an empty disk or a copy of the broker's disk.
+ * The clone keeps trying to register across a controller failover. Voters are not cloned, because
+ * Raft requires unique ids.
  */
 final class ClonedNode implements Accident {
   @Override

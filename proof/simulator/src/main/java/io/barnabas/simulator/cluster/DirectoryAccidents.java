@@ -10,12 +10,13 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The accidents of one broker's directories. Each must harm only its own partitions, and lose none.
+ * Accidents that hit one broker's directories. Each may affect only the partitions in the directory
+ * that it hits, and must lose none of them.
  */
 final class DirectoryAccidents {
   private DirectoryAccidents() {}
 
-  /** A broker's two log directories. The one that is hit does not have the metadata log. */
+  /** A broker's two log directories. {@code hit} never holds the metadata log. */
   private record Directories(Path spared, Path hit) {
     static Directories of(Scene scene) {
       List<Path> both = scene.site().mix().dataDirectories();
@@ -44,7 +45,10 @@ final class DirectoryAccidents {
     List.of(spared, hit).forEach(Canary::finish);
   }
 
-  /** The broker follows one leader into both directories, so they may share a fetcher. */
+  /**
+   * Hangs one log directory. The broker follows the same leader in both directories, so their
+   * partitions may share a fetcher.
+   */
   static void hung(Scene scene) {
     List<ClusterNode> nodes = scene.threeBrokers();
     ClusterNode node = nodes.getLast();
@@ -56,7 +60,7 @@ final class DirectoryAccidents {
             .movedTo(node, directories.hit());
     hit.requireWhole();
     node.volume().setHung(directories.hit(), true);
-    // Mostly beyond log.disk.timeout.ms, so that the broker has judged its directories.
+    // Usually exceeds log.disk.timeout.ms, so that the broker detects the hung directory.
     scene.pass(1_500, 4_000);
     hit.requireWrites("on the brokers whose directories work");
     led.requireWrites("while the other directory hangs");
@@ -66,7 +70,10 @@ final class DirectoryAccidents {
     List.of(led, followed, hit).forEach(Canary::finish);
   }
 
-  /** It is formatted anew. A voter is hit only if the quorum can tell its new log from the old. */
+  /**
+   * A node loses its metadata directory, which is then reformatted. A voter is chosen only if the
+   * quorum can distinguish its new log from the old one.
+   */
   static void metadataLost(Scene scene) {
     SimulatedCluster cluster = scene.cluster();
     scene.threeBrokers().stream()
@@ -92,7 +99,8 @@ final class DirectoryAccidents {
   }
 
   /**
-   * As rsync without --delete, while the broker runs and after its shutdown: deleted files return.
+   * Imitates running rsync without --delete twice: while the broker runs, and after its shutdown.
+   * Deleted files therefore reappear.
    */
   static void copiedTwice(Scene scene) {
     ClusterNode node = scene.threeBrokers().getFirst();
@@ -101,7 +109,8 @@ final class DirectoryAccidents {
     scene.pass(500, 2_500);
     scene.shutDown(node);
     Map<Path, byte[]> last = DiskCopy.of(node.volume(), ClusterNode.ROOT).files();
-    // After a failed shutdown a start may be refused, and the operator copies with --delete.
+    // After a failed shutdown the broker may reject such a copy, so imitate --delete for those
+    // directories.
     copy.files().keySet().removeIf(file -> isInUnlistedDirectory(file, last));
     copy.files().putAll(last);
     copy.restoreTo(node.volume());
@@ -120,7 +129,10 @@ final class DirectoryAccidents {
             .contains("inventory");
   }
 
-  /** Segments lose what was not synced, as on a full thin volume. The journal has the records. */
+  /**
+   * Segments lose their unsynced data, as on a full thin-provisioned volume. The journal still has
+   * the records.
+   */
   static void failedWriteBack(Scene scene) {
     ClusterNode node = scene.threeBrokers().getFirst();
     Canary canary = new Canary(scene, List.of(node));
@@ -141,7 +153,7 @@ final class DirectoryAccidents {
     }
     volume.setFaults(FaultPlan.NONE);
     canary.requireWrites("after a failed write-back");
-    // The broker's memory could hide a hole in a segment.
+    // Sometimes restart the broker, since data in its memory could hide a hole in a segment.
     if (scene.chance().chance(500)) {
       scene.endAnyhow(node);
       scene.start(node);

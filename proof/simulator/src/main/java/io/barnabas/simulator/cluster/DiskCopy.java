@@ -10,7 +10,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
-/** The files below a folder at one moment, as a snapshot of a machine has them. */
+/** A snapshot of the files under a folder. */
 record DiskCopy(Path folder, Map<Path, byte[]> files) {
   static DiskCopy of(SimulatedVolume volume, Path folder) {
     Map<Path, byte[]> files = new TreeMap<>();
@@ -26,7 +26,7 @@ record DiskCopy(Path folder, Map<Path, byte[]> files) {
     return new DiskCopy(folder, files);
   }
 
-  /** Durably replaces what the folder holds, on a machine where no process runs. */
+  /** Durably replaces the folder's contents. No process may be running on the volume. */
   void restoreTo(SimulatedVolume volume) {
     volume.restart();
     try {

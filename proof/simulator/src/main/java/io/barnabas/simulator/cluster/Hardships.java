@@ -45,9 +45,9 @@ public final class Hardships {
   }
 
   /**
-   * Starts node faults and reassignments, and returns what ends them.
+   * Starts node faults and reassignments, and returns an action that ends them.
    *
-   * @param withDisk whether the next disk fault happens too, if it can
+   * @param withDisk whether to start the next disk fault too, if possible
    */
   public Runnable beginStorm(boolean withDisk) {
     Troubles troubles = newTroubles();
@@ -92,9 +92,10 @@ public final class Hardships {
   }
 
   /**
-   * Those that no storm has brought.
+   * Runs the disk faults that {@link #beginStorm} has not used.
    *
-   * @param hasWriters without them, a leader does not learn that its disk takes no writes
+   * @param hasWriters whether producers are running; without them a leader cannot notice that its
+   *     disk rejects writes
    */
   public void sufferDiskFaults(boolean hasWriters) {
     while (hasDiskFaultLeft()) {
@@ -117,7 +118,10 @@ public final class Hardships {
     }
   }
 
-  /** Unnoticed damage and the next fault would be two bad disks at once. */
+  /**
+   * Lets the cluster find and repair the last fault's damage. Otherwise the next fault would mean
+   * two bad disks at once.
+   */
   void settle(boolean restarts) {
     BadDisk disk = unsettled;
     if (disk == null) {
@@ -182,7 +186,10 @@ public final class Hardships {
         || accidents.stream().anyMatch(accident -> accident.excuses(node));
   }
 
-  /** Self-repair would otherwise hide a defect that corrupts logs. */
+  /**
+   * Requires that no node with a healthy disk has quarantined a file. Self-repair would otherwise
+   * hide a bug that corrupts logs.
+   */
   void requireGoodReplicasUnharmed() {
     for (ClusterNode node : cluster.brokers()) {
       if (!isExcused(node)) {
@@ -200,7 +207,7 @@ public final class Hardships {
     patience.waitFor(() -> false, (minMs + chance.nextInt(maxMs - minMs)) * MS);
   }
 
-  /** Those that have begun. */
+  /** Lists the disk faults and accidents that have started. */
   @Override
   public String toString() {
     return Stream.concat(badDisks.stream(), mix.accidents().stream().limit(accidents.size()))

@@ -22,12 +22,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What one cluster of the mixed simulation consists of. Each seed leaves much out, because features
- * and faults can mask each other (swarm testing).
+ * The features and faults of one cluster in the mixed simulation. Each seed omits many, because
+ * they can mask each other (swarm testing).
  *
- * @param troubles what may happen to any node at any time
- * @param diskFaults what happens to one node's disk; the cluster heals before the next
- * @param accidents what happens after that, each to a healthy cluster
+ * @param troubles the faults that may hit any node at any time
+ * @param diskFaults the faults of a single disk; the cluster recovers between them
+ * @param accidents the accidents that follow, each on a healthy cluster
  */
 public record Mix(
     ClusterShape shape,
@@ -46,15 +46,15 @@ public record Mix(
     /** The metadata log has a directory of its own, which does not fail with the data. */
     SEPARATE_METADATA,
     SHARES,
-    /** Counts only with shares. */
+    /** Has no effect without {@link #SHARES}. */
     DEAD_LETTERS,
     DELETE_RECORDS,
-    /** Each broker has two, and logs are moved between them. */
+    /** Each broker has two log directories, and logs are moved between them. */
     LOG_DIRECTORIES,
     BALANCER
   }
 
-  /** These belong to the applications, and so move with them to another cluster. */
+  /** The features that belong to the applications, and move with them to another cluster. */
   private static final Set<Feature> OF_APPLICATIONS =
       EnumSet.complementOf(
           EnumSet.of(
@@ -93,7 +93,7 @@ public record Mix(
     Set<Feature> features = EnumSet.allOf(Feature.class);
     features.removeIf(it -> chance.chance(it == Feature.BALANCER ? 750 : 500));
     boolean isCombined = chance.chance(600);
-    // Only a fourth broker can be drained.
+    // A drain needs a fourth broker.
     int brokers = chance.chance(features.contains(Feature.BALANCER) ? 800 : 100) ? 4 : 3;
     ClusterShape shape =
         new ClusterShape(isCombined ? 3 : 1, brokers, isCombined, chance.chance(400), 2);
@@ -118,14 +118,14 @@ public record Mix(
         isTiered ? Tiering.any(chance) : Tiering.NONE);
   }
 
-  /** As the second cluster, which takes the applications of the first. */
+  /** Adapts this mix for the second cluster, which takes over the first cluster's applications. */
   public Mix after(Mix first) {
     Set<Feature> all = EnumSet.allOf(Feature.class);
     all.removeIf(it -> !(OF_APPLICATIONS.contains(it) ? first : this).has(it));
     return new Mix(shape.at(1), all, troubles, diskFaults, accidents, tiering);
   }
 
-  /** For a long run, which would else have very many segments. */
+  /** Rolls segments less often, so that a long run does not create too many. */
   public Mix withLongSegments() {
     Map<String, String> settings = new TreeMap<>(tiering.topicSettings());
     settings.replace("segment.ms", "800");
@@ -148,7 +148,10 @@ public record Mix(
         tiering);
   }
 
-  /** Without the applications that no accident needs, and with a backup if there is a bucket. */
+  /**
+   * Adapts this mix for scheduled messages: drops the applications that no accident needs, and
+   * enables backup if there is a bucket.
+   */
   public Mix forSchedules() {
     Set<Feature> kept = EnumSet.allOf(Feature.class);
     kept.removeIf(it -> !has(it) || OF_APPLICATIONS.contains(it));
@@ -167,7 +170,7 @@ public record Mix(
             : tiering);
   }
 
-  /** The same cluster and features, with nothing but one accident. */
+  /** Returns the same cluster and features, with this accident as the only fault. */
   Mix withOnly(Accident.Kind accident) {
     Set<Feature> all = new TreeSet<>(features);
     all.addAll(accident.needs());
@@ -242,12 +245,14 @@ public record Mix(
     boolean areAllSlow = accidents.contains(Accident.Kind.ALL_BROKERS_SLOW);
     boolean isAnySlow = areAllSlow || accidents.contains(Accident.Kind.ONE_SLOW_BROKER);
     if (isAnySlow) {
-      // With the short timeouts, a slow disk would pass for a lagging or a hung one.
+      // With the short timeouts, a slow disk would be mistaken for a lagging replica or a hung
+      // disk.
       settings.put("replica.lag.time.max.ms", "16000");
       settings.put("log.disk.timeout.ms", areAllSlow ? "8000" : "4000");
     }
     if (isAnySlow || accidents.contains(Accident.Kind.CLONED_NODE)) {
-      // A broker holds its id for a session, and an election outlasts the simulation's short one.
+      // Use the default session timeout. A broker holds its id only for a session, and an election
+      // outlasts the simulation's short session.
       settings.put("broker.session.timeout.ms", "");
       settings.put("broker.heartbeat.interval.ms", "");
     }
@@ -278,7 +283,7 @@ public record Mix(
     return topics;
   }
 
-  /** Those that each cluster has for itself. */
+  /** The topics that each cluster creates for itself. */
   public List<CreatableTopic> localTopics() {
     List<CreatableTopic> topics = new ArrayList<>();
     if (has(Feature.SHARES) && has(Feature.DEAD_LETTERS)) {
@@ -288,7 +293,7 @@ public record Mix(
     return topics;
   }
 
-  /** The coordinators' topics that are needed. */
+  /** The internal topics that the enabled features need. */
   public List<String> internalTopics() {
     List<String> topics = new ArrayList<>();
     if (has(Feature.TRANSACTIONS)) {
@@ -303,7 +308,7 @@ public record Mix(
     return topics;
   }
 
-  /** It is tiered if it can be. */
+  /** Defines a topic, which is tiered if the mix has tiering and the topic is not compacted. */
   public CreatableTopic topic(String name, int partitions, String setting, String value) {
     Map<String, String> configs =
         new TreeMap<>(value.equals("compact") ? Map.of() : tiering.topicSettings());

@@ -21,7 +21,10 @@ import java.util.function.LongConsumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Deletes records, and asks a partition's leader for its start, times and leader epochs. */
+/**
+ * Sends DeleteRecords, and checks a leader's log start offset and its look-ups by timestamp and
+ * leader epoch.
+ */
 final class OffsetProbe {
   private static final Logger LOG = LoggerFactory.getLogger(OffsetProbe.class);
   private static final long EARLIEST = -2;
@@ -39,7 +42,7 @@ final class OffsetProbe {
     chance = clients.newChance();
   }
 
-  /** Up to the end, or to any offset; that may be within a batch. */
+  /** Deletes up to the log end or to a random offset, which may be inside a batch. */
   void deleteRecords() {
     long offset =
         Math.clamp(
@@ -62,7 +65,8 @@ final class OffsetProbe {
         new DeleteRecordsRequest().timeoutMs(300).topics(List.of(wanted)),
         DeleteRecordsResponse.class,
         response -> {
-          // As in Kafka, the answer waits only for the replicas that are alive.
+          // Trust the deletion only with a full ISR: as in Kafka, the response waits only for live
+          // replicas.
           if (response.topics().getFirst().partitions().getFirst().errorCode() == 0
               && partition.image().partitionEpoch() == epoch
               && partition.image().isr().containsAll(replicas)) {
@@ -89,7 +93,7 @@ final class OffsetProbe {
     }
   }
 
-  /** Waits for an answer that needs no store. */
+  /** Waits for a successful ListOffsets response that does not need the object store. */
   void requireServed(Patience patience) {
     List<Long> answers = new ArrayList<>();
     patience.poll(
@@ -100,7 +104,10 @@ final class OffsetProbe {
         () -> partition + " is not served without the store");
   }
 
-  /** Once the partition is at rest, its leader and the bucket must agree. */
+  /**
+   * Reports a mismatch between the leader's log start offset and the bucket's. They must agree once
+   * the partition is idle.
+   */
   Optional<String> staleStart(BucketWitness witness) {
     askStart(0);
     long start = witness.catalog().startOffset();
@@ -110,7 +117,7 @@ final class OffsetProbe {
             "%s has the stale start %d; the bucket has %d".formatted(partition, lastStart, start));
   }
 
-  /** Only in the cluster where the records were deleted. */
+  /** Checks that deleted records stay deleted. Valid only in the cluster that deleted them. */
   void askDeleted() {
     askStart(partition.history().confirmedStart());
   }
@@ -130,7 +137,10 @@ final class OffsetProbe {
         });
   }
 
-  /** The one writer's times rise, and all records of a batch have the same. */
+  /**
+   * Checks a look-up by timestamp. The single writer's timestamps increase, and are equal within a
+   * batch.
+   */
   private void askTime(BucketWitness witness, RecordBatch batch) {
     listOffset(
         batch.maxTimestamp(),

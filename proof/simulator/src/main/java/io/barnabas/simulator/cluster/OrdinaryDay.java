@@ -14,18 +14,18 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Stops nodes one after the other, perhaps beside a slow disk, and requires that a partition stays
- * available wherever it would in Kafka. Kafka does not sync, so a slow disk means nothing to it,
- * and every running replica stays in its ISR.
+ * Stops nodes one after another, sometimes with a slow disk, and requires that a partition stays
+ * available whenever it would in Kafka. Kafka does not fsync, so a slow disk does not affect it and
+ * every running replica stays in the ISR.
  */
 final class OrdinaryDay {
   private static final Logger LOG = LoggerFactory.getLogger(OrdinaryDay.class);
   private static final long MS = 1_000_000;
 
-  /** Longer than a broker takes to call its disk slow. */
+  /** Longer than a broker needs to detect a slow disk. */
   private static final long SLOW_NS = 8_000 * MS;
 
-  /** Kafka's session timeout, before which it would not have dealt with the last failure. */
+  /** Kafka's broker session timeout, which it needs to handle the previous failure. */
   private static final long BETWEEN_STOPS_NS = 9_000 * MS;
 
   private final SimulatedCluster cluster;
@@ -46,7 +46,7 @@ final class OrdinaryDay {
     this.chance = clients.newChance();
   }
 
-  /** The product's own time-outs, in place of the short ones of other simulations. */
+  /** Restores the default timeouts, which other simulations shorten. */
   static Map<String, String> settings() {
     Map<String, String> settings = new HashMap<>();
     List.of(
@@ -126,7 +126,10 @@ final class OrdinaryDay {
     }
   }
 
-  /** Kafka, too, withholds the end offset until a new leader has committed all that it has. */
+  /**
+   * Accepts OFFSET_NOT_AVAILABLE, which Kafka also returns until a new leader has committed its
+   * whole log.
+   */
   private void requireEndOffset(SimulatedPartition partition) {
     ClusterClients.Connections connections = clients.newConnections();
     List<ErrorCode> answers = new ArrayList<>();

@@ -16,8 +16,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Idempotent writers. The first topic also has a consumer and witnesses of its leaders, and may
- * have retention and DeleteRecords.
+ * Runs idempotent producers. The first topic also gets a consumer and a {@link LeaderWitness} per
+ * partition, and may have retention and DeleteRecords.
  */
 public final class PlainWorkload implements ClusterWorkload {
   public static final String TOPIC = "topic0";
@@ -36,7 +36,8 @@ public final class PlainWorkload implements ClusterWorkload {
   private boolean isCalm;
 
   /**
-   * @param firstWriter tells the values of this workload from those of others
+   * @param firstWriter the first writer's number, which distinguishes this workload's values from
+   *     other workloads'
    */
   public PlainWorkload(Site site, int firstWriter, long producerId, boolean isMirrored) {
     this.firstWriter = firstWriter;
@@ -47,9 +48,9 @@ public final class PlainWorkload implements ClusterWorkload {
   }
 
   /**
-   * Begins to write to a partition.
+   * Starts writing to a partition.
    *
-   * @param earlier what it holds already; needed only for retention
+   * @param earlier the partition's existing batches; needed only for retention
    */
   public void add(SimulatedPartition partition, List<RecordBatch> earlier) {
     boolean isFirst = partition.topic().equals(TOPIC);
@@ -95,7 +96,7 @@ public final class PlainWorkload implements ClusterWorkload {
     flush(patience);
   }
 
-  /** Sends nothing new, and waits for all that was sent. */
+  /** Stops producing, and waits until all sent batches are acknowledged. */
   public void flush(Patience patience) {
     isCalm = true;
     clients.stop();
@@ -129,7 +130,7 @@ public final class PlainWorkload implements ClusterWorkload {
     };
   }
 
-  /** Checks all that one replica holds. */
+  /** Checks one replica's whole log against the partition's history. */
   public static void audit(SimulatedPartition partition, StoredLog log) {
     PartitionHistory history = partition.history();
     long start =

@@ -19,9 +19,9 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * A restore point, read without the code that restores it.
+ * The content of a restore point, read independently of the product's restore code.
  *
- * @param needed the objects that it names, itself too
+ * @param needed the restore point's own object and all objects that it references
  */
 record PointContent(
     RestorePoint point, Map<SavedLog.Key, StoredLog> logs, Map<String, ByteBuffer> needed) {
@@ -71,7 +71,7 @@ record PointContent(
     return Objects.requireNonNull(logs.get(key));
   }
 
-  /** What a consumer with {@code read_committed} is to get after a restore. */
+  /** Returns the records that a {@code read_committed} consumer must get after a restore. */
   List<StoredLog.Stored> committed(SavedLog.Key key) {
     SavedLog saved = saved(key);
     return log(key).committed(saved.endOffset(), saved.committed()).stream()

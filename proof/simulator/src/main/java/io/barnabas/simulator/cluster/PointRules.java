@@ -7,15 +7,21 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Notes what applications have been promised by when, to judge restore points by it. */
+/**
+ * Records over time the guarantees given to applications, and checks each restore point against
+ * those given before it.
+ */
 final class PointRules {
   private final List<ClusterWorkload> workloads = new ArrayList<>();
   private final NavigableMap<Long, List<SavedState.Rule>> byTimeMs = new TreeMap<>();
 
-  /** An incomplete point may hold an earlier cut, with the tail that a failback has removed. */
+  /**
+   * Whether to skip partial restore points. They may carry older entries, with records that a
+   * failback has since removed.
+   */
   private boolean awaitsCompletePoint;
 
-  /** Forgets the earlier applications. */
+  /** Switches to these workloads, and discards the rules of earlier workloads. */
   void follow(List<ClusterWorkload> running) {
     awaitsCompletePoint |= !workloads.isEmpty();
     byTimeMs.clear();

@@ -15,11 +15,17 @@ import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Reads each restore point as it arrives, and requires that it stays whole until it may expire. */
+/**
+ * Reads each restore point when it is written, and requires that it stays intact until it is
+ * allowed to expire.
+ */
 final class PointWitness {
   private static final Logger LOG = LoggerFactory.getLogger(PointWitness.class);
 
-  /** Points may follow small jumps of a clock, and a restored cluster's world begins earlier. */
+  /**
+   * The allowed error in a restore point's time. Points may follow small clock jumps, and a
+   * restored cluster's virtual time starts earlier.
+   */
   private static final long MAX_SKEW_MS = 300_000;
 
   private final SimulatedObjectStore bucket;
@@ -29,7 +35,7 @@ final class PointWitness {
   private final NavigableMap<String, RestorePoint.Name> listed = new TreeMap<>();
   private final NavigableMap<String, PointContent> kept = new TreeMap<>();
 
-  /** When the first point of each number arrived. */
+  /** The time at which each restore point number was first written. */
   private final NavigableMap<Long, Long> arrivalsMs = new TreeMap<>();
 
   PointWitness(
@@ -60,8 +66,9 @@ final class PointWitness {
   }
 
   /**
-   * A write has expired on its way if it arrives a whole window after its successor, or behind its
-   * successor and a window after the point that it builds on.
+   * Checks a new restore point, unless it expired in flight. That is the case if it arrives a full
+   * backup window after its successor, or after its successor and a full window after its
+   * predecessor.
    */
   private void onArrival(RestorePoint.Name name) {
     arrivalsMs.putIfAbsent(name.number(), name.storedMs());
@@ -76,7 +83,10 @@ final class PointWitness {
     }
   }
 
-  /** Of two points with one number, the next may follow either. */
+  /**
+   * Requires a time close to the true time and later than the predecessor's. If two restore points
+   * have the previous number, either may be the predecessor.
+   */
   private void requireDated(RestorePoint.Name name) {
     long beforeMs =
         listed.values().stream()
@@ -111,7 +121,10 @@ final class PointWitness {
     return clients.nowMs() - arrivalMs >= windowMs;
   }
 
-  /** A time before the point's cut, whatever the brokers' clocks say. */
+  /**
+   * Returns when the previous restore point was written. That precedes this point's cut, regardless
+   * of the brokers' clocks.
+   */
   long predecessorMs(PointContent point) {
     return arrivalsMs.getOrDefault(point.name().number() - 1, 0L);
   }
@@ -124,7 +137,7 @@ final class PointWitness {
     return kept().reversed().stream().filter(it -> it.name().isComplete()).findFirst();
   }
 
-  /** Waits for a complete point that is cut from now on. */
+  /** Waits for a complete restore point taken after this call. */
   PointContent awaitComplete(Patience patience) {
     long nowMs = clients.nowMs();
     patience.poll(
@@ -135,9 +148,13 @@ final class PointWitness {
     return newestComplete().orElseThrow();
   }
 
-  /** The present points and packs must leave, and all other garbage. */
+  /**
+   * Waits until the current restore points and packs, and all other garbage, are deleted from the
+   * bucket.
+   */
   void awaitExpiry(Patience patience, Predicate<String> isGarbage) {
-    // An orphaned copy of the metadata leaves with the used one of its number, within 30 points.
+    // An orphaned metadata copy is deleted only together with the used copy of the same number, up
+    // to 30 restore points later.
     RestorePoint last = kept().getLast().point();
     String usedCopy =
         "metadata/%020d-%020d".formatted(last.name().generation(), last.metadata().number());

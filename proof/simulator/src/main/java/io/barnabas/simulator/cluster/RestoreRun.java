@@ -40,8 +40,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Restores a cluster of another shape from one point, amid faults. Every replica and coordinator
- * must serve what the point holds.
+ * Restores a cluster with a different node layout from one restore point, under faults. Every
+ * replica and coordinator must serve that point's data.
  */
 final class RestoreRun {
   private static final Logger LOG = LoggerFactory.getLogger(RestoreRun.class);
@@ -71,7 +71,8 @@ final class RestoreRun {
     settings.put("log.cleaner.enable", "false");
     settings.put("balancer.enable", "false");
     if (!targets().isEmpty()) {
-      // The audit reads delivered records too, and due times must not lie far ahead.
+      // Delay retention, since the audit also reads delivered records. Advance the clock, so that
+      // scheduled messages are due soon.
       settings.put("log.retention.check.interval.ms", "600000");
       world.runFor(300_000 * MS);
     }
@@ -154,7 +155,10 @@ final class RestoreRun {
     witnesses.forEach(it -> it.onRequest(kind, key));
   }
 
-  /** A partial point may have the offsets of an earlier topic of that name. */
+  /**
+   * Compares topic ids, because a partial restore point may have offsets of an earlier topic with
+   * the same name.
+   */
   private static boolean isOfThisTopic(
       @Nullable OffsetCommitValue offset, @Nullable TopicImage topic) {
     return offset == null
@@ -163,7 +167,7 @@ final class RestoreRun {
         || offset.topicId().equals(topic.id());
   }
 
-  /** A group resumes where the point has it, but never beyond the end of its input. */
+  /** Requires that a group resumes at its saved offset, capped at the restored log end offset. */
   private void requireOffset(SavedState.Bookmark bookmark, SavedState state) {
     long expected =
         Math.min(
@@ -205,7 +209,8 @@ final class RestoreRun {
   /** The tool must report the offsets that the audit then reads. */
   private void requireReported(SimulatedPartition old) {
     SavedLog saved = point.saved(old.key());
-    // A tiered mirror leaves out what lies behind an open transaction, and says so.
+    // For a tiered mirror, the restore omits the records from the first open transaction onward,
+    // and reports that.
     long stable = point.log(old.key()).stableOffset(saved.endOffset());
     String leftOut =
         "Left out: the offsets %d to %d of the tiered mirror %s,"
@@ -222,7 +227,7 @@ final class RestoreRun {
     }
   }
 
-  /** The tool is killed, and run again. */
+  /** Kills the restore tool at a random moment, then runs it again to completion. */
   private ClusterImage restore() {
     SimulatedProcess killed = world.start(world.newVolume(ClusterNode.ROOT), 1);
     patience.waitFor(restore(killed)::isDone, chance.nextLong(400 * MS));
@@ -272,7 +277,8 @@ final class RestoreRun {
   private void audit(SimulatedPartition old) {
     SimulatedPartition partition = restored(old);
     SavedLog saved = point.saved(old.key());
-    // A mirror gets the markers of its open transactions from its source.
+    // Read a mirror only up to its last stable offset, since the missing markers would come from
+    // its source.
     long end =
         MirrorTopic.isReadOnly(cluster.image(), old.topic())
             ? point.log(old.key()).stableOffset(saved.endOffset())
@@ -357,14 +363,15 @@ final class RestoreRun {
     }
   }
 
-  /** The log goes on at its old end, and so does its backup. */
+  /** Requires that new writes continue at the restored end offset, and are backed up. */
   private void requireWrite(SimulatedPartition old) {
     SimulatedPartition partition = restored(old);
     partition.history().deletionAsked(Long.MAX_VALUE);
     witnesses.add(new BucketWitness(partition));
     new Writer(clients, partition, PlainWorkload.PARTITIONS).start();
     long end = point.saved(old.key()).endOffset();
-    // A marker at the end of a former mirror makes it forget its source's producers.
+    // A former mirror may end with one extra marker, which clears the state of its source's
+    // producers.
     boolean wasMirror = MirrorTopic.of(cluster.image(), partition.topic()).isPresent();
     patience.poll(
         () ->
@@ -375,7 +382,7 @@ final class RestoreRun {
     clients.stop();
     promised.check(points.awaitComplete(patience).state());
     if (mix.has(Mix.Feature.RETENTION)) {
-      cluster.bucket().observe((_, _) -> {}); // the witnesses know no records of this size
+      cluster.bucket().observe((_, _) -> {}); // The witnesses cannot check large records.
       new SmallDisks(cluster, patience, partition).requireWrites(clients, this::produce);
     }
   }

@@ -10,12 +10,12 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
-/** Follows which batches retention must keep, in a partition with one writer. */
+/** Tracks which batches retention must keep, in a partition with one writer. */
 final class Retained {
-  /** More than a writer has in flight, so that every replica can still tell a duplicate. */
+  /** More than a writer has in flight, so that every replica can still detect duplicates. */
   static final int RETENTION_BYTES = 4_000;
 
-  /** A promotion adds markers to one cluster's log only. */
+  /** An allowance for the markers that a promotion adds to only one cluster's log. */
   private static final int MARKER_BYTES = 200;
 
   private static final int MAX_BATCH_BYTES = 1_000;
@@ -26,7 +26,7 @@ final class Retained {
   private long bytes;
 
   /**
-   * @param earlier what the log holds already
+   * @param earlier the batches already in the log
    */
   Retained(PartitionHistory history, List<RecordBatch> earlier, boolean isMirrored) {
     this.history = history;
@@ -46,7 +46,9 @@ final class Retained {
     history.deletionAsked(startAt(bytes));
   }
 
-  /** Whether one more batch would let retention delete only what may be deleted. */
+  /**
+   * Whether another batch can be written without retention passing the history's deletion limit.
+   */
   boolean hasRoom() {
     return startAt(bytes + MAX_BATCH_BYTES) <= history.deletionLimit();
   }

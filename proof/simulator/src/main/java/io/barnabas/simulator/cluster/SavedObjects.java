@@ -19,7 +19,9 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 
-/** Reads one partition straight from the bucket's bytes, and notes which objects that takes. */
+/**
+ * Reads one partition directly from the bucket's objects, and records which objects were needed.
+ */
 final class SavedObjects {
   private final SimulatedObjectStore bucket;
   private final RemotePartition objects;
@@ -38,7 +40,7 @@ final class SavedObjects {
     return needed;
   }
 
-  /** By base offset. */
+  /** Returns the batches read so far, by base offset. */
   NavigableMap<Long, RecordBatch> batches() {
     return batches;
   }

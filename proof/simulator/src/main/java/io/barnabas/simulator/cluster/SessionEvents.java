@@ -27,13 +27,16 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Requests that change what a fetch gives. Any of them may fail: the scans tell what is true. */
+/**
+ * Sends random requests that change the results of fetches. Failures are ignored, because full
+ * scans provide the expected results.
+ */
 final class SessionEvents {
   private static final Logger LOG = LoggerFactory.getLogger(SessionEvents.class);
   private static final int TIMEOUT_MS = 500;
   private static final int TRANSACTION_TIMEOUT_MS = 1_500;
 
-  // The codes of ACLs on the wire.
+  // Protocol codes for the fields of ACL requests.
   private static final byte ANY = 1;
   private static final byte TOPIC = 2;
   private static final byte LITERAL = 3;
@@ -94,7 +97,10 @@ final class SessionEvents {
         .ask(version, request, Message.class, it -> LOG.info("{} gives {}", request, it), () -> {});
   }
 
-  /** One record, which is committed or aborted late, or left to time out. */
+  /**
+   * Writes one transactional record. The transaction is committed or aborted after a delay, or
+   * times out.
+   */
   private void transact(int leader, String name, int index) {
     String id = "transaction-" + transactions++;
     TopicImage states = cluster.image().topics().find(InternalTopics.TRANSACTIONS);
@@ -181,7 +187,10 @@ final class SessionEvents {
     return new AlterClientQuotasRequest().entries(List.of(entry));
   }
 
-  /** For a while. A topic with an ACL allows only what that names. */
+  /**
+   * Temporarily revokes Read by adding a Write ACL: a topic with any ACL allows only the listed
+   * operations.
+   */
   private void revokeRead(String name) {
     var acl =
         new CreateAclsRequest.AclCreation()

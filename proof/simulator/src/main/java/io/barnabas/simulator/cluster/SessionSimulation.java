@@ -12,13 +12,16 @@ import io.barnabas.simulator.Watch;
 import java.util.Map;
 
 /**
- * Has many {@link SessionWitness}es in a cluster with ACLs, quotas and racks. Its partitions are
- * mostly idle: in a busy one, the next record would make up for a missed signal.
+ * Runs many {@link SessionWitness}es in a cluster with ACLs, quotas and racks. Partitions are
+ * mostly idle, because in a busy partition the next record would mask a missed notification.
  */
 public final class SessionSimulation implements Simulation {
   private static final long PHASE_NS = 5_000_000_000L;
 
-  /** With the usual stalls of 200 ms, three in a row would push a follower out of the ISR. */
+  /**
+   * Stalls are shorter than the usual 200 ms, three of which in a row would push a follower out of
+   * the ISR.
+   */
   private static final Delays DELAYS = new Delays(20_000, 500_000, 300_000, 5, 50_000_000);
 
   @Override
@@ -36,7 +39,8 @@ public final class SessionSimulation implements Simulation {
       settings.put(
           "replica.selector.class", "org.apache.kafka.common.replica.RackAwareReplicaSelector");
     }
-    // Several controllers would have to be super users, and here all share one principal.
+    // Use one controller. Several would have to be super users, and all connections here share one
+    // principal.
     var shape = new ClusterShape(1, mix.shape().brokers(), false, true, 2);
     var cluster = new SimulatedCluster(world, watch, shape, Flaws.NONE, settings);
     ClusterClients clients = new ClusterClients(world, watch, shape);
@@ -70,7 +74,10 @@ public final class SessionSimulation implements Simulation {
     return new Outcome(world.trace().hash(), clients.read() + " responses");
   }
 
-  /** Without faults, a follower falls behind only if its session misses news. */
+  /**
+   * Requires that no follower leaves the ISR. Without faults, that happens only if its fetch
+   * session misses an update.
+   */
   private static void keepFollowersInSync(
       SimulatedWorld world, SimulatedCluster cluster, Patience patience) {
     long endNs = world.nowNs() + 2 * PHASE_NS;

@@ -12,7 +12,10 @@ import java.util.Objects;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
-/** What a fetch session has told of one partition. It must know what two full scans agree on. */
+/**
+ * One partition's state as reported by a fetch session. It must match every value on which the full
+ * scans before and after a fetch agree.
+ */
 final class SessionView {
   private final String name;
   private @Nullable Told known;
@@ -30,7 +33,7 @@ final class SessionView {
       long nextOffset,
       long bytes,
       List<AbortedTransaction> aborted) {
-    /** Of the first batch, and of those behind it that fit the limit. */
+    /** Summarizes the first batch and any further batches that fit in {@code maxBytes}. */
     static Told of(PartitionData data, int maxBytes) {
       long first = -1;
       long next = -1;
@@ -57,7 +60,7 @@ final class SessionView {
           Objects.requireNonNullElse(data.abortedTransactions(), List.of()));
     }
 
-    /** What it means when a later response leaves the partition out. */
+    /** Returns the state implied when a later response omits the partition. */
     Told unchanged() {
       return new Told((short) 0, highWatermark, lastStable, logStart, -1, -1, -1, 0, List.of());
     }
@@ -75,16 +78,18 @@ final class SessionView {
     this.name = name;
   }
 
-  /** Whether the same fetch is to be repeated at once, to tell a fault from a race. */
+  /** Whether to repeat the fetch immediately, to distinguish a bug from a race. */
   boolean isSuspect() {
     return isSuspect;
   }
 
   /**
-   * @param told null if the response left the partition out
-   * @param rivals how many partitions may get their records first, if the response was full
-   * @param mayBeLate whether a slow disk, and not the partition's state, may have decided a result
-   * @param mayTimeOut whether a remote read may have been given up, which leaves out its records
+   * @param told null if the response omitted the partition
+   * @param rivals the number of partitions that may get their records first, if the response was
+   *     full
+   * @param mayBeLate whether a result may be due to a slow disk rather than to the partition's
+   *     state
+   * @param mayTimeOut whether a remote read may have timed out, so that its records are missing
    */
   void check(
       Told before,
@@ -114,7 +119,8 @@ final class SessionView {
       throw missed("a partition's turn", before, after);
     }
     long commonEnd = Math.min(now.nextOffset, Math.min(before.nextOffset, after.nextOffset));
-    // These can change and change back between the scans, but hardly twice in a row.
+    // These fields can change and change back between the scans, so fail only if they differ twice
+    // in a row.
     boolean differs =
         differs(before, now, after, Told::error)
             || differs(before, now, after, Told::preferredReplica)

@@ -29,26 +29,33 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A wayward consumer with a fetch session at one broker. Before, during and after each fetch it
- * scans the same positions without a session, in a way that makes the broker read every partition.
+ * An erratic consumer that checks a fetch session on one broker. Before, during and after each
+ * fetch it does a scan: a sessionless fetch of the same positions, which forces the broker to read
+ * every partition.
  */
 final class SessionWitness {
-  /** Only the session has it, so a quota for it spares the scans. */
+  /** Only the session uses this client id, so its quota does not throttle the scans. */
   static final String CLIENT_ID = "session";
 
   private static final Logger LOG = LoggerFactory.getLogger(SessionWitness.class);
   private static final long MS = 1_000_000;
   private static final int NO_LIMIT = 1 << 20;
 
-  /** Above any batch, so that a scan gets the records of every partition. */
+  /** Larger than any batch, so that a scan returns records for every partition. */
   private static final int SCAN_BYTES = 16 << 10;
 
   private static final long SCAN_PAUSE_NS = 250 * MS;
 
-  /** A broker with several log directories refuses a partition whose read takes so long. */
+  /**
+   * A broker with several log directories returns an error for a partition whose read takes this
+   * long.
+   */
   private static final long LATE_READ_NS = 1_000 * MS;
 
-  /** Scans are counted, and not time: a broker that stands still answers none. */
+  /**
+   * How many scans may find records while the session's fetch still waits. Counts scans rather than
+   * time, because the broker may be paused.
+   */
   private static final int MAX_SCANS_WITH_RECORDS = 4;
 
   private final ClusterClients clients;
@@ -61,7 +68,10 @@ final class SessionWitness {
   private final ClusterClients.Connections leaders;
   private final int version;
 
-  /** The broker then keeps a session for the connection, of which the client knows nothing. */
+  /**
+   * Whether to fetch without a session. The broker then keeps an implicit session for the
+   * connection.
+   */
   private final boolean isSessionless;
 
   private final ClientFetchSession session = new ClientFetchSession();
@@ -89,7 +99,7 @@ final class SessionWitness {
     chooseReader();
   }
 
-  /** A quota limits the size of any response. */
+  /** Allows for a quota, which may limit the size of any response. */
   SessionWitness withQuota() {
     mayHaveQuota = true;
     return this;
@@ -129,7 +139,10 @@ final class SessionWitness {
     }
   }
 
-  /** Takes effect between two rounds. Now and then it is a partition that does not exist yet. */
+  /**
+   * Seeks in a random partition, occasionally one that does not exist yet. Takes effect before the
+   * next round.
+   */
   private void seekAnywhere() {
     List<TopicImage> topics = new ArrayList<>();
     cluster.image().topics().all().forEach(topics::add);
@@ -178,7 +191,10 @@ final class SessionWitness {
     session.forget(key.topicId(), key.topic(), key.partition());
   }
 
-  /** Records that it drops must come again, though no request names their partition. */
+  /**
+   * Usually advances the position. Otherwise the broker must resend the records, although no
+   * request lists their partition.
+   */
   private void consume(FetchKey key, Told told) {
     FetchPartition position = Objects.requireNonNull(positions.get(key), "a forgotten partition");
     if ((told.error() != 0 || told.preferredReplica() >= 0) && chance.chance(400)) {
@@ -203,7 +219,10 @@ final class SessionWitness {
     return new FetchRequest().isolationLevel(isolation).rackId(rack).maxBytes(NO_LIMIT);
   }
 
-  /** A repeated position may be answered from memory, so a field that only followers use varies. */
+  /**
+   * Fetches without a session. Varies logStartOffset, which only followers use, because the broker
+   * may serve an identical fetch from its cache.
+   */
   private void scan(Consumer<Map<FetchKey, Told>> then, Runnable onLost) {
     scans++;
     long startNs = clients.nowNs();
@@ -275,7 +294,7 @@ final class SessionWitness {
     return "version %d at broker %s%d".formatted(version, cluster.name(), broker);
   }
 
-  /** One fetch in the session, with its scans. The positions stay as they are meanwhile. */
+  /** One session fetch and its scans. The fetch positions do not change during a round. */
   private final class Round {
     private final FetchRequest request = newRequest();
     private Map<FetchKey, Told> before = Map.of();
@@ -283,7 +302,10 @@ final class SessionWitness {
     private boolean isWaiting;
     private long beganNs;
 
-    /** From the first scan on: nobody waits for a load that another reader has given up. */
+    /**
+     * Whether the round exceeded the remote fetch wait. Counted from the first scan, because no
+     * fetch waits for a remote read on which another fetch has timed out.
+     */
     private boolean outlastedRemoteWait;
 
     Round(int maxWaitMs) {
@@ -362,20 +384,21 @@ final class SessionWitness {
     }
 
     private void compare(Map<FetchKey, Told> told, Map<FetchKey, Told> after, int throttleMs) {
-      // A read that is refused for being late has taken its room in the response.
+      // A read that fails for being slow still counts toward the response's size limit.
       boolean hasTakenRoom =
           bytesOf(told) > 0
               || (hasSeveralDirectories() && told.values().stream().anyMatch(Told::isNotLeader));
       boolean hasOversized = after.keySet().stream().anyMatch(it -> exceedsLimit(it, after));
       boolean mayBeFull =
           hasTakenRoom && (hasOversized || mayHaveQuota || request.maxBytes() < NO_LIMIT);
-      // In a full fetch, the order is the client's.
+      // A full fetch uses the client's partition order, so no partition is guaranteed a turn.
       int rivals = request.sessionEpoch() > 0 ? positions.size() : NO_LIMIT;
       for (FetchKey key : positions.keySet()) {
         Told first = Objects.requireNonNull(before.get(key));
         Told own = told.get(key);
         Told last = Objects.requireNonNull(after.get(key));
-        // The session's position stays refused until its late read ends; each scan's is new.
+        // The session keeps getting the error until its slow read ends, whereas each scan starts a
+        // new read.
         boolean mayBeLate =
             hasSeveralDirectories()
                 && ((own != null && own.isNotLeader())

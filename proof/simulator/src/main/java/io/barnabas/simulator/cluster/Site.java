@@ -41,8 +41,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running cluster of some {@link Mix}: starts it, tells when it has healed, and reads its files
- * in the end.
+ * A simulated cluster with a given {@link Mix}. Starts the cluster, waits for it to recover from
+ * faults, and finally audits its files.
  */
 public final class Site {
   private static final Logger LOG = LoggerFactory.getLogger(Site.class);
@@ -93,7 +93,10 @@ public final class Site {
             .map(_ -> new Bucket(cluster, clients, watch, mix, this::partitions));
   }
 
-  /** Clusters in one world, which are off. Partitions of the same name share their history. */
+  /**
+   * Creates clusters in one simulated world, without starting them. Partitions with the same name
+   * share their history.
+   */
   public static List<Site> of(
       SimulatedWorld world, Watch watch, Patience patience, List<Mix> mixes) {
     Map<String, PartitionHistory> histories = new HashMap<>();
@@ -147,7 +150,10 @@ public final class Site {
     return new AlterReplicaLogDirsRequest().dirs(List.of(target));
   }
 
-  /** A retry without a back-off must fail its seed, not just make it slow. */
+  /**
+   * Limits the event rate, so that a retry loop without back-off fails the seed instead of only
+   * slowing it.
+   */
   private void requireNoLivelock(long eventsBefore) {
     long events = world.tracedInEvents();
     if (events - eventsBefore > (long) clustersInWorld * MAX_EVENTS_IN_WINDOW) {
@@ -157,7 +163,7 @@ public final class Site {
     clients.later(WINDOW_NS, () -> requireNoLivelock(events));
   }
 
-  /** Waits until all nodes know the topics. */
+  /** Creates the topics, and waits until they are in every node's metadata. */
   public void create(List<CreatableTopic> topics, List<String> internalTopics) {
     List<String> names =
         Stream.concat(topics.stream().map(CreatableTopic::name), internalTopics.stream()).toList();
@@ -168,7 +174,7 @@ public final class Site {
     watch(names);
   }
 
-  /** Asks until they are there: a broker may be fenced for a moment. */
+  /** Retries until the topics exist, because a broker may be briefly fenced. */
   private void createTopics(
       List<CreatableTopic> topics, List<String> internalTopics, Predicate<ClusterImage> hasTopics) {
     if (hasTopics.test(cluster.image())) {
@@ -195,17 +201,17 @@ public final class Site {
         () -> cluster.nodes().stream().allMatch(node -> node.knows(fact)), () -> otherwise);
   }
 
-  /** These topics count for the cluster's health, whenever they exist. */
+  /** Includes these topics in health checks whenever they exist. */
   public void watch(List<String> topics) {
     watchedTopics.addAll(topics);
   }
 
-  /** A topic that was created for good may now be missing. */
+  /** Allows a successfully created topic to be missing from now on. */
   public void giveUp(String topic) {
     cluster.history().onDeleted(topic);
   }
 
-  /** Those of the watched topics. */
+  /** Returns the partitions of the watched topics. */
   public List<SimulatedPartition> partitions() {
     return watchedTopics.stream()
         .map(image().topics()::find)
@@ -233,7 +239,9 @@ public final class Site {
     histories.replaceAll((_, history) -> history.next());
   }
 
-  /** From now on records of these topics may be set aside. */
+  /**
+   * From now on, allows these topics to be truncated and their diverged records to be set aside.
+   */
   public void beginCut(List<String> topics) {
     cutTopics.addAll(topics);
     bucket.ifPresent(it -> it.beginCut(topics));
@@ -243,7 +251,10 @@ public final class Site {
     bucket.ifPresent(Bucket::endCut);
   }
 
-  /** Restore points must keep what these applications are promised, in place of earlier ones. */
+  /**
+   * Checks later restore points against these workloads' guarantees, replacing any earlier
+   * workloads.
+   */
   public void judgePointsBy(List<ClusterWorkload> workloads) {
     bucket.ifPresent(it -> it.rules().follow(workloads));
   }
@@ -257,7 +268,7 @@ public final class Site {
     return cutTopics.stream().anyMatch(topic -> file.toString().contains("/" + topic + "-"));
   }
 
-  /** Returns what starts the broker again. */
+  /** Crashes a broker, and returns an action that restarts it. */
   public Runnable crash(int broker, boolean losesPower) {
     LOG.info("Crash of node {} of {}", broker, this);
     cluster.broker(broker).end(losesPower);
@@ -288,7 +299,10 @@ public final class Site {
         .map(partition -> partition + " does not heal: " + partition.image());
   }
 
-  /** Just after an election, a replica in the ISR may have an uncommitted end to truncate. */
+  /**
+   * Whether the cluster is healthy and unchanged after a pause. Right after an election, an ISR
+   * member may still have uncommitted records to truncate.
+   */
   private boolean staysHealthy() {
     List<PartitionImage> before = partitions().stream().map(SimulatedPartition::image).toList();
     patience.waitFor(() -> false, REST_NS);
@@ -297,7 +311,10 @@ public final class Site {
         && before.equals(partitions().stream().map(SimulatedPartition::image).toList());
   }
 
-  /** A replica that lacks only its first segments stays in the ISR until its turn to fetch them. */
+  /**
+   * Whether a repair is pending. A replica that lacks only its first segments stays in the ISR
+   * while it waits to fetch them.
+   */
   private boolean lacksSegments(ClusterNode node) {
     Set<Path> files = node.volume().fileSizes().keySet();
     return partitions().stream()
@@ -306,7 +323,7 @@ public final class Site {
         .anyMatch(files::contains);
   }
 
-  /** Ends the faults of the store, and the moves of logs. */
+  /** Stops object store faults and moves between log directories. */
   public void calm() {
     isCalm = true;
     sessions.stop();
@@ -314,14 +331,14 @@ public final class Site {
     bucket.ifPresent(Bucket::calm);
   }
 
-  /** Once nobody writes, the bucket must catch up and come to rest. */
+  /** Requires that uploads catch up and then stop. Call after all writers have finished. */
   public void finishUploads(ToLongFunction<SimulatedPartition> endOffset) {
     bucket.ifPresent(it -> it.finish(patience, endOffset));
   }
 
   /** Shuts the brokers down once they have healed, so that their files can be read. */
   public void stop() {
-    // A paused controller may still have a reassignment to begin.
+    // Wait for pauses to end, because a paused controller may still start a reassignment.
     patience.poll(
         () -> cluster.nodes().stream().noneMatch(ClusterNode::isPaused), () -> "A pause lasts");
     patience.poll(quorum::seesAllVote, () -> "A controller has lost its vote");
@@ -330,18 +347,20 @@ public final class Site {
     hardships.requireGoodReplicasUnharmed();
   }
 
-  /** After {@link #stop}: compares the replicas' files, and hands each to a further check. */
+  /** Compares the replicas' logs, and passes each to {@code check}. Call after {@link #stop}. */
   public void audit(BiConsumer<SimulatedPartition, StoredLog> check) {
     for (SimulatedPartition partition : partitions()) {
-      // Replicas prune the share state at their own pace, so their latest keys differ.
+      // Skip the share state: replicas prune it independently, so their latest keys differ.
       if (!partition.topic().equals(InternalTopics.SHARE_STATE)) {
         List<StoredLog> logs = logsOf(partition);
-        // Coordinators write on timers, also while their brokers shut down one after the other.
+        // Replicas of internal topics may end at different offsets, because coordinators write on
+        // timers while the brokers shut down one by one.
         long endOffset =
             InternalTopics.contains(partition.topic())
                 ? logs.stream().mapToLong(StoredLog::endOffset).min().orElseThrow()
                 : Long.MAX_VALUE;
-        // Those later records may have had earlier ones compacted away.
+        // Extend each log to match the longest, whose extra records may have let compaction remove
+        // earlier records.
         StoredLog longest = Collections.max(logs, Comparator.comparingLong(StoredLog::endOffset));
         for (StoredLog log : logs) {
           log.below(endOffset)
@@ -392,7 +411,7 @@ public final class Site {
     return new ClusterClients(world, watch, mix.shape());
   }
 
-  /** The latest that any node has seen. */
+  /** Returns the newest metadata image that any node has seen. */
   public ClusterImage image() {
     return cluster.image();
   }

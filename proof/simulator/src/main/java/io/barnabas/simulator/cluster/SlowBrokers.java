@@ -7,14 +7,14 @@ import java.util.List;
 import java.util.function.Predicate;
 
 /**
- * Log directories take long for each sync. The metadata log is spared, because the simulated
- * quorum's timeouts are shorter than such a sync.
+ * Accidents in which log directories have slow syncs. The metadata log is unaffected, because the
+ * simulated quorum's timeouts are shorter than such a sync.
  */
 final class SlowBrokers {
   private static final long MS = 1_000_000;
   private static final long STEP_BACK_NS = 15_000 * MS;
 
-  /** Longer than a broker takes to call its disk slow, or to try it again. */
+  /** Longer than a broker needs to detect a slow disk, or to retest it. */
   private static final long DWELL_NS = 7_000 * MS;
 
   private final Scene scene;
@@ -28,7 +28,7 @@ final class SlowBrokers {
     canary.requireWhole();
   }
 
-  /** It must give up leadership, leave the ISR, and stay out. */
+  /** Slows one broker, which must give up leadership, leave the ISR, and stay out. */
   static void onOneBroker(Scene scene) {
     List<ClusterNode> nodes = scene.threeBrokers();
     int slow = nodes.get(scene.chance().nextInt(2)).id();
@@ -44,7 +44,7 @@ final class SlowBrokers {
     disks.finish();
   }
 
-  /** Nothing would be gained by a move. */
+  /** Slows all brokers equally. The leader and ISR must not change, since that would not help. */
   static void onAllBrokers(Scene scene) {
     SlowBrokers disks = new SlowBrokers(scene, scene.threeBrokers());
     PartitionImage before = disks.canary.image();
@@ -71,7 +71,10 @@ final class SlowBrokers {
         .waitFor(() -> canary.wasReassigned() || state.test(canary.image()), withinNs);
   }
 
-  /** The balancer changes the ISR too, and a new controller may fence its predecessor's broker. */
+  /**
+   * Throws unless the ISR change has another possible cause: the balancer, or a new controller
+   * fencing its predecessor's broker.
+   */
   private void fail(String what) {
     PartitionImage seen = canary.image();
     if (!canary.wasReassigned()

@@ -16,19 +16,25 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 
 /**
- * Requires that a disk which would not fill on Kafka does not fill. A partition with {@code
- * retention.bytes} gets room for some seconds of its writes, and is written to for longer.
+ * Requires that retention keeps a disk from filling, as it would in Kafka. A partition with {@code
+ * retention.bytes} gets space for a few seconds of writes, and is written to for longer.
  */
 record SmallDisks(SimulatedCluster cluster, Patience patience, SimulatedPartition partition) {
   private static final int BATCH_BYTES = 40_000;
   private static final long PAUSE_NS = 100_000_000;
 
-  /** Kafka would keep under two seconds of them. A broker counts the last megabyte as full. */
+  /**
+   * Space for six seconds of writes, where Kafka would retain under two. A broker treats a disk
+   * with under a megabyte free as full.
+   */
   private static final long ROOM_BYTES = 60L * BATCH_BYTES;
 
   private static final int BATCHES = 75;
 
-  /** The restored records are of another world's clock, and a segment rolls by records' times. */
+  /**
+   * Added to record timestamps. Segments roll by timestamp, and the restored records were stamped
+   * by another simulation's clock.
+   */
   private static final long AHEAD_MS = 600_000;
 
   void requireWrites(
@@ -37,7 +43,7 @@ record SmallDisks(SimulatedCluster cluster, Patience patience, SimulatedPartitio
     Map<ClusterNode, Long> limits = new LinkedHashMap<>();
     cluster.brokers().forEach(it -> limits.put(it, bytesOn(it) + ROOM_BYTES));
     for (int batch = 0; batch < BATCHES; batch++) {
-      // Journals and other logs are not to count.
+      // Reset the free space, so that journals and other logs do not count against the limit.
       limits.forEach((node, limit) -> node.fillDisk(limit - bytesOn(node)));
       int leader = partition.image().leader();
       Optional<ErrorCode> error =

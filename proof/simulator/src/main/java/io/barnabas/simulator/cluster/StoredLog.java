@@ -36,7 +36,8 @@ public record StoredLog(String name, List<RecordBatch> batches) {
                 }
               });
     }
-    // As in Kafka, a follower truncates nothing below its leader's log start offset.
+    // Ignore batches below the log start offset. As in Kafka, a follower does not truncate below
+    // its leader's log start offset.
     long startOffset = startOffsetOf(partition, node);
     log.batches.removeIf(it -> it.nextOffset() <= startOffset && it.nextOffset() < log.endOffset());
     return log;
@@ -74,7 +75,10 @@ public record StoredLog(String name, List<RecordBatch> batches) {
     }
   }
 
-  /** Adds a response's batches, but not the aborted ones that it names. Returns where to go on. */
+  /**
+   * Adds a fetch response's batches, except those of aborted transactions. Returns the next fetch
+   * offset.
+   */
   public long addFetched(long offset, FetchResponse.PartitionData data) {
     if (data.records() == null) {
       return offset;
@@ -106,8 +110,8 @@ public record StoredLog(String name, List<RecordBatch> batches) {
   }
 
   /**
-   * Replicas compact and delete at their own pace, so their files may differ. Below an offset they
-   * must agree on each record that both have, and on the committed value of each key.
+   * Requires that, below the offset, two replicas agree on every record that both have and on each
+   * key's committed value. Their files may differ, because they compact and delete independently.
    */
   public void requireSameAs(StoredLog other, long belowOffset) {
     Map<Long, Stored> theirs = new HashMap<>();
@@ -128,7 +132,7 @@ public record StoredLog(String name, List<RecordBatch> batches) {
     }
   }
 
-  /** Continued with a replica's later batches, a backup is as good as that replica. */
+  /** Requires that this backup, extended with the replica's later batches, matches the replica. */
   void requireBackupOf(StoredLog replica, long endOffset) {
     continuedBy(replica, endOffset).requireSameAs(replica, replica.endOffset());
   }
@@ -144,7 +148,7 @@ public record StoredLog(String name, List<RecordBatch> batches) {
   /**
    * A record.
    *
-   * @param transaction the id of the producer in whose transaction it is, else -1
+   * @param transaction the producer id if the record is transactional, otherwise -1
    */
   public record Stored(
       long offset,
@@ -175,7 +179,10 @@ public record StoredLog(String name, List<RecordBatch> batches) {
     return records;
   }
 
-  /** Where its first open transaction begins. */
+  /**
+   * Returns the first offset of the earliest open transaction, or {@code endOffset} if none is
+   * open.
+   */
   long stableOffset(long endOffset) {
     Map<Long, Long> open = new HashMap<>();
     for (Stored record : records(endOffset)) {
@@ -196,12 +203,14 @@ public record StoredLog(String name, List<RecordBatch> batches) {
     return new TreeSet<>(latest.values());
   }
 
-  /** What a consumer with {@code read_committed} gets. */
+  /** Returns the records visible to a {@code read_committed} consumer. */
   public List<Stored> committed(long belowOffset) {
     return committed(belowOffset, List.of());
   }
 
-  /** The same once the open transactions of some producers are committed. */
+  /**
+   * Returns the committed records, treating the given producers' open transactions as committed.
+   */
   List<Stored> committed(long belowOffset, List<Long> producers) {
     Map<Long, Boolean> commits = new HashMap<>(Map.of(-1L, true));
     producers.forEach(it -> commits.put(it, true));

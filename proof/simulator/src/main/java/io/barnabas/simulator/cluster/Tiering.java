@@ -11,14 +11,16 @@ import java.util.TreeMap;
 /**
  * How one seed uses the bucket.
  *
- * @param topicSettings of all topics that are not compacted
+ * @param topicSettings the configs for all topics that are not compacted
  * @param windowMs how long restore points are kept
  */
 public record Tiering(
     Set<Option> options, Map<String, String> topicSettings, int taskIntervalMs, int windowMs) {
   static final Tiering NONE = new Tiering(Set.of(), Map.of(), 0, 0);
 
-  /** Within a run no point expires, and no pack is merged for its age. */
+  /**
+   * A window so long that during a run no restore point expires, and no pack is merged due to age.
+   */
   static final int LONG_WINDOW_MS = 86_400_000;
 
   static final int BACKUP_LAG_MS = 1_500;
@@ -27,7 +29,7 @@ public record Tiering(
   public enum Option {
     /** Requests are slow, lost, late or repeated, and there are outages. */
     STORE_FAULTS,
-    /** In the end all brokers are killed, and start while the store refuses. */
+    /** At the end all brokers are killed, and restarted while the store rejects requests. */
     COLD_START,
     /** Each restore point is checked, and a new cluster is restored from one. */
     BACKUP
@@ -56,12 +58,12 @@ public record Tiering(
     return !topicSettings.isEmpty();
   }
 
-  /** Else the bucket holds only a backup. */
+  /** Whether topics are tiered. If not, the bucket holds only a backup. */
   boolean tiersTopics() {
     return topicSettings.containsKey("remote.storage.enable");
   }
 
-  /** What a mirror topic does not take from its source. */
+  /** Returns the tiering configs, which a mirror topic does not inherit from its source. */
   public Map<String, String> mirrorSettings() {
     Map<String, String> settings = new TreeMap<>(topicSettings);
     settings.remove("segment.ms");

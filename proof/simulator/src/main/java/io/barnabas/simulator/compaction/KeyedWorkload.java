@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public final class KeyedWorkload implements ClusterWorkload {
   public static final String TOPIC = "keyed";
 
-  /** Here old keys are deleted for good, and their tombstones expire. */
+  /** A topic in which old keys are permanently deleted, and their tombstones expire. */
   public static final String ERASED_TOPIC = "erased";
 
   private static final int VERSION = 9;
@@ -52,7 +52,9 @@ public final class KeyedWorkload implements ClusterWorkload {
   private boolean calm;
   private boolean finished;
 
-  /** Continues a log that ends at {@code firstOffset}; the history counts from there. */
+  /**
+   * Continues a log that ends at {@code firstOffset}. Offsets in the history are relative to it.
+   */
   public KeyedWorkload(
       SimulatedWorld world,
       Watch watch,
@@ -65,7 +67,8 @@ public final class KeyedWorkload implements ClusterWorkload {
     this.firstOffset = firstOffset;
     this.world = world;
     chance = world.randomness().fork();
-    // On a quiet topic, a new replica keeps a compacted segment as its active one for long.
+    // Sometimes pause writing, so that a new replica's active segment is a compacted segment for a
+    // long time.
     quietFromOffset = topic.equals(TOPIC) && chance.chance(500) ? QUIET_OFFSET : Long.MAX_VALUE;
     client = new WireClient(world, watch, () -> routes.leader(topic, 0));
   }
@@ -157,8 +160,8 @@ public final class KeyedWorkload implements ClusterWorkload {
   }
 
   /**
-   * Checks all that one replica holds from the first offset on: the latest record of each key must
-   * be there.
+   * Checks that a replica's batches, from {@code firstOffset} on, contain the latest record of each
+   * key.
    */
   public void audit(List<RecordBatch> batches) {
     List<Entry> present = new ArrayList<>();

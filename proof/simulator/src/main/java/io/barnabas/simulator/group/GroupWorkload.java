@@ -10,7 +10,7 @@ import java.util.List;
 
 /** One consumer group of any protocol in a cluster, with the checkers of the group simulation. */
 public final class GroupWorkload implements ClusterWorkload {
-  /** What the checkers expect of {@code group.consumer.session.timeout.ms}. */
+  /** The {@code group.consumer.session.timeout.ms} that the checkers assume. */
   public static final int SESSION_MS = GroupWorld.SESSION_MS;
 
   private static final int MEMBERS = 3;
@@ -20,7 +20,7 @@ public final class GroupWorkload implements ClusterWorkload {
   private final OffsetWitness witness;
 
   /**
-   * @param topic to subscribe to; its name is "topic" and a number
+   * @param topic the topic to subscribe to; its name must be "topic" followed by a number
    */
   public GroupWorkload(
       SimulatedWorld world, Watch watch, Routes routes, TopicImage topic, String group) {
@@ -63,7 +63,7 @@ public final class GroupWorkload implements ClusterWorkload {
     suspend();
   }
 
-  /** The members fall silent, without leaving. */
+  /** Stops the members' requests without leaving the group. */
   public void suspend() {
     groups.setRunning(false);
   }

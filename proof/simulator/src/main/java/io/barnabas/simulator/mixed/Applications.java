@@ -34,7 +34,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The clients of one term: from the start, or a promotion of their cluster, to the next. */
+/**
+ * The clients of one term. A term lasts from the start of the run or from a promotion until the
+ * next promotion.
+ */
 final class Applications {
   static final String GROWING = "growing";
   static final String LATE = "late";
@@ -113,7 +116,10 @@ final class Applications {
             .map(_ -> createErased(producerId));
   }
 
-  /** It has one replica: as in Kafka, a follower that lags may miss an expired tombstone. */
+  /**
+   * Creates the topic whose tombstones expire. It has one replica because, as in Kafka, a lagging
+   * follower may miss an expired tombstone.
+   */
   private KeyedWorkload createErased(long producerId) {
     String topic = KeyedWorkload.ERASED_TOPIC;
     var settings =
@@ -141,7 +147,7 @@ final class Applications {
     return mix.has(feature) ? Optional.of(workload.get()) : Optional.empty();
   }
 
-  /** In the order in which they are finished. */
+  /** Returns the workloads in the order in which they must finish. */
   private List<ClusterWorkload> workloads() {
     return Stream.of(Optional.of(plain), pipeline, erased, keyed, transactions, group, shares)
         .<ClusterWorkload>flatMap(Optional::stream)
@@ -174,7 +180,7 @@ final class Applications {
     return "group" + term;
   }
 
-  /** Without members at its source, where it is deleted and reset. */
+  /** A group that has no members at the source, where it gets deleted and reset. */
   String replayedGroup() {
     return "replayed" + term;
   }
@@ -212,7 +218,10 @@ final class Applications {
     return scene.chance().oneOf(List.copyOf(histories.keySet()));
   }
 
-  /** Commits a partition's end, or rewinds. No late copy may have replaced the earlier commits. */
+  /**
+   * Checks that no late offset sync has overwritten earlier commits, then commits a partition's end
+   * offset or a random lower offset.
+   */
   void bookmark() {
     if (!isMirrored) {
       return;
@@ -234,7 +243,9 @@ final class Applications {
     bookmarks.put(partition, offset);
   }
 
-  /** Idempotent producers flush; the other clients fall silent, even within a transaction. */
+  /**
+   * Flushes the idempotent producers. The other clients stop abruptly, even within a transaction.
+   */
   void stop() {
     home.site().judgePointsBy(List.of());
     plain.flush(scene.patience());
@@ -249,9 +260,10 @@ final class Applications {
   }
 
   /**
-   * After {@link #stop}, in a cluster that is left.
+   * Audits and ends the applications on the cluster that they are leaving. Call after {@link
+   * #stop}.
    *
-   * @param windsUp whether the transactions go on to their end, and the share group drains
+   * @param windsUp whether to complete the open transactions and drain the share group
    */
   void retire(boolean windsUp) {
     audit();
@@ -278,7 +290,7 @@ final class Applications {
     queue.requireNothingLost();
   }
 
-  /** The faults are over: every client must make progress, and come to its end. */
+  /** Requires that every client makes progress and finishes, once the faults have ended. */
   void finish() {
     bookmark();
     workloads().forEach(ClusterWorkload::calm);
@@ -288,7 +300,7 @@ final class Applications {
     }
   }
 
-  /** Their own cluster must serve all that it acknowledged. */
+  /** Requires that the applications' cluster serves every record that it acknowledged. */
   private void audit() {
     keyed.ifPresent(it -> it.audit(home.read(KEYED, firstKeyedOffset).batches()));
     histories.forEach(

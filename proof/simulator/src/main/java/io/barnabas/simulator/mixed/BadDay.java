@@ -11,7 +11,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 
-/** The source's log stops continuing the copy. The partition must fail, stay whole, and recover. */
+/**
+ * Makes the source's log diverge from the mirror. The mirror partition must fail, keep its records,
+ * and be recoverable.
+ */
 record BadDay(Scene scene, Storms storms, Link link) {
   static final String TOPIC = "fragile";
   static final Partition PARTITION = new Partition(TOPIC, 0);
@@ -32,7 +35,8 @@ record BadDay(Scene scene, Storms storms, Link link) {
       case UNCLEAN_ELECTION -> electUncleanly(startFollower);
       case RECREATED_TOPIC -> recreateTopic();
     }
-    // A leader that doubts its disk compares logs with the other replica, and may hand back.
+    // The source may repair itself: a leader that suspects data loss compares logs with the other
+    // replica, and may return leadership to it.
     boolean isRepaired = link.source().endOffset(PARTITION) >= copied.size();
     link.source().write(PARTITION, scene.chance().nextInt(8));
     storms.begin();

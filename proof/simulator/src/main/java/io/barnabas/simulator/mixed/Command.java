@@ -8,13 +8,13 @@ import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
- * Something that an operator does amid faults. Once it has reported success, it waits for what must
- * then come true, and hands what must stay true to {@link Promises}.
+ * An operator command that runs during faults. After the cluster reports success, the command waits
+ * for its effect, and registers with {@link Promises} the conditions that must keep holding.
  */
 public interface Command {
   void give(Desk desk);
 
-  /** To add a command, add its line. A seed gives its commands in this order. */
+  /** All commands, in the order in which a seed runs them. To add one, add a constant here. */
   enum Kind {
     DRAIN(Mix::canDrain, PlacementCommands::drain),
     CREATE_TOPIC(_ -> true, TopicCommands::create),
@@ -44,14 +44,17 @@ public interface Command {
     }
   }
 
-  /** What a command works with. */
+  /** The cluster and helpers available to a command. */
   record Desk(Scene scene, SiteClient cluster, Promises promises) {
-    /** In the end every broker must confirm it. A later promise of that name replaces this one. */
+    /**
+     * Registers a rule that every broker must satisfy at the end of the run. Replaces an earlier
+     * rule with the same name.
+     */
     void promise(String name, Rule rule) {
       promises.keep(name + " in " + cluster, () -> complaint(rule));
     }
 
-    /** Waits until every broker confirms it. */
+    /** Waits until every broker satisfies the rule. */
     void await(Rule rule) {
       scene.resolve(() -> complaint(rule));
     }
@@ -64,14 +67,14 @@ public interface Command {
           .findFirst();
     }
 
-    /** Asks one broker until it responds. */
+    /** Retries a request to one broker until it responds. */
     <R extends Message> R ask(int broker, int version, Message request, Class<R> type) {
       return cluster.insist(
           () -> cluster.ask(cluster.port(broker), version, request, type), _ -> true);
     }
   }
 
-  /** Asks a broker as a client would, and says what is wrong. */
+  /** Queries a broker as a client would, and describes the problem, if any. */
   interface Rule {
     Optional<String> complaint(int broker);
 

@@ -26,7 +26,7 @@ final class ConfigCommands {
     set(desk, ConfigResource.ALL_BROKERS, "log.retention.ms", desk.scene().chance().chance(500));
   }
 
-  /** The value is some days, which changes nothing for the applications. */
+  /** Sets a retention of about eight days, which does not affect the applications. */
   private static void set(
       Command.Desk desk, ConfigResource resource, String name, boolean replacesAll) {
     String value =

@@ -20,7 +20,10 @@ import java.util.stream.Stream;
  * Compares every replica of a promoted partition with its source, and with the promotion's report.
  */
 record CopyAudit(Link link, Partition partition, Applications writers, boolean isFailover) {
-  /** Only records below {@code deletedBelow} may have been deleted. Returns the comparison. */
+  /**
+   * Starts reading, and returns the action that compares the results. Only records below {@code
+   * deletedBelow} may have been deleted.
+   */
   Runnable begin(long deletedBelow) {
     SiteClient target = link.target();
     MirrorPartition.End report = link.noted(partition).end();
@@ -70,7 +73,10 @@ record CopyAudit(Link link, Partition partition, Applications writers, boolean i
     return link.isCompacted(partition.topic());
   }
 
-  /** Compaction may remove what is aborted, and what has a successor in either cluster. */
+  /**
+   * Requires that {@code other} has every record of {@code one} in the range. Compaction may remove
+   * records that are aborted, or superseded in either cluster.
+   */
   private void requireWithin(StoredLog one, StoredLog other, long start, long end) {
     Map<Long, Stored> theirs = new HashMap<>();
     other.records(end).forEach(it -> theirs.put(it.offset(), it));
@@ -94,13 +100,16 @@ record CopyAudit(Link link, Partition partition, Applications writers, boolean i
     }
   }
 
-  /** All but the leader epoch, which is each cluster's own. */
+  /** Strips the leader epoch, which differs between the clusters. */
   private static Stored content(Stored it) {
     return new Stored(
         it.offset(), -1, it.timestampMs(), it.transaction(), it.isMarker(), it.key(), it.value());
   }
 
-  /** What was open at the noted end is aborted, and counted. */
+  /**
+   * Requires that transactions open at the promotion's end offset are aborted, and counted in its
+   * report.
+   */
   private void requireTransactions(
       StoredLog source, StoredLog visible, MirrorPartition.End report) {
     long end = report.offset();

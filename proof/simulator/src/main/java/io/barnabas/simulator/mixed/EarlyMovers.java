@@ -28,9 +28,9 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * Applications that move before the cutover, and read on from their copied offsets. None skips a
- * record, so none may hold the cutover back. They arrive in a calm spell: a leader that fails
- * before a consumer's first commit forgets where it began.
+ * Applications that move before the cutover, and resume from their mirrored offsets. They skip no
+ * record, so they must not block the cutover. They move while there are no faults, because a leader
+ * that fails before a consumer's first commit forgets where that consumer started.
  */
 final class EarlyMovers {
   private static final int TIMEOUT_MS = 2_000;
@@ -42,10 +42,13 @@ final class EarlyMovers {
   private final Map<String, Long> positions = new TreeMap<>();
 
   private enum Kind {
-    /** Assigns itself, begins at its savepoint, and commits without member and leader epoch. */
+    /**
+     * Uses manual assignment, starts at its savepoint, and commits without a member id or leader
+     * epoch.
+     */
     JOB,
     MEMBER,
-    /** Assigns itself, and commits in a transaction. */
+    /** Uses manual assignment, and commits offsets in a transaction. */
     COPIER
   }
 
@@ -128,7 +131,7 @@ final class EarlyMovers {
         ErrorCode.NONE::equals);
   }
 
-  /** The member stays until its session ends. */
+  /** Joins the group and commits. The member stays until its session times out. */
   private void commitAsMember(String group, long end) {
     target.insist(
         () ->
@@ -148,7 +151,10 @@ final class EarlyMovers {
         ErrorCode.NONE::equals);
   }
 
-  /** In the versions of before KIP-890, which every cluster serves. */
+  /**
+   * Commits the offset in a transaction, with pre-KIP-890 request versions, which every cluster
+   * supports.
+   */
   private Optional<ErrorCode> tryTransaction(String group, long end) {
     int transactions = target.site().routes().coordinator(InternalTopics.TRANSACTIONS, group);
     var position =
@@ -209,7 +215,7 @@ final class EarlyMovers {
         .isPresent();
   }
 
-  /** The link selects that topic, and the source lacks it. */
+  /** Auto-creates a topic that matches the link's filter but does not exist at the source. */
   private void createDeadLetters() {
     String topic = link.deadLetters();
     target.insist(() -> target.tryLookUp(topic), ErrorCode.NONE::equals);
@@ -217,7 +223,7 @@ final class EarlyMovers {
     target.deleteTopic(topic);
   }
 
-  /** After the promotion: no copy has moved them back. */
+  /** Requires, after the promotion, that no offset sync has rewound these groups. */
   void requirePositionsKept() {
     positions.forEach(
         (group, position) -> {

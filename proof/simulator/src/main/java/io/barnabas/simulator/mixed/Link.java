@@ -42,7 +42,7 @@ import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** A mirror link, as its operator works it. Commands are repeated until they succeed. */
+/** Operates a mirror link as an operator would. Commands are retried until they succeed. */
 record Link(Scene scene, SiteClient source, SiteClient target) {
   private static final Logger LOG = LoggerFactory.getLogger(Link.class);
   private static final Pattern LACKS_RECORDS =
@@ -58,7 +58,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     return "from-" + source;
   }
 
-  /** A topic that the link selects, and its source never has. */
+  /** A topic that matches the link's filter but never exists at the source. */
   String deadLetters() {
     return "dead-letters-of-" + target;
   }
@@ -67,15 +67,18 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     return MirrorLink.of(target.site().image(), name()).orElseThrow().locksSource();
   }
 
-  /** Those of its topics that are read-only in an image of the source. */
+  /** Returns the link's topics that are read-only in the given metadata of the source. */
   List<String> lockedIn(ClusterImage image) {
     return topics().stream().filter(it -> TopicLock.isOn(image, it)).toList();
   }
 
-  /** With a long sync interval, only the cutover itself copies the last offsets. */
+  /**
+   * Creates the link with random settings. With a long sync interval, only the cutover itself
+   * copies the last offsets.
+   */
   void create(List<String> topics) {
     SeededRandomness chance = scene.chance();
-    // The audit of a backup writes to the restored topics.
+    // Never lock a source with a backup, because the restore check writes to the restored topics.
     boolean locks = !source.site().mix().hasBackup() && chance.chance(700);
     command(
         new MirrorCommand.Create(
@@ -90,7 +93,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
                             chance.chance(500) ? "," : "|",
                             Stream.concat(topics.stream(), Stream.of(deadLetters())).toList()),
                     LinkSettings.SOURCE_LOCK_ENABLE, Boolean.toString(locks),
-                    // A share group's state is not copied, which would hold a cutover.
+                    // Exclude share groups: their uncopied state would block a cutover.
                     LinkSettings.GROUPS_EXCLUDE, "queue.*",
                     LinkSettings.SYNC_INTERVAL_MS, chance.oneOf(List.of("300", "1000", "3000")),
                     LinkSettings.REQUEST_TIMEOUT_MS, chance.oneOf(List.of("1000", "3000")),
@@ -135,8 +138,8 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
   }
 
   /**
-   * For promoted topics that the audits have found equal: it must name just those with more at the
-   * source, and no record.
+   * Checks the product's comparison of promoted topics that the audits found equal. It must report
+   * exactly the partitions with more records at the source, and no differing record.
    */
   void requireTruthfulComparison() {
     if (!isKnownIn(target.site().image())) {
@@ -179,7 +182,9 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     }
   }
 
-  /** Transaction markers alone strand nothing at the source. */
+  /**
+   * Whether the source has data records in the range. Transaction markers do not count as stranded.
+   */
   private boolean hasRecords(Partition partition, long from, long to) {
     return from < to
         && source.beginRead(partition, 0, from, to, false).await().records(to).stream()
@@ -204,7 +209,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     return mirrors().stream().map(MirrorTopic::name).toList();
   }
 
-  /** Those that have a copy. */
+  /** Returns the target's partitions of the mirror topics. */
   List<Partition> partitions() {
     List<String> topics = topics();
     return target.partitions().stream().filter(it -> topics.contains(it.topic())).toList();
@@ -258,7 +263,10 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     return facts;
   }
 
-  /** Waits until the current leader reports something. */
+  /**
+   * Waits until the mirror progress reported by the partition's current leader satisfies {@code
+   * isDone}.
+   */
   void await(Partition partition, String verb, Predicate<MirrorProgress> isDone) {
     poll(() -> partitions().contains(partition), partition + " is not mirrored");
     scene.resolve(
@@ -277,7 +285,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
         });
   }
 
-  /** Waits for the source's present start and end. */
+  /** Waits until the mirror reaches the source's current start and end offsets. */
   void awaitCopied(Partition partition) {
     long end = source.endOffset(partition);
     await(
@@ -307,13 +315,16 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
         _ -> noted(partition).cut().offset() == 0);
   }
 
-  /** Returns when all brokers take writes. A link that would mirror more is deleted. */
+  /**
+   * Promotes the topics, and waits until all brokers accept writes. Always deletes a link that
+   * still has other topics to mirror.
+   */
   void promote(boolean isFailover) {
     boolean keepsLink = topics().containsAll(topicsToCopy()) && scene.chance().chance(500);
     target.insist(
         () -> {
           List<String> topics = topics();
-          // A deletion without a response may have taken effect.
+          // On a retry the link may already be deleted, if only the response was lost.
           if (!arePromoted(target.site().image(), topics)) {
             change(isFailover ? Action.FAILOVER : Action.CUTOVER, topics);
           }
@@ -336,9 +347,9 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
   }
 
   /**
-   * The applications lose nothing by the cutover, so the tool must find no reason to call it off.
-   * Only an old primary may have deleted records that a group has yet to read; the operator then
-   * excludes the group, as the refusal says.
+   * Requires that nothing blocks this lossless cutover. The one valid objection is that an old
+   * primary has deleted records that a group has not read. That group is then excluded, as the
+   * error message advises.
    */
   private void requireNotRefused(List<String> topics) {
     Predicate<Difference> refuses =
@@ -352,7 +363,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     if (!isReported || hasReached(MirrorState.STOPPING)) {
       return;
     }
-    // As the tool does, for the report may be old.
+    // Compare again, as the tool does, because the report may be stale.
     Set<String> groups = new TreeSet<>();
     for (Difference it :
         ask(new MirrorQuestion.Compare(topics, List.of(), false), MirrorAnswer.Compared.class)
@@ -387,7 +398,10 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
             topic -> MirrorTopic.of(image, topic).filter(MirrorTopic::isPromoted).isPresent());
   }
 
-  /** Returns the topics that had to be deleted and copied anew, as the manual says. */
+  /**
+   * Fails back, and returns the topics that had to be deleted and mirrored from scratch, as the
+   * manual instructs.
+   */
   List<String> failBack(List<String> topics) {
     List<String> left = new ArrayList<>(topics);
     boolean namesTopics = scene.chance().chance(500);
@@ -404,7 +418,8 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
                   .filter(it -> it.errorCode() == ErrorCode.POLICY_VIOLATION.code())
                   .isPresent()
               && !message.contains("stop its members")) {
-            // Members that fell silent stay in their group until their sessions end.
+            // "stop its members" is expected, because stopped members stay in their group until
+            // their sessions time out.
             throw new Violation("A healthy failback is refused: " + message);
           }
           return response;
@@ -418,7 +433,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     return deleted;
   }
 
-  /** Tiering is each cluster's own, so the operator switches it on for new mirror topics. */
+  /** Enables tiering on new mirror topics, since tiering configs are not mirrored. */
   void tierMirrors() {
     Map<String, String> settings = target.site().mix().tiering().mirrorSettings();
     for (String topic : topics()) {

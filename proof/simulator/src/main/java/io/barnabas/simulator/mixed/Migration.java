@@ -50,7 +50,7 @@ final class Migration {
   private final List<Tail> tails = new ArrayList<>();
 
   /**
-   * @param interlude what else may happen between two steps
+   * @param interlude runs other events between the migration's steps
    */
   Migration(
       Scene scene, Storms storms, Mirroring plan, List<SiteClient> clusters, Runnable interlude) {
@@ -63,13 +63,13 @@ final class Migration {
     second = clusters.getLast();
   }
 
-  /** Returns the applications of the last term, which run. */
+  /** Runs the migration, and returns the applications that are running at its end. */
   Applications run() {
     first.site().create(List.of(plainTopic(first, GROWING)), List.of());
     first.site().watch(TOPICS);
     second.site().watch(TOPICS);
     long firstId = takeProducerIds(first, 0);
-    // Both clusters count from 0, so ids that are older than the link collide.
+    // Both clusters allocate producer ids from 0, so ids allocated before the link exists collide.
     long earlyId = plan.hasCollidingIds() ? takeProducerIds(second, 1) : -1;
     Applications applications = new Applications(scene, first, 0, firstId, true);
     applications.start();
@@ -109,12 +109,18 @@ final class Migration {
     return applications;
   }
 
-  /** Once the brokers have stopped. */
+  /**
+   * Checks that the failback has set aside the diverged records. Call after the brokers have
+   * stopped.
+   */
   void audit() {
     tails.forEach(it -> it.requireSetAside(first.site()));
   }
 
-  /** Only between a promotion and the next link, while the clusters are compared. */
+  /**
+   * Limits how far records may be deleted. A limit applies only between a promotion and the next
+   * link, while the clusters are compared.
+   */
   private void limitDeletion(ToLongFunction<Partition> limit) {
     for (Partition partition : first.partitions()) {
       if (partition.topic().equals(PlainWorkload.TOPIC)) {
@@ -127,7 +133,7 @@ final class Migration {
     return cluster.site().mix().topic(name, 1, "cleanup.policy", "delete");
   }
 
-  /** Returns that of the idempotent producers. */
+  /** Allocates a term's producer ids, and returns the id for the idempotent producers. */
   private static long takeProducerIds(SiteClient cluster, int term) {
     long id = cluster.newProducerId(null);
     if (cluster.site().mix().has(Feature.TRANSACTIONS)) {
@@ -167,7 +173,7 @@ final class Migration {
         link.partitions().stream().filter(it -> Applications.PLAIN.contains(it.topic())).toList());
   }
 
-  /** Deletes what the copy has not got yet. */
+  /** Deletes records at the source before they are mirrored. */
   private void purge(Link link, Partition partition) {
     link.pause(partition);
     scene.pass(1_000);
@@ -175,7 +181,7 @@ final class Migration {
     link.resume(partition);
   }
 
-  /** A group that was copied is deleted or reset, and may begin again. */
+  /** Deletes or resets a mirrored group at the source. A deleted group may then commit again. */
   private void replay(Link link, String group, Partition partition) {
     SiteClient source = link.source();
     long end = source.endOffset(partition);
@@ -190,18 +196,21 @@ final class Migration {
     }
   }
 
-  /** One asks for a topic that the source has, and a member of a group reads another here. */
+  /**
+   * Uses the target before the cutover: requests metadata for a topic of the source, and joins a
+   * mirrored group with an unrelated subscription.
+   */
   private void arriveEarly(Link link, String group) {
     SiteClient target = link.target();
     target.site().awaitKnown(link::isKnownIn, "A node misses the link");
     if (link.topicsToCopy().contains(LATE)) {
-      storms.awaitCalm(); // a source that does not answer holds no creation back
+      storms.awaitCalm(); // An unreachable source would not prevent auto-creation.
       var _ = target.tryLookUp(LATE);
     }
     var _ = target.tryJoin(group, "elsewhere");
   }
 
-  /** Deletes some or all of what {@code keeper} has. */
+  /** Deletes records at the source, at most up to {@code keeper}'s end offset. */
   private void deleteRecords(SiteClient source, SiteClient keeper, Partition partition) {
     long end = keeper.endOffset(partition);
     long offset = chance.chance(400) ? end : chance.nextLong(end + 1);
@@ -232,7 +241,8 @@ final class Migration {
     Predicate<ErrorCode> isFinal = Set.of(ErrorCode.NONE, ErrorCode.POLICY_VIOLATION)::contains;
     boolean isWritten =
         target.insist(() -> target.tryWrite(partition, true), isFinal) == ErrorCode.NONE;
-    // A leader that has not learnt of a failback refuses writes for the lock, but still deletes.
+    // Wait for the metadata. A leader that has not seen a failback rejects writes because of the
+    // source lock, but still allows DeleteRecords.
     target
         .site()
         .awaitKnown(
@@ -249,7 +259,7 @@ final class Migration {
     new BadDay(scene, storms, link).happen(kind);
   }
 
-  /** Returns the applications of the next term, which run. */
+  /** Cuts over or fails over, and returns the applications now running on the target. */
   private Applications promote(
       Link link, Applications old, boolean isFailover, Supplier<Applications> successors) {
     var movers = new EarlyMovers(scene, link, anyPlainPartition(link));
@@ -317,7 +327,10 @@ final class Migration {
     return next;
   }
 
-  /** A forgotten producer must strand no record. */
+  /**
+   * Requires that the source rejects writes, so that a forgotten producer cannot strand records
+   * there.
+   */
   private void requireLocked(Link link) {
     SiteClient source = link.source();
     source
@@ -331,13 +344,16 @@ final class Migration {
     }
   }
 
-  /** Returns the old ones. Nothing more is deleted, so that both clusters can be compared. */
+  /**
+   * Starts new partition histories and returns the old histories. Stops all deletion, so that the
+   * clusters can be compared.
+   */
   private Map<Partition, PartitionHistory> renewHistories(Link link, List<Partition> copied) {
     limitDeletion(_ -> 0);
     Map<Partition, PartitionHistory> old = new LinkedHashMap<>();
     copied.forEach(it -> old.put(it, link.source().history(it)));
     link.target().site().renewHistories();
-    // A copy that had not begun goes on below its source's start.
+    // A mirror that had not started copying may continue below its source's log start offset.
     old.forEach(
         (partition, history) ->
             link.target()
@@ -351,12 +367,12 @@ final class Migration {
     scene.tell("failback");
     storms.begin();
     scene.pass(1_000);
-    // The old cluster may have deleted beyond the point to which it returns.
+    // Sometimes delete records on the old primary beyond the offset that it will be truncated to.
     if (chance.chance(100)) {
       Partition partition = new Partition(GROWING, 0);
       scene.tell("deleted tail");
       long end = link.source().endOffset(partition);
-      // Without a tail nothing is copied anew, so the records stay deleted.
+      // If the log has not diverged, nothing is mirrored again, so the records stay deleted.
       boolean staysDeleted = end == link.noted(partition).end().offset();
       PartitionHistory history = link.source().history(partition);
       (staysDeleted ? history : history.next()).deletionAsked(end);
@@ -364,7 +380,8 @@ final class Migration {
     }
     link.source().site().beginCut(TOPICS);
     List<String> topics = link.topics();
-    // A topic that was too new for the failover would be in the way of its namesake.
+    // Delete topics created too late for the failover, which would conflict with the new primary's
+    // topics of the same name.
     link.topicsToCopy().stream()
         .filter(it -> !topics.contains(it))
         .forEach(link.source()::deleteTopic);

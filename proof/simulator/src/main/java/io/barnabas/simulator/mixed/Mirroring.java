@@ -14,7 +14,7 @@ import java.util.stream.Stream;
  */
 public record Mirroring(
     Mix second, boolean hasCollidingIds, Move out, Optional<Mishap> mishap, Optional<Move> back) {
-  /** What happens while a link copies, and how that ends. */
+  /** The events that occur during mirroring, and whether it ends in a failover or a cutover. */
   public record Move(List<Event> events, boolean isFailover) {
     static Move any(SeededRandomness chance, int failoversPerMille) {
       return new Move(
@@ -38,7 +38,7 @@ public record Mirroring(
     EARLY_CLIENT
   }
 
-  /** What happens to the source on a bad day. */
+  /** The ways in which {@link BadDay} makes the source diverge from the mirror. */
   public enum Mishap {
     UNCLEAN_ELECTION,
     RECREATED_TOPIC

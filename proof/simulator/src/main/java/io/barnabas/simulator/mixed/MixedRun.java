@@ -102,7 +102,10 @@ final class MixedRun {
     return applications;
   }
 
-  /** Between two steps of a migration, commands and accidents may come early. */
+  /**
+   * Sometimes runs commands and accidents between two migration steps, instead of after the
+   * migration.
+   */
   private void interlude() {
     for (SiteClient cluster : clusters) {
       if (scene.chance().chance(250)) {
@@ -154,7 +157,10 @@ final class MixedRun {
     }
   }
 
-  /** A wiped only replica waits for the operator, and until then no restore point is complete. */
+  /**
+   * Deletes topics whose only replica was wiped. Such a replica waits for the operator, and no
+   * restore point is complete meanwhile.
+   */
   private static void deleteWipedTopics(SiteClient cluster) {
     Predicate<PartitionImage> isWiped =
         it ->

@@ -9,7 +9,7 @@ import io.barnabas.simulator.Simulation.Outcome;
  * progress, and the replicas must agree.
  */
 public class MixedSimulation implements Simulation {
-  /** A preset overrides this, to force or narrow what is drawn. */
+  /** Presets override this method to force or restrict the random choices. */
   public Plan plan(long seed) {
     return Plan.of(seed);
   }

@@ -4,14 +4,20 @@ import io.barnabas.simulator.Violation;
 import io.barnabas.simulator.mixed.SiteClient.Committed;
 import java.util.Map;
 
-/** Compares the groups' offsets in both clusters. Made before a promotion, and run after it. */
+/**
+ * Compares the groups' offsets in both clusters. Create it before a promotion, and run its checks
+ * afterwards.
+ */
 final class OffsetAudit {
   private static final Committed NONE = new Committed(-1, -1);
 
   private final Link link;
   private final Applications applications;
 
-  /** A member's last commit may still be under way, so a cutover owes only these. */
+  /**
+   * The active group's offsets before the promotion. A cutover must preserve only these, because a
+   * member's last commit may still be in flight.
+   */
   private final Map<Partition, Committed> ofMembers;
 
   OffsetAudit(Link link, Applications applications) {
@@ -20,7 +26,10 @@ final class OffsetAudit {
     ofMembers = link.source().offsets(applications.groupWithMembers(), false);
   }
 
-  /** No consumer may skip a record that is written from now on, or wait for a foreign epoch. */
+  /**
+   * Requires that no mirrored offset or leader epoch is ahead of the target's log. A consumer would
+   * otherwise skip new records, or wait for the source's epoch.
+   */
   void requireUsable() {
     for (String group : applications.groups()) {
       link.target()
@@ -38,7 +47,7 @@ final class OffsetAudit {
     }
   }
 
-  /** After a cutover, consumers neither repeat nor skip. */
+  /** Requires that consumers neither repeat nor skip records after a cutover. */
   void requireEqual() {
     for (String group : applications.groups()) {
       Map<Partition, Committed> copies = link.target().offsets(group, true);

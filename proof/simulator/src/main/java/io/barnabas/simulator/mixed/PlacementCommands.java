@@ -25,13 +25,15 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Decides where replicas are: drains, reassignments, and moves between log directories. */
+/** Commands that move replicas: drains, reassignments, and moves between log directories. */
 final class PlacementCommands {
   private static final int RECORD_BATCHES = 2;
 
   private PlacementCommands() {}
 
-  /** As {@code barnabas cluster drain}, up to "is empty and may be stopped". */
+  /**
+   * Imitates {@code barnabas cluster drain}, until it would print "is empty and may be stopped".
+   */
   static void drain(Command.Desk desk) {
     SiteClient cluster = desk.cluster();
     int drained = 1 + desk.scene().chance().nextInt(cluster.site().brokerPorts().size());
@@ -70,8 +72,8 @@ final class PlacementCommands {
     Partition partition = TopicCommands.create(desk, "reassigned", 1, 2);
     Runnable requireRecords = fill(desk, partition);
     List<Integer> goal = new ArrayList<>();
-    // An unanswered attempt may take effect late, so the goal changes only if it is refused for
-    // good.
+    // A request without a response may still take effect, so change the target replicas only if
+    // they are permanently invalid.
     cluster.insist(
         () -> {
           if (goal.isEmpty()
@@ -136,7 +138,8 @@ final class PlacementCommands {
     int port = desk.scene().chance().oneOf(cluster.replicas(partition));
     int mover = 1 + cluster.site().brokerPorts().indexOf(port);
     Path directory = desk.scene().chance().oneOf(cluster.site().mix().dataDirectories());
-    // The balancer may take the replica away, and a log that was lost is made anew anywhere.
+    // The move no longer applies if the balancer removes the replica, or if the log is lost and
+    // recreated in any directory.
     BooleanSupplier isVoid =
         () ->
             !cluster.replicas(partition).contains(port)

@@ -10,9 +10,10 @@ import java.util.TreeSet;
 import java.util.stream.Stream;
 
 /**
- * All that a seed combines. Moments and victims are drawn while it runs.
+ * The features, faults and commands of one seed. Timing and affected nodes are chosen during the
+ * run.
  *
- * @param commands what an operator does amid faults, in each cluster
+ * @param commands the operator commands to run on each cluster during faults
  */
 public record Plan(Mix first, List<Command.Kind> commands, Optional<Mirroring> mirroring) {
   /** Every third seed has a bucket. Every eighth has a second cluster, which costs far more. */
@@ -29,7 +30,8 @@ public record Plan(Mix first, List<Command.Kind> commands, Optional<Mirroring> m
       return new Plan(first, commands, Optional.empty());
     }
     Mirroring mirroring = Mirroring.any(chance, first);
-    // Not simulated: after a failback, a commit from a clock that was ahead outranks later copies.
+    // No clock jumps with a failback: a commit stamped by a fast clock would win over offsets that
+    // are mirrored later.
     Mix home = mirroring.back().isPresent() ? first.withoutClockJumps() : first;
     return new Plan(home.withLongSegments(), commands, Optional.of(mirroring));
   }
@@ -43,7 +45,9 @@ public record Plan(Mix first, List<Command.Kind> commands, Optional<Mirroring> m
     return Stream.concat(Stream.of(first), mirroring.map(Mirroring::second).stream()).toList();
   }
 
-  /** The names of its features, commands and faults, to count which of them meet. */
+  /**
+   * Returns the names of the plan's features, commands and faults, for measuring pairwise coverage.
+   */
   public Set<String> traits() {
     Set<String> traits = new TreeSet<>(first.featureNames());
     for (Mix mix : mixes()) {

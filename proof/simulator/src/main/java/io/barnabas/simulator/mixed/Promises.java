@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** What commands have reported, and must stay true through all that follows. */
+/** The results that commands have reported, which must hold for the rest of the run. */
 final class Promises {
   private static final int MAX_PAUSE_MS = 200;
 
@@ -17,12 +17,12 @@ final class Promises {
     this.scene = scene;
   }
 
-  /** It is checked once the clusters have healed, and may make requests. */
+  /** Registers a check that runs once the clusters have recovered. The check may send requests. */
   void keep(String name, Supplier<Optional<String>> complaint) {
     complaints.put(name, complaint);
   }
 
-  /** It is checked from now on, again and again, and must not let time pass. */
+  /** Runs a check repeatedly from now on. The check must not advance virtual time. */
   void keepAlways(String name, Supplier<Optional<String>> complaint) {
     complaint
         .get()

@@ -9,7 +9,7 @@ import io.barnabas.simulator.cluster.StoredLog;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Reads all that a replica serves, until that reaches an offset. Many can be under way at once. */
+/** Fetches from one replica until it reaches an end offset. Several reads can run concurrently. */
 final class ReplicaRead {
   private static final int RETRY_MS = 100;
 
@@ -25,7 +25,7 @@ final class ReplicaRead {
   private boolean isDone;
 
   /**
-   * @param replica its place in the assignment, which may change meanwhile
+   * @param replica an index into the replica assignment, which may change during the read
    */
   ReplicaRead(
       Scene scene,

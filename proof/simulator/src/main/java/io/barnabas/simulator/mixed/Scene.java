@@ -13,7 +13,7 @@ import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** What all parts of a run share. */
+/** The context shared by all parts of a simulation run. */
 record Scene(
     SimulatedWorld world,
     Watch watch,
@@ -35,7 +35,7 @@ record Scene(
         new ArrayList<>());
   }
 
-  /** Notes a step for the report of a failure. */
+  /** Records a step for the failure report. */
   void tell(Object step) {
     LOG.info("Step: {}", step);
     story.add(step + " at " + world.nowNs() / MS);

@@ -50,7 +50,7 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Asks one cluster, and lets time pass until it has a good response. */
+/** A blocking client for one simulated cluster. Calls advance virtual time until they succeed. */
 final class SiteClient {
   private static final Logger LOG = LoggerFactory.getLogger(SiteClient.class);
   private static final int TIMEOUT_MS = 500;
@@ -107,7 +107,7 @@ final class SiteClient {
     return site.routes().replicas(partition.topic(), partition.index());
   }
 
-  /** Asks once; empty if the connection breaks. */
+  /** Sends one request. Returns empty if the connection breaks. */
   <R extends Message> Optional<R> ask(int port, int version, Message request, Class<R> type) {
     CompletableFuture<Optional<R>> response = new CompletableFuture<>();
     clients
@@ -158,7 +158,7 @@ final class SiteClient {
     site.awaitKnown(isGone, topic + " is not deleted");
   }
 
-  /** Sets some settings with IncrementalAlterConfigs, once. */
+  /** Sends one IncrementalAlterConfigs request, without retrying. */
   Optional<ErrorCode> tryConfigure(ConfigResource resource, Map<String, String> settings) {
     var wanted =
         new IncrementalAlterConfigsRequest.AlterConfigsResource()
@@ -289,7 +289,7 @@ final class SiteClient {
   }
 
   /**
-   * @param sender names the group, and perhaps a member
+   * @param sender a request with the group id, and optionally a member id, already set
    */
   Optional<ErrorCode> tryCommit(OffsetCommitRequest sender, Partition partition, Committed offset) {
     var committed =
@@ -309,7 +309,7 @@ final class SiteClient {
         .map(it -> WireClient.errorOf(it.topics().getFirst().partitions().getFirst().errorCode()));
   }
 
-  /** Asks for a topic's metadata, which may create it. */
+  /** Sends a Metadata request, which may auto-create the topic. */
   Optional<ErrorCode> tryLookUp(String topic) {
     var asked = new MetadataRequest.MetadataRequestTopic().name(topic);
     return ask(
@@ -326,7 +326,7 @@ final class SiteClient {
         Set.of(ErrorCode.NONE, ErrorCode.GROUP_ID_NOT_FOUND)::contains);
   }
 
-  /** The member stays until its session ends. */
+  /** Joins the group with one heartbeat. The member stays until its session times out. */
   Optional<ConsumerGroupHeartbeatResponse> tryJoin(String group, String topic) {
     var request =
         new ConsumerGroupHeartbeatRequest()
@@ -340,7 +340,9 @@ final class SiteClient {
 
   record Committed(long offset, int leaderEpoch) {}
 
-  /** A group's offsets; with {@code stable}, once no transaction has any pending. */
+  /**
+   * Fetches a group's offsets. With {@code stable}, waits until no transactional commit is pending.
+   */
   Map<Partition, Committed> offsets(String group, boolean stable) {
     var request = new OffsetFetchRequest().groupId(group).topics(null).requireStable(stable);
     OffsetFetchResponse response =
@@ -366,13 +368,13 @@ final class SiteClient {
     return site.routes().coordinator(InternalTopics.OFFSETS, group);
   }
 
-  /** All that may not have been deleted. */
+  /** Reads the records that the partition is required to retain. */
   StoredLog readKept(Partition partition, PartitionHistory history) {
     long start = Math.max(startOffset(partition), history.deletedBelow());
     return read(partition, Math.min(start, endOffset(partition)));
   }
 
-  /** All that some replica has committed from an offset on. */
+  /** Reads from the first replica, from the given offset to the high watermark. */
   StoredLog read(Partition partition, long fromOffset) {
     return read(partition, 0, fromOffset, endOffset(partition), false);
   }

@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Spells of faults on all clusters, and on the network between them. */
+/** Runs storms: periods of random faults on all clusters and on the network between them. */
 final class Storms {
   private static final Logger LOG = LoggerFactory.getLogger(Storms.class);
   private static final int MAX_STORM_MS = 3_000;
@@ -37,7 +37,7 @@ final class Storms {
     }
   }
 
-  /** Begins one that ends by itself, unless one is under way. */
+  /** Starts a storm, unless one is in progress. The storm ends after a random time. */
   void begin() {
     if (isRaging) {
       return;
@@ -58,7 +58,10 @@ final class Storms {
         });
   }
 
-  /** Crashes some brokers just after a moment that is too short for random faults to hit. */
+  /**
+   * Crashes some brokers right after the condition becomes true. This targets states too brief for
+   * random faults to hit.
+   */
   void ambush(Site site, BooleanSupplier hasCome) {
     if (!hasCome.getAsBoolean()) {
       scene.later(AMBUSH_MS, () -> ambush(site, hasCome));
@@ -100,7 +103,7 @@ final class Storms {
     }
   }
 
-  /** Nothing passes between the clusters until {@link #rejoin}. */
+  /** Blocks all traffic between the clusters until {@link #rejoin}. */
   void sever() {
     LOG.info("The clusters are severed");
     isSevered = true;

@@ -9,12 +9,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 
-/** What the old cluster has beyond a promotion's noted end, before the failback. */
+/** The old primary's batches beyond the promotion's end offset, captured before the failback. */
 record Tail(Partition partition, long offset, boolean hasPrefix, List<RecordBatch> batches) {
   static Tail of(Link link, Partition partition) {
     long offset = link.noted(partition).end().offset();
     long start = link.source().startOffset(partition);
-    // A tiered log's uploads hold the outcome of a transaction that was open at that offset.
+    // A tiered log is mirrored again if a transaction was open at that offset, because its uploads
+    // record the transaction's outcome.
     boolean isRecopied =
         link.noted(partition).end().abortedTransactions() > 0
             && !link.source().site().mix().tiering().mirrorSettings().isEmpty();
@@ -25,7 +26,10 @@ record Tail(Partition partition, long offset, boolean hasPrefix, List<RecordBatc
         link.source().read(partition, Math.max(start, offset)).batches());
   }
 
-  /** A failback copies only the difference. */
+  /**
+   * Requires that the failback truncates at the promotion's end offset, and so copies only the
+   * difference.
+   */
   void requireCut(Link back) {
     long cut = back.noted(partition).cut().offset();
     if (hasPrefix && cut != offset) {

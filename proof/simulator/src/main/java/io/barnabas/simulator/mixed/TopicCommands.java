@@ -46,7 +46,7 @@ final class TopicCommands {
         it ->
             it.responses().getFirst().errorCode() == 0
                 || cluster.site().image().topics().find("deleted") == null);
-    // A creation that had timed out may take effect later, and makes another topic.
+    // A timed-out CreateTopics may take effect later, and recreate the topic with a new id.
     desk.promise(
         "topic deleted",
         broker ->
@@ -63,7 +63,7 @@ final class TopicCommands {
     return Optional.ofNullable(cluster.site().image().topics().find(topic)).map(TopicImage::id);
   }
 
-  /** Returns its first partition, once any node knows it. */
+  /** Creates a topic, waits until any node knows it, and returns its first partition. */
   static Partition create(Command.Desk desk, String topic, int partitions, int replicas) {
     SiteClient cluster = desk.cluster();
     var request =
@@ -85,7 +85,7 @@ final class TopicCommands {
     return new Partition(topic, 0);
   }
 
-  /** By partition, as a broker tells them. */
+  /** Returns each partition's replicas, from one broker's Metadata response. */
   static List<List<Integer>> replicasOf(Command.Desk desk, int broker, String topic) {
     var request =
         new MetadataRequest()
@@ -101,7 +101,10 @@ final class TopicCommands {
         .toList();
   }
 
-  /** One for each log that a broker has of some topics, or is moving. */
+  /**
+   * Returns the log directory of each of the broker's logs for the matching topics, including
+   * future logs.
+   */
   static List<String> directoriesOf(Command.Desk desk, int broker, Predicate<String> isMeant) {
     return desk
         .ask(broker, 4, new DescribeLogDirsRequest().topics(null), DescribeLogDirsResponse.class)

@@ -4,7 +4,7 @@ import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ShareFetchRequest.AcknowledgementBatch;
 import java.util.List;
 
-/** What a member says of one delivery. */
+/** A share group member's acknowledgement of one delivery. */
 record Acknowledgement(DeliveryHistory partition, Delivery delivery, Verdict type) {
   enum Verdict {
     GAP(0),
@@ -30,7 +30,7 @@ record Acknowledgement(DeliveryHistory partition, Delivery delivery, Verdict typ
         .acknowledgeTypes(List.of(type.id));
   }
 
-  /** After any other error it may have taken effect or not. */
+  /** Records an accept as confirmed or rejected. Any other error leaves its outcome unknown. */
   void answered(ErrorCode error, long nowNs) {
     if (type == Verdict.ACCEPT && error == ErrorCode.NONE) {
       partition.acceptConfirmed(delivery, nowNs);

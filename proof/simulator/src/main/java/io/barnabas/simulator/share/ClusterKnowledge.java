@@ -7,10 +7,10 @@ import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /**
- * What the brokers know, which no real client sees.
+ * Direct access to the brokers' metadata, which a real client would not have.
  *
  * @param latest the newest metadata of any node
- * @param knows whether a broker runs, and its own metadata passes a test
+ * @param knows whether a broker is running and its metadata satisfies a predicate
  */
 public record ClusterKnowledge(
     List<Integer> brokers,

@@ -4,11 +4,11 @@ import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One offset as a member got it.
+ * The delivery of one offset to a member.
  *
- * @param isRecord false where compaction has left a gap inside a batch
- * @param leaderEpoch in which the broker led from the request to the response
- * @param askedNs when the request was sent; the lock began no earlier
+ * @param isRecord false if compaction has left a gap inside a batch
+ * @param leaderEpoch the epoch in which the broker was leader from request to response
+ * @param askedNs when the request was sent; the lock started no earlier
  */
 record Delivery(
     ShareSession session,
@@ -18,10 +18,10 @@ record Delivery(
     int count,
     int leaderEpoch,
     long askedNs) {
-  /** In place of an epoch: the broker may have been deposed without knowing it. */
+  /** The {@code leaderEpoch} used if the broker may have lost leadership without knowing it. */
   static final int DEPOSED = -1;
 
-  /** Brokers count in whole milliseconds. */
+  /** Allows a margin of 2 ms, because brokers count in whole milliseconds. */
   boolean isSurelyLockedAt(long nowNs) {
     return nowNs < askedNs + (QueueSettings.LOCK_MS - 2) * 1_000_000L;
   }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * Judges the deliveries of one partition. A deposed leader hands out records until it hears of its
- * successor, so locks and accepts bind only leaders that know the latest epoch.
+ * Checks the deliveries of one partition. A former leader delivers records until it learns of its
+ * successor, so locks and accepts are checked only for leaders that know the latest epoch.
  */
 final class DeliveryHistory {
   private static final class Offset {
@@ -43,7 +43,7 @@ final class DeliveryHistory {
     return index;
   }
 
-  /** Whether it has been assigned to any member. */
+  /** Whether the partition has been assigned to any member. */
   boolean isInitialized() {
     return isInitialized;
   }
@@ -79,12 +79,13 @@ final class DeliveryHistory {
       if (one.count() == other.count()) {
         throw twice;
       }
-      // The end of a session ends its locks, and its member may not have heard of that yet.
+      // Fail only if the earlier session is still alive. It may have ended and released its locks
+      // without the member knowing.
       (one.count() < other.count() ? one : other).session().failIfAlive(twice);
     }
   }
 
-  /** The member sends an acknowledgement that ends its lock. */
+  /** Called when a member sends an acknowledgement that releases its lock. */
   void letGo(Delivery delivery, boolean accepts) {
     Offset offset = at(delivery.offset());
     offset.held.remove(delivery);

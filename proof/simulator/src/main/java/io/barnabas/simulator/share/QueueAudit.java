@@ -17,7 +17,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** Compares what a drained group was delivered with what the replicas hold in the end. */
+/** Compares the deliveries to a drained share group with the replicas' final logs. */
 final class QueueAudit {
   private final boolean isReadCommitted;
   private final Set<String> deadLetters = new HashSet<>();
@@ -45,8 +45,8 @@ final class QueueAudit {
   }
 
   /**
-   * Takes one replica. What compaction or retention may have removed from a leader need not have
-   * been delivered.
+   * Checks one replica. Records that compaction or retention may have removed from a leader need
+   * not have been delivered.
    */
   void add(DeliveryHistory history, List<RecordBatch> batches, long retainedFrom) {
     Map<Long, Record> committed = committed(batches);
@@ -59,7 +59,7 @@ final class QueueAudit {
             unaccepted.add(history + "@" + offset);
           }
         });
-    // The keys of transactions are unique, so compaction removes only what was aborted.
+    // The transaction topic has unique keys, so compaction removes only aborted records.
     boolean hasAllCommitted = isReadCommitted && history.topic().equals(TransactionWorkload.TOPIC);
     for (Delivery delivery : history.deliveries()) {
       Record record = committed.get(delivery.offset());

@@ -7,7 +7,7 @@ import java.util.TreeMap;
 /** The group's settings in one seed. */
 record QueueSettings(
     boolean hasDeadLetters, boolean isReadCommitted, boolean isOrdered, int backoffMs) {
-  /** As in {@link ShareWorkload#SETTINGS}. */
+  /** Must match the lock duration in {@link ShareWorkload#SETTINGS}. */
   static final int LOCK_MS = 1_000;
 
   static QueueSettings of(SeededRandomness chance, boolean hasDeadLetters) {
@@ -16,7 +16,8 @@ record QueueSettings(
   }
 
   /**
-   * Without dead letters nothing shows that a record was given up, so its limit is out of reach.
+   * Without a dead-letter topic, the delivery limit is set too high to reach, because an archived
+   * record would look lost.
    */
   Map<String, String> configs() {
     Map<String, String> configs = new TreeMap<>();

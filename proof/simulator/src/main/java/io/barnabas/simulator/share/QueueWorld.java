@@ -13,7 +13,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.function.IntSupplier;
 
-/** What the members of the share group have in common. */
+/** The context shared by the members of the share group. */
 final class QueueWorld {
   private final String group;
   private final SimulatedWorld world;
@@ -79,7 +79,10 @@ final class QueueWorld {
     return imageOf(knowledge.latest().get(), partition);
   }
 
-  /** The epoch in which a broker leads and knows it; {@link Delivery#DEPOSED} if there is none. */
+  /**
+   * Returns the latest leader epoch if the broker is the leader and knows that epoch, otherwise
+   * {@link Delivery#DEPOSED}.
+   */
   int epochAt(int broker, DeliveryHistory partition) {
     PartitionImage latest = latest(partition);
     int epoch = latest.leaderEpoch();
@@ -99,7 +102,7 @@ final class QueueWorld {
     return world.nowNs();
   }
 
-  /** Nothing runs once the workload has stopped. */
+  /** Schedules a task, which is skipped if the workload has stopped by then. */
   void later(int delayMs, Runnable task) {
     world.schedule(
         delayMs * 1_000_000L,

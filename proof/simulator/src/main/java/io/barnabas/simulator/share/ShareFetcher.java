@@ -23,8 +23,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * Fetches and acknowledges for one member at one broker. It ignores its assignment, so that members
- * compete, and stays with a former leader until that refuses.
+ * Fetches and acknowledges for one member at one broker. Ignores the assignment, so that members
+ * compete for records, and keeps fetching from a former leader until it gets an error.
  */
 final class ShareFetcher {
   private static final int VERSION = 2;
@@ -46,7 +46,7 @@ final class ShareFetcher {
   private ShareSession session;
   private int port;
 
-  /** What the response is judged by. */
+  /** The state when a request was sent, used to check its response. */
   private record Asked(
       long atNs, Map<DeliveryHistory, Integer> epochs, List<Acknowledgement> acks) {}
 
@@ -145,7 +145,10 @@ final class ShareFetcher {
     return List.copyOf(topics.values());
   }
 
-  /** Some deliveries are kept for a later request, and some until their lock expires. */
+  /**
+   * Chooses the acknowledgements to send. Some deliveries are held for a later request, and some
+   * until their lock expires.
+   */
   private List<Acknowledgement> decide(DeliveryHistory partition, boolean renews) {
     Map<Long, Delivery> own = Objects.requireNonNull(held.get(partition));
     List<Acknowledgement> acks = new ArrayList<>();
@@ -176,7 +179,8 @@ final class ShareFetcher {
   }
 
   private void onResponse(Asked asked, ShareFetchResponse response) {
-    // A connection may have broken between two requests, or its last request have come late.
+    // Session errors are expected: a connection may have broken between requests, or its last
+    // request may have arrived late.
     if (response.errorCode() == ErrorCode.SHARE_SESSION_NOT_FOUND.code()
         || response.errorCode() == ErrorCode.INVALID_SHARE_SESSION_EPOCH.code()) {
       startOver();

@@ -65,7 +65,9 @@ final class ShareMember {
     pause();
   }
 
-  /** Asks to leave for good, unless that is under way. Returns whether it has left. */
+  /**
+   * Sends the final leave request, unless one is in flight. Returns whether the member has left.
+   */
   boolean tryLeave() {
     if (!isLeaving && !hasLeft) {
       isLeaving = true;

@@ -14,18 +14,18 @@ final class ShareSession {
     this.name = name;
   }
 
-  /** Gives the epoch of a request that is sent now. */
+  /** Returns the session epoch for the request about to be sent. */
   int advance() {
     beingTested = suspected;
     return nextEpoch++;
   }
 
-  /** Notes what is wrong unless the session has ended by now. */
+  /** Records a violation to throw if a later request shows that the session was still alive. */
   void failIfAlive(Violation violation) {
     suspected = violation;
   }
 
-  /** The broker still had the session when the last request came. */
+  /** Called when a response shows that the broker still had the session. */
   void provedAlive() {
     if (beingTested != null) {
       throw beingTested;

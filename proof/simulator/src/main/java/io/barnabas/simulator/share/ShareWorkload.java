@@ -28,13 +28,16 @@ import java.util.Objects;
 import java.util.function.Predicate;
 
 /**
- * A share group that consumes what the other workloads write, so it meets their compaction gaps,
- * aborted transactions and retention. It must be finished after them.
+ * A share group that consumes the other workloads' topics, and so encounters compaction gaps,
+ * aborted transactions and retention. It must finish after those workloads.
  */
 public final class ShareWorkload implements ClusterWorkload {
   public static final String DEAD_LETTER_TOPIC = "dlq.queue";
 
-  /** Of brokers: locks expire, snapshots are written and the state is pruned within seconds. */
+  /**
+   * Broker settings with which locks expire, snapshots are written and state is pruned within
+   * seconds.
+   */
   public static final Map<String, String> SETTINGS =
       PropertiesText.parse(
           """
@@ -83,7 +86,7 @@ public final class ShareWorkload implements ClusterWorkload {
     }
   }
 
-  /** Members begin when every broker knows that the group starts at the earliest offset. */
+  /** Starts the members once every broker has the group config that selects the earliest offset. */
   @Override
   public void start() {
     Predicate<ClusterImage> isConfigured =
@@ -148,7 +151,8 @@ public final class ShareWorkload implements ClusterWorkload {
     var group = new DescribeShareGroupOffsetsRequestGroup().groupId(world.group()).topics(null);
     admin.ask(
         1,
-        // As the console asks: others are told no lag for a partition that never had a record.
+        // Send the console's tagged field. Without it, a partition that never had a record reports
+        // no lag value.
         new DescribeShareGroupOffsetsRequest()
             .groups(List.of(group))
             .unknownTaggedFields(
@@ -174,7 +178,7 @@ public final class ShareWorkload implements ClusterWorkload {
   /**
    * Checks one replica of any partition.
    *
-   * @param retainedFrom below it, retention may have deleted records
+   * @param retainedFrom the offset below which retention may have deleted records
    */
   public void audit(String topic, int index, List<RecordBatch> batches, long retainedFrom) {
     if (topic.equals(DEAD_LETTER_TOPIC)) {
@@ -185,7 +189,10 @@ public final class ShareWorkload implements ClusterWorkload {
         .forEach(history -> audit.add(history, batches, retainedFrom));
   }
 
-  /** After the last replica: each record that is left was accepted, or has a dead letter. */
+  /**
+   * Requires that every retained record was accepted or dead-lettered. Call after auditing all
+   * replicas.
+   */
   public void requireNothingLost() {
     audit.requireNothingLost();
   }

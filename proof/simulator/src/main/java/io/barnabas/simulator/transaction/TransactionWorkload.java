@@ -39,7 +39,10 @@ public final class TransactionWorkload implements ClusterWorkload {
   private final List<CommittedReader> readers = new ArrayList<>();
   private final List<Integer> commitsAtCalm = new ArrayList<>();
 
-  /** Continues partitions that end at {@code firstOffsets}. The ids must not have committed yet. */
+  /**
+   * Continues partitions that end at {@code firstOffsets}. The transactional ids must have no
+   * earlier commits.
+   */
   public TransactionWorkload(
       SimulatedWorld world,
       Watch watch,
@@ -72,7 +75,9 @@ public final class TransactionWorkload implements ClusterWorkload {
     return Requests.group(transactionalId);
   }
 
-  /** While they do not run, the clients send nothing, and leave their transactions open. */
+  /**
+   * Pauses or resumes the clients. Paused clients send nothing and leave their transactions open.
+   */
   public void setRunning(boolean running) {
     world.setRunning(running);
   }
@@ -100,7 +105,10 @@ public final class TransactionWorkload implements ClusterWorkload {
     }
   }
 
-  /** After a second commit the partition has the first one's marker, and so a coordinator epoch. */
+  /**
+   * Sends markers with a stale coordinator epoch. Starts after the second commit, when the first
+   * commit's marker has given the partition a coordinator epoch.
+   */
   private void sendStaleMarkers(TransactionalProducer producer, int partition, WireClient client) {
     if (!world.isWild()) {
       return;
@@ -184,7 +192,7 @@ public final class TransactionWorkload implements ClusterWorkload {
     };
   }
 
-  /** Each replica has its own idea of which transactions are open, and which were aborted. */
+  /** Reads from every replica, because each tracks open and aborted transactions independently. */
   private void readEveryReplica(Patience patience) {
     List<Runnable> comparisons = new ArrayList<>();
     for (int partition = 0; partition < PARTITIONS; partition++) {
@@ -195,7 +203,10 @@ public final class TransactionWorkload implements ClusterWorkload {
     comparisons.forEach(Runnable::run);
   }
 
-  /** Begins to read; returns what waits for the end and compares. */
+  /**
+   * Starts reading a replica, and returns an action that waits for the read and compares the
+   * records.
+   */
   private Runnable reread(int partition, int replica, Patience patience) {
     CommittedReader first = readers.get(partition);
     CommittedReader again =
@@ -216,7 +227,9 @@ public final class TransactionWorkload implements ClusterWorkload {
     };
   }
 
-  /** A reassignment that was requested long ago may still change the replicas. */
+  /**
+   * Looks the replica up each time, because a delayed reassignment may still change the replicas.
+   */
   private int portOf(int partition, int replica) {
     List<Integer> ports = routes.replicas(TOPIC, partition);
     return ports.get(replica % ports.size());

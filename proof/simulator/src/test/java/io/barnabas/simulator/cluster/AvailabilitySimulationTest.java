@@ -8,7 +8,7 @@ import io.barnabas.simulator.Simulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A partition that Kafka would keep available is available. */
+/** Barnabas keeps a partition available whenever Kafka would. */
 @Tag("slow")
 class AvailabilitySimulationTest {
   public static final class OrdinaryDays implements Simulation {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * A backup in every seed, with all that depends on its cut, slow links that stretch it, and clocks
- * that jump.
+ * A preset with backup in every seed. Adds the features that need consistent restore points, slow
+ * links that prolong taking a point, and clock jumps.
  */
 public final class BackupSimulation extends MixedSimulation {
   @Override
@@ -34,7 +34,7 @@ public final class BackupSimulation extends MixedSimulation {
     Tiering tiering = usual.tiering();
     Set<Tiering.Option> options = EnumSet.of(Tiering.Option.BACKUP);
     options.addAll(tiering.options());
-    // Even seeds have two storms and good disks.
+    // Even seeds have two rounds of node faults and no disk faults.
     return Plan.of(
         new Mix(
             usual.shape(),

@@ -8,8 +8,8 @@ import java.util.EnumSet;
 import java.util.List;
 
 /**
- * The mixed simulation with only compaction, reassignment and power cuts, for four rounds. A new
- * replica of a compacted log then often crashes, which few of the usual mixes bring about.
+ * The mixed simulation with only compaction, reassignment and power cuts, for four rounds. This
+ * often crashes a new replica of a compacted log, which is rare in the usual mixes.
  */
 public final class CompactedMoves extends MixedSimulation {
   @Override

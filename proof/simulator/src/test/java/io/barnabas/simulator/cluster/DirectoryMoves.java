@@ -7,7 +7,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 
-/** Only moves between log directories, reassignment and kills, for four rounds. */
+/** The mixed simulation with only log directory moves, reassignment and kills, for four rounds. */
 public final class DirectoryMoves extends MixedSimulation {
   @Override
   public Plan plan(long seed) {

@@ -14,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /**
- * The backup as a large cluster has it: cuts and saves take long, and partitions fill pieces and
- * packs. These changes of the broker must do no harm.
+ * Patches the broker so that backup behaves as in a large cluster: restore points are slow to take
+ * and save, and pieces and packs fill up. All checks must still pass.
  */
 public final class LargeBackup implements Simulation {
   private static final String BACKUP = "io.barnabas.broker.backup.";
@@ -78,7 +78,7 @@ public final class LargeBackup implements Simulation {
             MethodTypeDesc.of(stage, stage, type(Shard.class), ConstantDescs.CD_int));
   }
 
-  /** The changed classes call it. */
+  /** Called by the patched broker classes. */
   public static <T> CompletionStage<T> delayed(CompletionStage<T> stage, Shard shard, int maxMs) {
     return Stages.after(shard, Math.floorMod(shard.randomness().nextLong(), maxMs))
         .thenCompose(_ -> stage);

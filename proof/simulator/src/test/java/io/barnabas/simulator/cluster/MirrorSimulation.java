@@ -10,8 +10,8 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * A second cluster in every seed, with transactions, a group and compaction. It has no bucket,
- * accidents or commands, which is faster.
+ * A preset with a second cluster, transactions, a group and compaction in every seed. Omits the
+ * bucket, accidents and commands for speed.
  */
 public final class MirrorSimulation extends MixedSimulation {
   @Override

@@ -51,7 +51,7 @@ class MixedSimulationTest {
                     : new Simulation.Outcome(0, "no share group"));
   }
 
-  /** Each accident by itself; {@code -Daccident=NAME} chooses one. */
+  /** Runs each accident without other faults. {@code -Daccident=NAME} selects one. */
   @ParameterizedTest
   @EnumSource
   @Tag("long")
@@ -100,7 +100,10 @@ class MixedSimulationTest {
             code -> constant(code.pop(), DataLoss.class, "NONE")));
   }
 
-  /** The coordinator does not check markers, and passes the log's refusal on to all who wait. */
+  /**
+   * The planted bug: the coordinator does not check markers, and passes the log's rejection on to
+   * all pending writes.
+   */
   @Test
   @Tag("long")
   void aRefusedMarkerThatFailsOtherWritesIsFound() throws ReflectiveOperationException {
@@ -140,7 +143,10 @@ class MixedSimulationTest {
                             "(Ljava/lang/Object;)Ljava/util/concurrent/CompletionStage;"))));
   }
 
-  /** A journal entry begins with its first batch, not at the log's end before it. */
+  /**
+   * The planted bug: a journal entry starts at its first batch's offset, instead of at the previous
+   * log end offset.
+   */
   @Test
   @Tag("long")
   void aCompactionGapThatPassesForALossIsFound() throws ReflectiveOperationException {
@@ -214,7 +220,7 @@ class MixedSimulationTest {
         fault);
   }
 
-  /** Some seed must show the symptom with the fault, and hold without it. */
+  /** Asserts that some seed shows the symptom with the planted fault, and passes without it. */
   static void assertFound(
       Simulation sound, LongPredicate isRelevant, String symptom, Change... fault)
       throws ReflectiveOperationException {

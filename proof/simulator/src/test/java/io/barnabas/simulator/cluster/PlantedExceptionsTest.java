@@ -7,7 +7,9 @@ import io.barnabas.simulator.mixed.MixedSimulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An exception in any callback or timer of the server fails the seed that meets it. */
+/**
+ * An exception in any of the broker's callbacks or timers must fail the seed in which it occurs.
+ */
 @Tag("slow")
 class PlantedExceptionsTest {
   @Test
@@ -25,7 +27,7 @@ class PlantedExceptionsTest {
     Simulation trapped = new TrappedBroker().simulation(MixedSimulation.class);
     Traps traps = new Traps();
     for (int seed = 0; seed < seeds; seed++) {
-      // A trap in the start of a node ends the run, so most runs begin undisturbed.
+      // An exception during node startup ends the run, so most runs delay their first trap.
       traps.run(trapped, seed, seed % 6 * 4_000);
     }
     System.out.println(traps.seen().size() + " planted exceptions were seen");

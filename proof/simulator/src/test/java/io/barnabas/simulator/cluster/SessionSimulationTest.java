@@ -24,12 +24,12 @@ class SessionSimulationTest {
   @Tag("long")
   @ParameterizedTest
   @CsvSource({
-    "PartitionLeader, advance, signal", // a high watermark
-    "PartitionFollower, follow, signal", // the same, for consumers of a follower
+    "PartitionLeader, advance, signal", // a new high watermark
+    "PartitionFollower, follow, signal", // a new high watermark on a follower
     "Replica$Listening, onLogStartOffset, signal",
     "PartitionLeader, release, signal", // a deleted topic
     "FollowerFeed, onUnsynced|onWritten, signal", // records for an idle follower
-    "fetch.SessionInbox$Registration, onNews, wake", // the news is there, and the fetch waits on
+    "fetch.SessionInbox$Registration, onNews, wake", // waking a waiting fetch
   })
   void aDroppedSignalIsFound(String type, String method, String call) throws Exception {
     assertFound(

@@ -7,7 +7,7 @@ import io.barnabas.simulator.mixed.Plan;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Plants the ways in which a committed offset may be read stale, and has seeds find each. */
+/** Plants bugs that return stale committed offsets, and checks that some seed finds each. */
 @Tag("long")
 class StaleOffsetsTest {
   private static final String STALE = "Stale offset";

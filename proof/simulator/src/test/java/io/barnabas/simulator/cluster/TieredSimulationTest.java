@@ -18,7 +18,7 @@ class TieredSimulationTest {
         .run("TieredSimulationTest", DefectLog.watching(new TieredSimulation()));
   }
 
-  /** {@code -Dbug=REGEX} chooses some. */
+  /** {@code -Dbug=REGEX} selects bugs by name. */
   static Stream<TieringBugs.Bug> bugs() {
     return Stream.of(TieringBugs.ofRetention(), TieringBugs.ofUploads(), TieringBugs.ofReads())
         .flatMap(List::stream)

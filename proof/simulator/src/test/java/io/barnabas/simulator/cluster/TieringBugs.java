@@ -18,7 +18,10 @@ import java.util.WeakHashMap;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
-/** Published bugs of other systems' tiered storage. The changed classes call the public methods. */
+/**
+ * Recreates published bugs of other systems' tiered storage. The patched broker classes call this
+ * class's public methods.
+ */
 public final class TieringBugs {
   private static final String REMOTE = "io.barnabas.replication.remote.";
   private static final Map<TieredLog, Long> FIRST_ENDS = new WeakHashMap<>();

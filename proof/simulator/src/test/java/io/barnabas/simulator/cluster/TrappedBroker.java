@@ -19,7 +19,10 @@ import java.util.HashSet;
 import java.util.Set;
 import java.util.function.Consumer;
 
-/** Loads the broker anew, with a call of {@link Traps} in each lambda and referenced method. */
+/**
+ * Reloads the broker's classes with a call to {@link Traps} in each lambda and each target of a
+ * method reference.
+ */
 final class TrappedBroker extends PlantedFault {
   private static final ClassDesc TRAPS = ClassDesc.of(Traps.class.getName());
   private static final String WORLD = "io.barnabas.environment.simulated.SimulatedWorld";
@@ -45,7 +48,7 @@ final class TrappedBroker extends PlantedFault {
           .applyTo(sound);
     }
     if (name.equals(SHARD)) {
-      // As a real shard does, so that the run goes on to further traps.
+      // Catch exceptions as a real shard does, so that the run continues to further traps.
       return Change.insteadOfCall(
               name, "run", "run", code -> code.invokestatic(DEFECTS, "guard", GUARD))
           .applyTo(sound);

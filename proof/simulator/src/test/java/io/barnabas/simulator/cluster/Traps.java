@@ -10,14 +10,20 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Has the callbacks of a {@link TrappedBroker} throw, one at a time, and notes which of their
+ * Makes the callbacks of a {@link TrappedBroker} throw, one at a time, and records which of the
  * exceptions would fail a seed.
  */
 public final class Traps {
-  /** Events of the simulation. A failed stage may pass a disk and a few shards until it ends. */
+  /**
+   * How many simulation events to wait for an exception to be reported. A failed stage may cross a
+   * disk and several shards first.
+   */
   private static final int PATIENCE = 5_000;
 
-  /** The process may be killed before it reports, so one miss proves nothing. */
+  /**
+   * Attempts per callback. One miss proves nothing, because the process may be killed before it
+   * reports the exception.
+   */
   private static final int TRIES = 3;
 
   private static @Nullable Traps current;
@@ -29,15 +35,15 @@ public final class Traps {
   private int events;
   private int quietEvents;
 
-  /** Of a type of the JDK, as a real defect is. */
+  /** Uses a JDK exception type, as a real bug would. */
   private static RuntimeException planted(String site) {
     return new IllegalStateException("planted in " + site);
   }
 
   /**
-   * Springs what it can in one run, whose cluster may well break down over it.
+   * Triggers as many traps as possible in one run, which may well break the cluster.
    *
-   * @param quiet events before the first trap
+   * @param quiet the number of events before the first trap
    */
   void run(Simulation simulation, long seed, int quiet) {
     triedInRun.clear();
