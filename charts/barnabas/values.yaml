@@ -1,10 +1,10 @@
-# docs/kubernetes.md shows how these go together.
+# See docs/kubernetes.md for how to combine these values.
 
-# Brokers: 1, or 3 and more. The first three are controllers too, unless there are dedicated ones.
+# The number of brokers: 1, or at least 3. The first three are also controllers, unless controllers.replicas is set.
 replicas: 1
 
-# The name of the Service, which the others begin with. It is fixed at the install.
-fullnameOverride: ''  # the release's name if empty; in a subchart, with the chart's name or nameOverride behind it
+# The name of the Service, and the prefix of all other resource names. It cannot change after the install.
+fullnameOverride: ''  # defaults to the release name, followed by nameOverride or, in a subchart, the chart name
 nameOverride: ''
 
 # global.imageRegistry replaces the registry, and global.imagePullSecrets are added.
@@ -17,17 +17,17 @@ image:
 # Settings of all nodes, such as "num.partitions: 6". A change rolls the pods.
 config: {}
 
-# One volume for each broker. The class is fixed at the install.
+# One volume for each broker. The storage class cannot change after the install.
 storage:
   size: 20Gi
   className: ''  # the default class if empty
 
-# The heap follows the memory limit.
+# The heap is sized from the memory limit.
 resources:
   requests: {cpu: 500m, memory: 2Gi}
   limits: {memory: 2Gi}
 
-# Dedicated controllers: 0, 1, 3 or 5. Whether there are any is fixed at the install.
+# The number of dedicated controllers: 0, 1, 3 or 5. It cannot change from or to 0 after the install.
 controllers:
   replicas: 0
   storage:
@@ -37,7 +37,7 @@ controllers:
     requests: {cpu: 100m, memory: 1Gi}
     limits: {memory: 1Gi}
 
-# The pod label that becomes broker.rack; empty for none. Kubernetes 1.35 copies this one from the node.
+# The pod label that becomes broker.rack; empty for none. Kubernetes 1.35 copies the zone label from the node to the pod.
 rackLabel: topology.kubernetes.io/zone
 
 tls:
@@ -45,17 +45,17 @@ tls:
 
 auth:
   adminSecret: ''  # a Secret with the key "password", for the user admin; turns on SCRAM-SHA-512 and ACLs
-  superUsers: []  # names besides admin
+  superUsers: []  # user names in addition to admin
 
-# What an upgrade may turn off: tls, logins, authorizer, or the name of an ssl.client.auth setting.
-# users.NAME lets a user leave the values and keep its password and ACLs.
+# The safeguards that an upgrade may turn off: tls, logins, authorizer, or the name of an ssl.client.auth setting.
+# List users.NAME to remove a user from these values while keeping its password and ACLs.
 allowRemoving: []
 
-# Whether an upgrade may restart a pod while another is down, as when the upgrade is to repair that one.
+# Whether an upgrade may restart a pod while another pod is down, for example to repair the failed pod.
 allowDowntime: false
 
-# Whether a pod of the chart deletes a broken pod that blocks a roll. It gets a Role for this release's pods.
-replaceBrokenPods: auto  # on Kubernetes 1.35.0 to 1.35.3, which never replace such a pod
+# Whether to run a helper that deletes a broken pod that blocks a rolling restart. It gets a Role for this release's pods.
+replaceBrokenPods: auto  # auto enables it on Kubernetes 1.35.0 to 1.35.3, which never replace such a pod
 
 # NAME: {partitions, replicationFactor, config}
 topics: {}
@@ -65,19 +65,19 @@ users: {}
 # A Service for each broker. {id} in the host and the annotations stands for the broker's id.
 external:
   type: ''  # NodePort or LoadBalancer
-  host: ''  # what clients dial; with NodePort, the node's address if empty
-  firstNodePort: 30092  # broker N gets this plus N
+  host: ''  # the advertised host; with NodePort, defaults to the Kubernetes node's address
+  firstNodePort: 30092  # broker N uses this port plus N
   annotations: {}
-  sourceRanges: []  # who may reach a LoadBalancer
-  allowAnonymous: false  # needed without auth.adminSecret
+  sourceRanges: []  # the address ranges that may reach a LoadBalancer
+  allowAnonymous: false  # must be true if auth.adminSecret is not set
 
 portForward:
-  firstPort: 19092  # broker N listens on the pod's loopback at this plus N
+  firstPort: 19092  # broker N listens on the pod's loopback at this port plus N
 
 console:
   passwordSecret: ''  # a Secret with the key "password", for a cluster without auth.adminSecret
   oidc:
-    issuer: ''  # turns single sign-on on
+    issuer: ''  # enables single sign-on
     clientId: ''
     secret: ''  # a Secret with the key "client-secret"
   ingress:
@@ -90,7 +90,7 @@ registry:
   enabled: false
 
 tieredStorage:
-  url: ''  # such as s3://bucket/prefix; turns it on
+  url: ''  # such as s3://bucket/prefix; enables tiered storage
   endpoint: ''  # for a store other than Amazon's
   region: ''
   secret: ''  # a Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY; the pod's own identity if empty
@@ -98,32 +98,32 @@ tieredStorage:
 backup:
   keySecret: ''  # a Secret with the key "key"; turns on the online backup to tieredStorage.url
 
-# For an install on empty volumes. The others are the options of barnabas restore.
+# Restores a backup during an install on empty volumes. All keys except id are options of barnabas restore.
 restore:
-  id: ''  # any word that no earlier restore had; turns it on
-  at: ''  # such as 2026-05-04T09:30:00Z; the newest complete point if empty
+  id: ''  # any name that no earlier restore has used; enables the restore
+  at: ''  # such as 2026-05-04T09:30:00Z; the newest complete restore point if empty
   allowGaps: false
   takeOver: false
   without: []
 
-# Pods that run no node, so that the offline tools can work on their volumes: names, or "all".
+# Pod names, or "all". These pods stop their node, so that offline tools can work on their volumes.
 maintenance: []
 
 # For the Prometheus Operator.
 monitoring:
   serviceMonitor: false
   alertRules: false
-  labels: {}  # by which your Prometheus selects the two
+  labels: {}  # the labels by which your Prometheus selects the ServiceMonitor and the alert rules
   loginSecret: ''  # a Secret with "username" and "password"; needed with auth.adminSecret
   caKey: ca.crt  # the key of tls.secret that Prometheus trusts
 
-# How long a drain, or the wait for the brokers after a change, may take. Helm's --timeout must allow it too.
+# The time limit for a drain, or for waiting for the brokers after a change. Helm's --timeout must be long enough too.
 hookTimeoutSeconds: 3600
 
 clusterDomain: cluster.local
 serviceAccountAnnotations: {}
 
-# Of the jobs' pods, besides what pod has for Istio and Linkerd.
+# Metadata for the jobs' pods. They also inherit the Istio and Linkerd entries of pod.labels and pod.annotations.
 jobs:
   labels: {}
   annotations: {}
@@ -133,7 +133,7 @@ pod:
   labels: {}
   annotations: {}
   securityContext: {runAsUser: 1000, runAsGroup: 1000, fsGroup: 1000}
-  assignedUser: auto  # true leaves these three ids to the platform; auto does on OpenShift, unless you change them
+  assignedUser: auto  # true lets the platform assign these three ids; auto does so on OpenShift if they are unchanged
   nodeSelector: {}
   tolerations: []
   affinity: {}  # if empty, pods prefer different zones and machines

@@ -7,6 +7,6 @@ if ((${#paused[@]} > 0)); then
   exit 0
 fi
 in_turn barnabas pod "${cluster[@]}" await --brokers "$BROKERS"
-# Unregisters drained brokers that have stopped, and ends the drain of those that are wanted again.
+# Unregisters drained brokers that have stopped, and cancels the drain of brokers that are needed again.
 in_turn barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
 provision

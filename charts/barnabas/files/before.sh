@@ -1,9 +1,10 @@
 # shellcheck shell=bash disable=SC2154
-# Runs before an upgrade or rollback. OLD_* describe what is installed. Only a scale-down needs a working cluster,
-# so that an upgrade can repair a broken one.
+# Runs before an upgrade or rollback. The OLD_* variables describe the installed release.
+# Only a scale-down needs a working cluster, so that an upgrade can repair a broken cluster.
 [ -v OLD_BROKERS ] || exit 0 # Argo CD runs this hook before an install too
 
-# A user that is no longer listed would keep its password and ACLs. Helm sorts the keys of the installed declaration.
+# Fails if a user was dropped from the values, because that user would keep its password and ACLs.
+# The pattern relies on Helm sorting the JSON keys.
 require_users() {
   local user
   while read -r user; do
@@ -13,7 +14,7 @@ require_users() {
     grep -v '^"deleted"' | cut -d '"' -f 4)
 }
 
-# A roll begins with the highest pod of each StatefulSet, even if a lower one is down.
+# Fails if a lower-numbered pod is down, because a rolling restart would still begin with the highest-numbered pod.
 require_running_pods() {
   local id down='' staying=$((BROKERS < OLD_BROKERS ? BROKERS : OLD_BROKERS))
   ((staying > 1 || OLD_CONTROLLERS > 1)) || return 0
@@ -38,9 +39,10 @@ fi
 if [[ $PAUSED && $PODS != "${OLD_PODS:-}" ]]; then
   fail 'These values would restart or scale pods during the maintenance. Change only maintenance, as with --reuse-values.'
 fi
-# A rollback takes no values, and may undo a safeguard that never started. The pods know that.
+# Skip these checks for a rollback, which takes no values and may remove a safeguard that never took effect.
+# Each pod checks the safeguards itself.
 if [ "$JOB" = before ]; then
-  # The chart of 0.3.0 noted only the protocol.
+  # The 0.3.0 chart recorded only the protocol.
   had=${OLD_PROTECTION:-}
   [[ -v OLD_PROTECTION || $OLD_PROTOCOL != *SSL ]] || had+=' tls'
   [[ -v OLD_PROTECTION || $OLD_PROTOCOL != SASL* ]] || had+=' logins'
@@ -48,13 +50,13 @@ if [ "$JOB" = before ]; then
   [[ $PROTOCOL != SASL* ]] || require_users
   [[ $ALLOW_DOWNTIME || $POD_SPECS == "${OLD_POD_SPECS:-}" ]] || require_running_pods
 fi
-# Where no broker tells the id, the pods refuse.
+# If no broker returns the cluster id, this check is left to the pods.
 if [[ $RESTORED && $RESTORED != "${OLD_RESTORED:-}" ]] &&
   running=$(kafka-cluster.sh cluster-id --bootstrap-server "$BOOTSTRAP" --config "$client") &&
   [[ $running != *"$RESTORED"* ]]; then
   fail 'A restore needs a new install on empty volumes. The running cluster was not restored with these values of restore.'
 fi
-# The name tells of a broker that kubectl scale has added.
+# The DNS lookup detects a broker that was added with kubectl scale.
 if ((BROKERS < OLD_BROKERS)) || getent hosts "$NAME-$BROKERS.$DOMAIN" > /dev/null; then
   in_turn barnabas cluster drain "${cluster[@]}" --keep "$(seq -s , 0 $((BROKERS - 1)))" --timeout "$TIMEOUT"
 fi

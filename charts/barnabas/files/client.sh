@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034
-# The beginning of each pod's script: writes the settings with which tools reach this cluster.
+# The common start of the pods' scripts. Writes the client config that tools use to reach this cluster.
 set -euo pipefail
 trap 'exit 143' TERM
 run=/run/barnabas
@@ -13,13 +13,13 @@ fail() {
   exit 1
 }
 
-# Bash takes no signal while a command runs in the foreground.
+# Runs a command in the background and waits, because Bash defers signals while a foreground command runs.
 in_turn() {
   "$@" &
   wait $!
 }
 
-# Takes the protection that there was, and what of it may go.
+# Fails if a safeguard would be turned off without permission: require_protection PREVIOUS ALLOW_REMOVING
 require_protection() {
   local word lost=''
   for word in $1; do
@@ -29,7 +29,7 @@ require_protection() {
     fail "These values would turn off: ${lost#,}. Go back to the earlier ones, or upgrade with allowRemoving={${lost#,}}."
 }
 
-# A key store is one file; a Secret has two.
+# A PEM key store must be one file, but a Secret has the key and the certificate in two.
 join_key_and_certificate() {
   { cat "$tls/tls.key" && echo && cat "$tls/tls.crt"; } > "$run/next.pem" &&
     { cmp -s "$run/next.pem" "$run/node.pem" || mv "$run/next.pem" "$run/node.pem"; }
@@ -40,7 +40,7 @@ if [[ $PROTOCOL == *SSL ]]; then
   [ -s "$tls/tls.crt" ] || fail 'The Secret that tls.secret names is missing, or has no tls.crt.'
   trusted=$tls/ca.crt
   if [ ! -s "$trusted" ]; then
-    # The chain may end at an issuer that signs for strangers too.
+    # Do not trust tls.crt for client authentication: its chain may end at a CA that also signs for outsiders.
     [[ $PROTECTION != *ssl.client.auth* ]] || fail 'With ssl.client.auth, tls.secret needs a ca.crt.'
     trusted=$tls/tls.crt
   fi

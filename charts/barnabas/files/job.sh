@@ -1,5 +1,5 @@
 # shellcheck shell=bash
-# A job ends only when its sidecar does. These are the requests of Istio and Linkerd.
+# Sends the shutdown requests of Istio and Linkerd, because a Job completes only when its sidecar exits.
 end_sidecar() {
   local it
   for it in 15020/quitquitquit 4191/shutdown; do
@@ -11,7 +11,7 @@ end_sidecar() {
 }
 trap end_sidecar EXIT
 
-# The passwords in this pod's variables belong to one declaration, and the ConfigMap may have another.
+# Waits until the mounted ConfigMap has the declaration that this pod's password variables belong to, then applies it.
 # shellcheck disable=SC2154
 provision() {
   until cp "$release/declared.json" /tmp && [[ $(sha256sum < /tmp/declared.json) == "$DECLARED"* ]]; do

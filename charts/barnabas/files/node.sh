@@ -1,20 +1,20 @@
 # shellcheck shell=bash disable=SC2153,SC2154
-# Adds what differs from pod to pod to the settings, and becomes the node.
+# Adds the per-pod settings to the shared settings, and starts the node.
 id=$((FIRST_ID + ${POD_NAME##*-}))
 host=$POD_NAME.$DOMAIN
 volume=/var/lib/barnabas
 data=$volume/data
 settings=$run/server.properties
-# The ids of a release and of its restores begin alike. While restore.id is set, only its own will do.
+# A release and its restores share a cluster id prefix. While restore.id is set, the whole id must match.
 prefix=${CLUSTER_ID:0:11}
 [ ! -v RESTORE ] || prefix=$CLUSTER_ID
 
-# The node's JVM options may start an agent that takes a port.
+# Runs a tool without the node's JVM options, which may start an agent that binds a port.
 tool() {
   KAFKA_OPTS='' KAFKA_HEAP_OPTS='' "$@"
 }
 
-# Answers the probes until let_go. Its own settings, since the node's may be what is broken.
+# Serves the probes until let_go is called. Uses minimal settings, since the node's settings may be invalid.
 hold() {
   {
     echo "listeners=${PROTOCOL#SASL_}://:9092"
@@ -30,7 +30,7 @@ let_go() {
   wait "$holder" || :
 }
 
-# What kubectl exec starts has no parent in the container.
+# Succeeds if a kubectl exec command is running. Such a process has no parent in the container.
 has_guest() {
   local status
   for status in /proc/[0-9]*/status; do
@@ -51,7 +51,7 @@ found_or_join() {
     --voter "${VOTERS// /:9093,}:9093" --node "${nodes// /,}" ${RESTORE+--restoring} > "$run/step"
   read -r step answer < "$run/step"
   if [ "$step" = join ]; then CLUSTER_ID=$answer; fi
-  # Formatted for a cluster that never formed.
+  # Set aside a directory that was formatted for a cluster that never formed.
   if [ -e "$data/meta.properties" ] && [[ $step == found || $stored != "$CLUSTER_ID" ]]; then
     mv -T "$data" "$(mktemp -d "$data.unused.XXXXXX")"
   fi
@@ -117,7 +117,7 @@ mkdir -p "$data"
 stored=$(sed -n 's/^cluster.id=//p' "$data/meta.properties" 2> /dev/null || :)
 written=$(find "$data" -mindepth 2 -size +0 '(' -name '*.log' -o -name '*.checkpoint' ')' -print -quit)
 
-# The volume outlives the release, and a rollback or --no-hooks skips the hook's check.
+# Check the safeguards here too: the volume outlives the release, and a rollback or --no-hooks skips the hook's check.
 had=''
 if [ -e "$volume/protection" ]; then
   had=$(< "$volume/protection")
@@ -136,7 +136,7 @@ elif [[ $written && -v RESTORE ]]; then
 elif [ -z "$written" ]; then
   found_or_join
 fi
-# Noted only once the node listens, so that a rollback can undo a safeguard that never started.
+# Record the safeguards only once the node listens, so that a rollback can remove one that never took effect.
 {
   until { : < /dev/tcp/127.0.0.1/9093 || : < /dev/tcp/127.0.0.1/9091; } 2> /dev/null; do sleep 1; done
   echo "$PROTECTION" > "$volume/protection.new" && mv "$volume/protection.new" "$volume/protection"

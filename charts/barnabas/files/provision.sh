@@ -1,6 +1,6 @@
 # shellcheck shell=bash disable=SC2154
-# Runs beside the roll, since the hook waits for a parent chart's pods, which may wait for topics and users.
-# A Deployment, because Helm can neither change a Job nor roll one back.
+# Creates topics and users during the rollout. The hook waits for a parent chart's pods, which may need them to start.
+# Runs as a Deployment, because Helm can neither change a Job nor roll one back.
 in_turn barnabas pod "${cluster[@]}" await --brokers "$BROKERS" --fenced-wait 30
 for ((pause = 5; pause <= 320; pause *= 2)); do
   if provision --partitions "$PARTITIONS" --replication-factor "$REPLICATION_FACTOR"; then break; fi

@@ -1,9 +1,9 @@
-{{/* What the hook before a change compares with the installed release. */}}
+{{/* The values that the pre-upgrade and pre-rollback hooks compare with the installed release. */}}
 {{- define "barnabas.shape" -}}
 BROKERS: {{ int .Values.replicas | quote }}
 CONTROLLERS: {{ int .Values.controllers.replicas | quote }}
 RESTORED: {{ and (.Values.restore).id (include "barnabas.clusterId" .) | default "" | quote }}
-{{- /* Only a change of a pod template restarts pods: one of the replicas or of a volume's size does not. */}}
+{{- /* Pods restart only if a pod template changes, not if the replica count or a volume size changes. */}}
 {{- $templates := regexFindAll `(?m)^  template:(\n( {3}.*)?)*` (include (print .Template.BasePath "/nodes.yaml") .) -1 }}
 PODS: {{ print $templates (include "barnabas.pods" .) | sha256sum | trunc 16 | quote }}
 POD_SPECS: {{ print $templates | sha256sum | trunc 16 | quote }}
@@ -23,21 +23,21 @@ ALLOW_REMOVING: {{ join " " .Values.allowRemoving | quote }}
 {{- dict "topics" $topics "users" $users | toJson }}
 {{- end }}
 
-{{/* A job's pod. Takes the root and the job's name. */}}
+{{/* A job's pod template. Arguments: the root context and the job's name. */}}
 {{- define "barnabas.job" -}}
 {{- $root := first . }}
 {{- $job := last . }}
 {{- $script := trimSuffix "-rollback" $job }}
 {{- $values := $root.Values }}
 {{- $name := include "barnabas.name" $root }}
-{{- /* Jobs follow the nodes into a mesh. Other sidecars would never end. */}}
+{{- /* Jobs inherit only the nodes' Istio and Linkerd metadata. Other sidecars would keep a job from completing. */}}
 {{- $meta := dict "labels" dict "annotations" dict }}
 {{- range $kind, $inherited := $meta }}
 {{- range $key, $value := default dict (get $values.pod $kind) }}
 {{- if regexMatch `(^|\.)(istio|linkerd)\.io/` $key }}{{ $_ := set $inherited $key $value }}{{ end }}
 {{- end }}
 {{- end }}
-{{- /* A sidecar can only be ended once it has started. */}}
+{{- /* Wait for the sidecar to start, because the job can only shut down a running sidecar. */}}
 {{- $proxy := dig "proxy.istio.io/config" "" $meta.annotations | fromYaml }}
 {{- $_ := set $meta.annotations "proxy.istio.io/config" (set $proxy "holdApplicationUntilProxyStarts" true | toJson) }}
 {{- $_ := set $meta.annotations "config.linkerd.io/proxy-admin-shutdown" "enabled" }}

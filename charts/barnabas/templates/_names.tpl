@@ -1,9 +1,9 @@
-{{/* The DNS name of the headless Service, below which each pod has its own. */}}
+{{/* The DNS name of the headless Service. Each pod's name is a subdomain of it. */}}
 {{- define "barnabas.domain" -}}
 {{ include "barnabas.name" . }}-nodes.{{ .Release.Namespace }}.svc.{{ .Values.clusterDomain }}
 {{- end }}
 
-{{/* The release's name, unless a parent chart needs that for itself. */}}
+{{/* The release name. A subchart appends its chart name, because the parent chart may use the release name. */}}
 {{- define "barnabas.defaultName" -}}
 {{ .Release.Name }}{{ if not .Chart.IsRoot }}-{{ .Chart.Name }}{{ end }}
 {{- end }}
@@ -30,7 +30,7 @@ app.kubernetes.io/instance: {{ include "barnabas.name" . | quote }}
 http{{ if .Values.tls.secret }}s{{ end }}
 {{- end }}
 
-{{/* The controllers' host names. They do not change beyond three brokers, so scaling restarts no pod. */}}
+{{/* The controllers' host names. The list is the same for three or more brokers, so scaling restarts no pod. */}}
 {{- define "barnabas.voters" -}}
 {{- $dedicated := int .Values.controllers.replicas }}
 {{- range until (int (default (min 3 .Values.replicas) $dedicated)) }}
@@ -38,19 +38,19 @@ http{{ if .Values.tls.secret }}s{{ end }}
 {{- end }}
 {{- end }}
 
-{{/* Depends on the layout too, so that kept volumes refuse controllers which do not have their metadata. */}}
+{{/* The id differs for combined and dedicated controllers, so that existing volumes reject controllers that lack their metadata. */}}
 {{- define "barnabas.clusterId" -}}
 {{- $layout := ternary "combined" "dedicated" (eq (int .Values.controllers.replicas) 0) }}
 {{- $id := printf "%s/%s/%s" .Release.Namespace (include "barnabas.name" .) $layout | sha256sum }}
 {{- with and (.Values.restore).id .Values.restore }}
-{{- /* Other options make another restore. */}}
+{{- /* Different restore options give a different cluster id. */}}
 {{- $restore := list $id (toJson .id | trimAll `"`) (default "" .at) (not .allowGaps) (join "," .without) }}
 {{- $id = print (trunc 11 $id) (toJson $restore | sha256sum) }}
 {{- end }}
 {{- trunc 21 $id }}A
 {{- end }}
 
-{{/* One word for each safeguard that is on. None may go unless allowRemoving names it. */}}
+{{/* One word for each enabled safeguard. An upgrade may remove a safeguard only if allowRemoving lists it. */}}
 {{- define "barnabas.protection" -}}
 {{- $config := default dict .Values.config }}
 {{- $words := list (and .Values.tls.secret "tls") (and .Values.auth.adminSecret "logins") }}
@@ -69,7 +69,7 @@ http{{ if .Values.tls.secret }}s{{ end }}
 {{- range until (int .Values.controllers.replicas) }} {{ include "barnabas.name" $ }}-controller-{{ . }}{{ end }}
 {{- end }}
 
-{{/* Of a quantity such as 20Gi, which Kubernetes may spell in another unit. */}}
+{{/* Converts a quantity such as 20Gi to bytes, since Kubernetes may report it in another unit. */}}
 {{- define "barnabas.bytes" -}}
 {{- $units := dict "" 1 "k" 1e3 "M" 1e6 "G" 1e9 "T" 1e12 "P" 1e15 "Ki" 0x400 "Mi" 0x100000 "Gi" 0x40000000 "Ti" 0x10000000000 "Pi" 0x4000000000000 "m" 1e-3 }}
 {{- mulf (regexFind "^[0-9.]+" .) (get $units (regexFind "[A-Za-z]*$" .)) | ceil | int64 }}

@@ -1,4 +1,4 @@
-{{/* What nodes and jobs share. "barnabas.pod" and "barnabas.container" end in a list, which the caller continues. */}}
+{{/* Templates shared by nodes and jobs. "barnabas.pod" and "barnabas.container" end in a list, which the caller may extend. */}}
 
 {{- define "barnabas.env" -}}
 - {name: DOMAIN, value: {{ include "barnabas.domain" . }}}
@@ -24,7 +24,7 @@
 {{- $ids := dict "runAsUser" 1000 "runAsGroup" 1000 "fsGroup" 1000 }}
 {{- $isAssigned := .Values.pod.assignedUser }}
 {{- if not (kindIs "bool" $isAssigned) }}
-{{- /* Helm 4 drops a null in a parent chart's values. Pods that already run as user 1000 keep it. */}}
+{{- /* Detect OpenShift, since Helm 4 drops a null with which a parent chart would unset the ids. Pods already running as user 1000 keep that id. */}}
 {{- $isDefault := eq (pick $given "runAsUser" "runAsGroup" "fsGroup" | toJson) (toJson $ids) }}
 {{- $isAssigned = and $isDefault (.Capabilities.APIVersions.Has "security.openshift.io/v1") }}
 {{- with and $isAssigned (lookup "apps/v1" "StatefulSet" .Release.Namespace (include "barnabas.name" .)) }}
@@ -36,7 +36,7 @@
 {{- mergeOverwrite $restricted $given | toJson }}
 {{- end }}
 
-{{/* Takes the root, and whether the pod may read the private key. */}}
+{{/* Arguments: the root context, and whether the pod may read the private key. */}}
 {{- define "barnabas.pod" -}}
 {{- $values := (first .).Values -}}
 automountServiceAccountToken: false
@@ -66,7 +66,7 @@ volumes:
   - name: tls
     secret:
       secretName: {{ quote $values.tls.secret }}
-      {{- /* ca.crt may be missing. The script asks for the others. */}}
+      {{- /* Optional because ca.crt may be missing. The pod's script checks for the other files. */}}
       optional: true
       items:
         {{- range list "ca.crt" "tls.crt" (and (last .) "tls.key") | compact }}
@@ -75,7 +75,7 @@ volumes:
   {{- end }}
 {{- end }}
 
-{{/* Takes the root and the names of the scripts. */}}
+{{/* Arguments: the root context and the names of the scripts. */}}
 {{- define "barnabas.container" -}}
 {{- $root := first . -}}
 image: {{ include "barnabas.image" $root | quote }}

@@ -1,4 +1,4 @@
-{{/* The properties that the pods of one StatefulSet share. Takes the root and the component. */}}
+{{/* The properties that the pods of one StatefulSet share. Arguments: the root context and the component. */}}
 {{- define "barnabas.settings" -}}
 {{- $root := first . }}
 {{- $values := $root.Values }}
@@ -42,7 +42,7 @@
 {{- end }}
 {{- end }}
 
-{{- /* A controller's console knows no users, and would trust a forwarded port. */}}
+{{- /* Disable a controller's console: it has no users, and would trust anyone on a forwarded port. */}}
 {{- if not $isBroker }}{{ $_ := set $defaults "console.port" -1 }}{{ end }}
 {{- with and $isBroker $values.console.ingress.host }}
 {{- $_ := merge $fixed (dict "console.host" "0.0.0.0" "console.port" 8048 "console.tls" $hasTls) }}
@@ -72,7 +72,7 @@
 {{- end }}
 
 {{- range $name, $value := mergeOverwrite $defaults $fixed (default dict $values.config) }}
-{{- /* Helm would print a large number with an exponent. */}}
+{{- /* Without toJson, Helm would print a large number with an exponent. */}}
 {{ $name }}={{ ternary $value (toJson $value) (kindIs "string" $value) | replace "\\" "\\\\" | replace "\n" "\\n" | replace "\r" "\\r" }}
 {{- end }}
 {{- end }}

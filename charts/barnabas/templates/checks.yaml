@@ -1,4 +1,4 @@
-{{- /* Mistakes that involve several values. values.schema.json has the others. */}}
+{{- /* Validates combinations of values. values.schema.json validates single values. */}}
 {{- $name := include "barnabas.name" . }}
 {{- with .Values }}
 {{- $auth := .auth.adminSecret }}
@@ -58,7 +58,7 @@
 {{- range .maintenance }}
 {{- $_ := set $mistakes (printf "maintenance names %s, which is none of %s" . (join ", " $pods)) (not (has . $pods)) }}
 {{- end }}
-{{- /* Only Helm itself can look at the cluster. */}}
+{{- /* The following checks use lookup, which works only when Helm itself is connected to the cluster. */}}
 {{- $small := list }}
 {{- $isSizeKept := false }}
 {{- range and $.Release.IsUpgrade (lookup "apps/v1" "StatefulSet" $.Release.Namespace "").items | default list }}

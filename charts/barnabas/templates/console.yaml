@@ -8,7 +8,7 @@ metadata:
   name: {{ $name }}-console
   labels: {{- include "barnabas.labels" . | nindent 4 }}
 spec:
-  {{- /* One pod, since each has its own sessions and history. It is needed most when the cluster is not ready. */}}
+  {{- /* Selects one pod, since sessions and history are per pod. The pod need not be ready, since the console is needed most in an outage. */}}
   publishNotReadyAddresses: true
   selector:
     statefulset.kubernetes.io/pod-name: {{ $name }}-0

@@ -6,8 +6,8 @@
 {{- $paused = printf "%s%s.%s\n" $paused . (include "barnabas.domain" $) }}
 {{- end }}
 {{- end }}
-{{- /* The hook before a change still sees the old content. Unlike lookup, that works for a rollback too.
-Nodes read it as files, so a change restarts none of them. */}}
+{{- /* Pre-upgrade and pre-rollback hooks still see this ConfigMap's old content, whereas lookup would not work for a rollback.
+Nodes read the ConfigMap as files, so changing it restarts no pod. */}}
 apiVersion: v1
 kind: ConfigMap
 metadata:
@@ -30,7 +30,7 @@ metadata:
     helm.sh/hook: {{ $events }}
     helm.sh/hook-delete-policy: before-hook-creation
 spec:
-  {{- /* A refusal is final; after a change, pods may still be rolling. */}}
+  {{- /* A failed check is not retried. The "after" hook is, because pods may still be restarting. */}}
   backoffLimit: {{ ternary 3 0 (eq $hook "after") }}
   activeDeadlineSeconds: {{ add $.Values.hookTimeoutSeconds 60 }}
   ttlSecondsAfterFinished: 86400

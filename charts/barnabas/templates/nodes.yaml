@@ -31,7 +31,7 @@ metadata:
 spec:
   replicas: {{ int $group.replicas }}
   serviceName: {{ $name }}-nodes
-  {{- /* No pod is ready before a majority runs. A roll still takes one pod at a time. */}}
+  {{- /* Start pods in parallel, since none is ready without a quorum. A rolling restart still replaces one pod at a time. */}}
   podManagementPolicy: Parallel
   persistentVolumeClaimRetentionPolicy: {whenDeleted: Retain, whenScaled: Retain}
   selector: {matchLabels: {{ toJson $labels }}}
@@ -90,7 +90,7 @@ spec:
             httpGet: {path: /health, port: 9404, scheme: {{ $scheme }}}
             timeoutSeconds: 10
             failureThreshold: 6
-          {{- /* Latched: Kubernetes 1.37 replaces all outdated pods at once if a lost controller makes them unready. */}}
+          {{- /* Readiness is latched. If a controller outage made pods unready, Kubernetes 1.37 would replace all outdated pods at once. */}}
           readinessProbe:
             httpGet: {path: '/ready/in-sync?latch=true', port: 9404, scheme: {{ $scheme }}}
             periodSeconds: 2
@@ -102,7 +102,7 @@ spec:
             - {name: FIRST_ID, value: {{ ternary 0 1000 $isBroker | quote }}}
             - {name: CLUSTER_ID, value: {{ include "barnabas.clusterId" $ | quote }}}
             - {name: VOTERS, value: {{ include "barnabas.voters" $ }}}
-            {{- /* Not in a ConfigMap: a container that restarts keeps its settings until the roll reaches it. */}}
+            {{- /* Inline rather than in a ConfigMap, so that a restarting container keeps its settings until its pod is replaced. */}}
             - name: SETTINGS
               value: |-
                 {{- include "barnabas.settings" (list $ $component) | trim | replace "$" "$$" | nindent 16 }}

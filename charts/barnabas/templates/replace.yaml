@@ -1,4 +1,5 @@
-{{- /* These versions replace no pod while one is not ready. A hook would run too early, or after Helm's wait. */}}
+{{- /* Kubernetes 1.35.0 to 1.35.3 replace no pod while any pod is unready, so this Deployment deletes broken pods.
+A hook would run too early, or only after Helm's wait. */}}
 {{- $isNeeded := .Values.replaceBrokenPods }}
 {{- if not (kindIs "bool" $isNeeded) }}
 {{- $isNeeded = semverCompare ">=1.35.0-0 <1.35.4-0" .Capabilities.KubeVersion.Version }}

@@ -22,7 +22,7 @@ metadata:
   labels: {{- nindent 4 $labels }}
 spec:
   clusterIP: None
-  {{- /* Nodes need each other to become ready. */}}
+  {{- /* Nodes must reach each other before they can become ready. */}}
   publishNotReadyAddresses: true
   selector: {{- nindent 4 $labels }}
   ports:
@@ -42,7 +42,7 @@ metadata:
   annotations: {{ toJson $external.annotations | replace "{id}" (toString $id) }}
 spec:
   type: {{ $external.type }}
-  {{- /* A broker may lead some partitions while it catches up on others. */}}
+  {{- /* An unready broker may already lead some partitions while it catches up on others. */}}
   publishNotReadyAddresses: true
   {{- with $external.sourceRanges }}
   loadBalancerSourceRanges: {{ toJson . }}
