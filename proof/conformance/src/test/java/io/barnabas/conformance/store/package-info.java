@@ -1,4 +1,4 @@
-/** Object stores: one contract for all, and S3 servers for other tests. */
+/** Tests of tiered storage and of the packaged object stores, and S3 servers for other tests. */
 @NullMarked
 package io.barnabas.conformance.store;
 
