@@ -55,7 +55,7 @@ record ChildProcess(List<String> command, Map<String, String> variables) impleme
   static ChildProcess installedAt(Path home) {
     if (!Files.isExecutable(home.resolve("bin/barnabas"))) {
       throw new IllegalStateException(
-          home + " is no installation of Barnabas: it has no bin/barnabas");
+          home + " is not a Barnabas installation: it has no bin/barnabas");
     }
     if (Files.exists(home.resolve("pom.xml"))) {
       build(home);

@@ -117,7 +117,7 @@ record Jdks(Map<String, String> variables, Path user, List<Path> systemFolders) 
             .filter(it -> javaIn(it).isPresent())
             .findFirst()
             .orElseThrow(
-                () -> new IllegalStateException(named + " is no Java home: it has no bin/java"));
+                () -> new IllegalStateException(named + " is not a Java home: it has no bin/java"));
     int release = releaseOf(home);
     if (release > 0 && release < BROKER_JAVA) {
       throw new IllegalStateException(

@@ -185,6 +185,7 @@ final class SpringBroker implements EmbeddedKafkaBroker {
   }
 
   private static IllegalStateException isRunning() {
-    return new IllegalStateException("the cluster runs already: configure it in the annotation");
+    return new IllegalStateException(
+        "the cluster is already running: configure it in the annotation");
   }
 }

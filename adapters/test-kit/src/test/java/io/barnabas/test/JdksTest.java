@@ -75,6 +75,6 @@ class JdksTest {
     assertThatThrownBy(() -> TestCluster.builder().javaHome(old).start())
         .hasMessageContaining("is Java 21");
     assertThatThrownBy(() -> TestCluster.builder().javaHome(root).start())
-        .hasMessageContaining("no Java home");
+        .hasMessageContaining("not a Java home");
   }
 }

@@ -91,6 +91,6 @@ class TestClusterTest {
     assertThatThrownBy(() -> TestCluster.builder().setting("log.dirs", "data"))
         .hasMessageContaining("test kit");
     assertThatThrownBy(() -> TestCluster.builder().installation(empty).start())
-        .hasMessageContaining("no installation");
+        .hasMessageContaining("not a Barnabas installation");
   }
 }

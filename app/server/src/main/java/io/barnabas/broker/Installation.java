@@ -57,7 +57,7 @@ record Installation(Path home, Path kafkaData) {
       return Optional.of(found + ". This broker starts with no data");
     }
     throw new InvalidConfigException(
-        found + ". To begin empty, run mkdir " + ShellWord.of(data().toString()));
+        found + ". To start with no data, run mkdir " + ShellWord.of(data().toString()));
   }
 
   private List<Path> dataLeftBehind(BrokerConfig config) {

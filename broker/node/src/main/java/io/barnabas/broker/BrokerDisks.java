@@ -71,7 +71,8 @@ final class BrokerDisks {
               ErrorCode error = ErrorCode.forCode(response.errorCode());
               if (error != ErrorCode.NONE) {
                 throw new RefusedException(
-                    ErrorCode.BROKER_NOT_AVAILABLE, "Broker " + broker + " answers " + error);
+                    ErrorCode.BROKER_NOT_AVAILABLE,
+                    "Broker " + broker + " responded with " + error);
               }
               response.results().forEach(directory -> add(broker, directory, disks));
             });

@@ -263,7 +263,8 @@ final class KafkaAuthorizer implements ExternalAuthorizer {
     return name.isEmpty() || (isCluster && !name.equals(ResourceType.CLUSTER_NAME))
         ? Optional.of(
             new InvalidRequestException(
-                "A resource needs a name, and the cluster's is " + ResourceType.CLUSTER_NAME))
+                "A resource name must not be empty, and the cluster resource must be named "
+                    + ResourceType.CLUSTER_NAME))
         : Optional.empty();
   }
 

@@ -152,7 +152,7 @@ final class Plugin implements AutoCloseable {
       }
       Worker stuck = worker;
       Plugin blamed = stuck == null ? Plugin.this : stuck.running;
-      TimeoutException where = new TimeoutException("no answer within plugin.timeout.ms");
+      TimeoutException where = new TimeoutException("no response within plugin.timeout.ms");
       where.setStackTrace(stuck == null ? new StackTraceElement[0] : stuck.getStackTrace());
       blamed.note(where);
       cancel(true);
@@ -203,7 +203,7 @@ final class Plugin implements AutoCloseable {
       note(e);
       throw new RefusedException(
           ErrorCode.UNKNOWN_SERVER_ERROR,
-          "The plugin " + name + " failed; the broker's log says more");
+          "The plugin " + name + " failed; see the broker's log for details");
     } finally {
       worker.running = outer;
     }
@@ -308,7 +308,7 @@ final class Plugin implements AutoCloseable {
 
   RefusedException unavailable() {
     return new RefusedException(
-        ErrorCode.REQUEST_TIMED_OUT, "The plugin " + name + " did not answer in time");
+        ErrorCode.REQUEST_TIMED_OUT, "The plugin " + name + " did not respond in time");
   }
 
   synchronized void note(Throwable failure) {

@@ -75,7 +75,7 @@ class PluginTest {
         };
     try (Plugin caller = new Plugin("com.acme.Caller", Map.of("plugin.timeout.ms", "1000"))) {
       assertRefused(caller.call(DIRECT, () -> plugin.run(hanging)), ErrorCode.REQUEST_TIMED_OUT)
-          .hasMessageContaining("com.acme.Own did not answer in time");
+          .hasMessageContaining("com.acme.Own did not respond in time");
       assertThat(woken.join()).isInstanceOf(InterruptedException.class);
       assertThat(List.of(caller.failures(), plugin.failures())).containsExactly(0L, 1L);
     }

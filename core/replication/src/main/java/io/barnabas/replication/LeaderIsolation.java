@@ -91,7 +91,7 @@ final class LeaderIsolation {
   static RefusedException refusal() {
     return new RefusedException(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,
-        "this broker has handed over, or lost contact with the controller and the followers");
+        "this broker has handed over leadership, or lost contact with the controller and the followers");
   }
 
   /** Fails the waiting appends as soon as the leader is isolated. */

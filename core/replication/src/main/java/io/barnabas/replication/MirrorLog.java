@@ -125,7 +125,7 @@ public final class MirrorLog {
       return CompletableFuture.failedStage(
           new RefusedException(
               ErrorCode.KAFKA_STORAGE_ERROR,
-              log().identity().directory() + " has no room beyond log.disk.reserve.bytes"));
+              log().identity().directory() + " has no free space beyond log.disk.reserve.bytes"));
     }
     for (RecordBatch batch : RecordBatches.whole(batches)) {
       batch.assignPartitionLeaderEpoch(leaderEpoch());

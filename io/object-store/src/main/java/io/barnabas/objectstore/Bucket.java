@@ -42,6 +42,7 @@ public interface Bucket {
   }
 
   static ObjectStoreException tooShort() {
-    return new ObjectStoreException(Reason.CORRUPT, "the object ends before the range does");
+    return new ObjectStoreException(
+        Reason.CORRUPT, "the object is shorter than the requested range");
   }
 }

@@ -50,7 +50,7 @@ final class CloudClasses extends URLClassLoader {
           ? known
           : new ObjectStoreException(
               Reason.MISCONFIGURED,
-              "the store's client does not start: " + Objects.requireNonNullElse(e.getCause(), e));
+              "the store's client failed to start: " + Objects.requireNonNullElse(e.getCause(), e));
     }
   }
 

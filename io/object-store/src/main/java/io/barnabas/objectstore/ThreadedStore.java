@@ -273,7 +273,7 @@ final class ThreadedStore implements ObjectStore {
       if (progress.stalledNs() >= timeoutNs) {
         fail(
             Reason.UNAVAILABLE,
-            "no answer within remote.storage.request.timeout.ms=" + config.timeoutMs());
+            "no response within remote.storage.request.timeout.ms=" + config.timeoutMs());
         // Abort on another thread, because closing a TLS socket may wait for a blocked writer.
         Thread.startVirtualThread(progress::abort);
       } else if (pingsLeft > 0

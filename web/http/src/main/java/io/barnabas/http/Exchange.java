@@ -87,7 +87,7 @@ public final class Exchange {
     try {
       handler.handle(this);
     } catch (IOException gone) {
-      log.debug("{} {} broke off", head.method(), head.path(), gone);
+      log.debug("{} {} was aborted", head.method(), head.path(), gone);
     } catch (RuntimeException | Error defect) {
       logFailure(head, defect);
       if (!hasBegun) {
@@ -263,7 +263,7 @@ public final class Exchange {
     if (!written.isSuccess()) {
       writePatienceNs = 0;
       connection.abort();
-      throw new ClientGoneException("the client does not take the response");
+      throw new ClientGoneException("the client has disconnected or stopped reading the response");
     }
   }
 

@@ -78,7 +78,7 @@ public final class Site {
       return new IpSubnetFilterRule(address, bits, IpFilterRuleType.ACCEPT);
     } catch (IllegalArgumentException e) {
       throw new InvalidConfigException(
-          "%s.trusted.proxies: %s is no IP address, and no range such as 10.0.0.0/8"
+          "%s.trusted.proxies: %s is neither an IP address nor a range such as 10.0.0.0/8"
               .formatted(server, range));
     }
   }

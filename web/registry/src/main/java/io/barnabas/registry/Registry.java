@@ -106,7 +106,7 @@ public final class Registry implements SchemaCatalog, AutoCloseable {
     try {
       return Objects.requireNonNullElse(cluster.view().clusterId(), "");
     } catch (ClientException e) {
-      throw RegistryError.UNAVAILABLE.because("The cluster is out of reach: " + e.getMessage());
+      throw RegistryError.UNAVAILABLE.because("The cluster is unreachable: " + e.getMessage());
     }
   }
 

@@ -19,7 +19,7 @@ final class ConsumerAccess {
   <R> R get(Supplier<R> call) {
     if (!inUse.tryLock()) {
       throw new ConcurrentModificationException(
-          "a consumer is for one thread at a time, but for wakeup");
+          "the consumer is not safe for multi-threaded access, except for wakeup()");
     }
     try {
       if (isClosed) {

@@ -110,7 +110,8 @@ final class Subscriptions implements RebalanceListener {
 
   void beforePoll() {
     if (wanted == null && consumer.assignment().isEmpty()) {
-      throw new IllegalStateException("the consumer reads nothing: call subscribe or assign first");
+      throw new IllegalStateException(
+          "the consumer has no subscription or assignment: call subscribe or assign first");
     }
     if (wanted != null && !wanted.equals(joined)) {
       consumer.subscribe(wanted, this);

@@ -93,7 +93,7 @@ public final class PodCommand {
                   if (used.isEmpty()) {
                     return "";
                   }
-                  reasons.add(used.get() + " has data, or does not run");
+                  reasons.add(used.get() + " has data, or is not running");
                 }
                 String found = clusterId(cluster, others, idPrefix, reasons);
                 if (config.cluster().isBroker()) {
@@ -215,7 +215,7 @@ public final class PodCommand {
             .forEach(console.out()::println);
       }
     } catch (ClientException e) {
-      console.err().println("The cluster does not say which nodes are down: " + e.getMessage());
+      console.err().println("Can't determine which nodes are down: " + e.getMessage());
     }
   }
 

@@ -91,7 +91,7 @@ record PodVolume(BrokerConfig config) {
       }
     } catch (CompletionException e) {
       throw new ClientException(
-          "no new cluster forms while the bucket can't be searched for a backup: "
+          "refusing to create a new cluster, because the bucket can't be checked for a backup: "
               + Stages.causeOf(e).getMessage(),
           e);
     }

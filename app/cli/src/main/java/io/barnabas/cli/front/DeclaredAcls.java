@@ -74,7 +74,7 @@ record DeclaredAcls(Cluster cluster, String principal) {
     ResourceType type = named(ResourceType.values(), acl.path("type"));
     Operation operation = named(Operation.values(), operationName);
     if (operation != Operation.ALL && !type.operations().contains(operation)) {
-      throw new ClientException(operationName + " is no operation on " + acl.path("type"));
+      throw new ClientException(operationName + " is not a valid operation on " + acl.path("type"));
     }
     boolean isPrefixed = acl.path("prefixed").asBoolean();
     return new AclCreation()
@@ -91,6 +91,6 @@ record DeclaredAcls(Cluster cluster, String principal) {
     return Stream.of(all)
         .filter(it -> it.name().replace("_", "").equalsIgnoreCase(name.asText()))
         .findFirst()
-        .orElseThrow(() -> new ClientException(name + " is none of " + List.of(all)));
+        .orElseThrow(() -> new ClientException(name + " is not one of " + List.of(all)));
   }
 }

@@ -47,7 +47,7 @@ record KraftCheck(PrintStream out) {
     }
     report.list(ChangedDefaults.TITLE, ChangedDefaults.ofKraft(survey.image(), file));
     report.list(
-        "Not checked, because brokers do not tell them:",
+        "Not checked, because brokers do not report them:",
         List.of(
             "the secrets of %s, and the settings of dedicated controllers: run this on each node with its server.properties"
                 .formatted(file == null ? "all nodes" : "other nodes")));
@@ -61,7 +61,7 @@ record KraftCheck(PrintStream out) {
         plan.image().clusterId(), plan.owner().nodeId());
     new PlanReport(out)
         .list(
-            "Not checked, because the directories do not tell them:",
+            "Not checked, because the directories do not record them:",
             List.of(
                 "the nodes' settings and health: run this with --bootstrap-server while the cluster runs"));
     return conclude(plan.image(), List.of(), false);

@@ -39,7 +39,7 @@ record FirstVoterClaim(ObjectStore store, String restoreId) {
     String first = StandardCharsets.UTF_8.decode(claim).toString();
     if (first.equals(voter) != wantsIt) {
       throw new ClientException(
-          "node %s is the first voter of this restore, so --standalone is for that node, and only while it has directory id %s. To choose anew, empty the directories of all nodes, and take a new cluster id"
+          "node %s is the first voter of this restore, so --standalone is for that node, and only while it has directory id %s. To choose another node, empty the directories of all nodes and use a new cluster id"
               .formatted((Object[]) first.split(" ", 2)));
     }
     return true;

@@ -42,7 +42,7 @@ record ReturningTopic(Cluster cluster, TopicRestore.Plan plan, Consumer<String> 
     create(sealed, false);
     String name = sealed.name();
     out.accept(
-        "Topic %s is created, and the brokers download it. They go on if you end this command."
+        "Topic %s is created, and the brokers are downloading it. The download continues if you stop this command."
             .formatted(name));
     List<TopicPartition> partitions =
         IntStream.range(0, sealed.numPartitions())
@@ -64,7 +64,7 @@ record ReturningTopic(Cluster cluster, TopicRestore.Plan plan, Consumer<String> 
         }
         if (Instant.now().isAfter(deadline)) {
           throw new ClientException(
-              "topic %s is not served whole; the brokers' logs say why: %s"
+              "topic %s is not fully readable; see the brokers' logs for the cause: %s"
                   .formatted(name, e.getMessage()),
               e);
         }

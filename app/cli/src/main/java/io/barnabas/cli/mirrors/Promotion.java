@@ -27,7 +27,7 @@ import java.util.stream.Stream;
  */
 record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waiting) {
   private static final String PENDING =
-      "The cutover stays pending without this tool. --cutover waits for it again, and --cutover --cancel calls it off.";
+      "The cutover stays pending after this tool exits. Run --cutover to wait for it again, or --cutover --cancel to cancel it.";
   private static final String UNCHANGED = "This command changed nothing.";
 
   void cutOver(TopicChoice choice, boolean keepsSourceWritable) {
@@ -56,7 +56,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     List<String> failedOver = after.names(it -> it.stored().isFailover());
     if (!failedOver.isEmpty()) {
       String loss =
-          "records may be missing, for a failover promoted "
+          "records may be missing, because a failover promoted "
               + MirrorText.topics(failedOver)
               + ". --failover prints its report.";
       // An operator may first fail over a topic that can't be cut over. That must not fail the
@@ -154,7 +154,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     if (!differences.isEmpty()) {
       MirrorText.section(out, "Differences", differences);
       throw new ClientException(
-          "the clusters differ: %s%nMend that, or leave those topics out by --exclude. %s"
+          "the clusters differ: %s%nFix the differences, or skip those topics with --exclude. %s"
               .formatted(MirrorText.some(differences, "; ", 1), standing));
     }
   }
@@ -206,7 +206,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
         },
         action == Action.CUTOVER
             ? PENDING
-            : "The failover goes on. --failover waits for it again.");
+            : "The failover continues. Run --failover to wait for it again.");
     LinkStatus after = admin.status(link).only(asked::contains);
     // Leaders stop reporting gaps after promotion, so take the gaps from the earlier status.
     MirrorText.section(
@@ -248,7 +248,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     List<String> failed = status.names(TopicStatus::hasFailed);
     if (!failed.isEmpty()) {
       throw new ClientException(
-          "partitions have failed in %s. --describe says why; --recover copies them anew, and --failover takes them as they are.%n%s"
+          "partitions have failed in %s. --describe shows the cause; --recover copies them again, and --failover promotes them as they are.%n%s"
               .formatted(MirrorText.topics(failed), standing));
     }
   }

@@ -67,7 +67,7 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
         compare(
             new TopicChoice(topics, choice.excluded()),
             30,
-            "The topics are writable, but the cutover is not proven. --verify tries again.");
+            "The topics are writable, but the cutover could not be verified. Run --verify to try again.");
     require(found.differences(), "the topics are writable, but the clusters differ");
     if (found.topics() == 0) {
       throw new ClientException(
@@ -117,8 +117,7 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
               .toList();
     } catch (ClientException e) {
       out.println(
-          "What the source has now is unknown: "
-              + MirrorText.plain(String.valueOf(e.getMessage())));
+          "The source could not be checked: " + MirrorText.plain(String.valueOf(e.getMessage())));
     }
     MirrorText.section(out, "Left at the source", texts(differences, false));
     if (!force && differences.stream().anyMatch(Difference::isStranded)) {
@@ -178,7 +177,7 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
   }
 
   private void require(List<Difference> differences, String otherwise) {
-    MirrorText.section(out, "Remarks", texts(differences, true));
+    MirrorText.section(out, "Warnings", texts(differences, true));
     List<String> lines = texts(differences, false);
     MirrorText.section(out, "Differences", lines);
     if (!lines.isEmpty()) {

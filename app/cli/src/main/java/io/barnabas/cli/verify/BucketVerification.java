@@ -31,7 +31,7 @@ record BucketVerification(ObjectStore store, BackupConfig backup, Report report)
               () -> report.problem("The bucket has no owner: it is the wrong one, or unused"));
       boolean isSaved = verifyBackup(topic);
       if (walk(topic) == 0 && !isSaved) {
-        report.problem("The bucket has nothing of the topic " + topic);
+        report.problem("The bucket has no data for the topic " + topic);
       }
     } catch (ObjectStoreException e) {
       report.problem("Not verified to the end: " + e.getMessage());

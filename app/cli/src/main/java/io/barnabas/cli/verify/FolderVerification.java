@@ -77,7 +77,9 @@ final class FolderVerification {
       throw new UsageException(directory.path() + " has no log of the topic " + topic);
     }
     missing.forEach(
-        it -> report.problem(it + ": the folder is missing, though the checkpoints name records"));
+        it ->
+            report.problem(
+                it + ": the folder is missing, though the checkpoints show that it had records"));
     for (PartitionFolder folder : folders) {
       try {
         verify(folder, journal, salvages);

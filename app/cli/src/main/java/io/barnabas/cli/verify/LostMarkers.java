@@ -67,7 +67,7 @@ final class LostMarkers {
     openByProducer.forEach(
         (producer, open) ->
             output.accept(
-                "the transaction of producer %d from offset %d may have lost its marker, and then ends as that producer's next one does"
+                "the transaction of producer %d from offset %d may have lost its marker; if so, it commits or aborts with that producer's next transaction"
                     .formatted(producer, open.firstOffset())));
     return markers;
   }

@@ -247,7 +247,7 @@ public final class Backup {
         .thenCompose(
             _ ->
                 isInCharge
-                    ? noted("Noting deleted topics", deleted::scan).thenCompose(_ -> work())
+                    ? noted("Recording deleted topics", deleted::scan).thenCompose(_ -> work())
                     : Stages.done())
         .thenApply(
             _ ->
@@ -270,15 +270,16 @@ public final class Backup {
     List<Integer> lacking = inService(image, false);
     if (members(image).isEmpty()) {
       return hasStalePoints
-          ? "the bucket has restore points, but no broker has remote.backup.enable=true. Nothing is backed up, and nothing leaves the bucket: set it again, or delete the objects below backup/"
+          ? "the bucket has restore points, but no broker has remote.backup.enable=true. Nothing is backed up, and nothing is deleted from the bucket: enable backup again, or delete the objects under backup/"
           : "";
     }
     if (!lacking.isEmpty()) {
-      return "the backup misses what the brokers %s lead: each %s".formatted(lacking, LACK);
+      return "the backup omits the partitions led by brokers %s: each of these brokers %s"
+          .formatted(lacking, LACK);
     }
     return differing.isEmpty()
         ? ""
-        : "the brokers %s have another remote.backup.key or remote.backup.retention.ms than broker %d"
+        : "on brokers %s, remote.backup.key or remote.backup.retention.ms differs from broker %d"
             .formatted(differing, current.nodeId());
   }
 
@@ -369,7 +370,7 @@ public final class Backup {
                 failure -> {
                   String cause = String.valueOf(failure.getMessage());
                   if (troubles.put(what, cause) == null && !tasks.isClosed()) {
-                    LOG.warn("{} failed, and is tried again: {}", what, cause);
+                    LOG.warn("{} failed, retrying: {}", what, cause);
                   }
                   return null;
                 }))

@@ -81,7 +81,7 @@ public record BackupVerification(
         .thenCompose(
             point -> {
               notes.accept(
-                  "The newest complete restore point is of %s, %d s ago. Reading its packs."
+                  "The newest complete restore point was taken at %s, %d s ago. Reading its packs."
                       .formatted(
                           point.name().time(),
                           Math.max(0, store.shard().clock().wallMs() - point.name().timeMs())
@@ -130,7 +130,7 @@ public record BackupVerification(
                 .thenRun(
                     () ->
                         problems.accept(
-                            what + " can't be restored whole: " + failure.getMessage())));
+                            what + " can't be fully restored: " + failure.getMessage())));
   }
 
   /** Decrypts only the latest metadata copy, because older copies may use an earlier key. */

@@ -126,7 +126,7 @@ public final class ClusterRestore {
                                           + 1);
                           if (generation <= written) {
                             throw refusal(
-                                "cluster %s has run already. A node joins it as after a lost disk; a new restore needs a new cluster id"
+                                "cluster %s has run already. To add a node to it, proceed as after a lost disk; to restore again, use a new cluster id"
                                     .formatted(target.clusterId()));
                           }
                           var plan = new MetadataCopies.Name(generation, 0);
@@ -197,7 +197,7 @@ public final class ClusterRestore {
                       backup -> {
                         if (fixed.isPresent() && fixed.get().timeMs() != backup.timeMs()) {
                           throw refusal(
-                              "this restore was begun with --at %s: give the same, or a new cluster id"
+                              "this restore was begun with --at %s: use the same value, or a new cluster id"
                                   .formatted(fixed.get().time()));
                         }
                         return backup;
@@ -220,7 +220,7 @@ public final class ClusterRestore {
             copy -> {
               if (!copy.settings().equals(target.choices())) {
                 throw refusal(
-                    "this restore was begun with %s: give the same, or a new cluster id"
+                    "this restore was begun with %s: use the same options, or a new cluster id"
                         .formatted(copy.settings()));
               }
               return copy.image();
@@ -267,11 +267,12 @@ public final class ClusterRestore {
                         && !laterGaps.isEmpty()
                         && !target.choice().allowsGaps()) {
                       throw refusal(
-                          "this point is whole, but the backup is behind. " + laterGaps.getFirst());
+                          "this restore point is complete, but the backup is behind. "
+                              + laterGaps.getFirst());
                     }
                     if (logs.listedBytes() > 0 && mode != Mode.REHEARSAL) {
                       out.accept(
-                          "The objects of %d bytes exist, but were not read. --rehearse reads all."
+                          "Objects with a total of %d bytes exist, but were not read. Use --rehearse to read them all."
                               .formatted(logs.listedBytes()));
                     }
                     var image = new RestoredImage(backup.metadata(), config, target, owner, out);

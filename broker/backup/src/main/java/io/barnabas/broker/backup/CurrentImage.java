@@ -43,7 +43,7 @@ public record CurrentImage(Shard home, ControllerLink controller, Bucket bucket,
               if (block.errorCode() != ErrorCode.NONE.code()) {
                 ErrorCode error = ErrorCode.forCode(block.errorCode());
                 throw new RefusedException(
-                    ErrorCode.BROKER_NOT_AVAILABLE, "the controller answers " + error);
+                    ErrorCode.BROKER_NOT_AVAILABLE, "the controller responded with " + error);
               }
               return ImageWait.until(
                   home,

@@ -75,7 +75,7 @@ final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
   @Override
   public void onLeftOut(long fromOffset, long toOffset) {
     gaps.accept(
-        "Left out: the offsets %d to %d of the tiered mirror %s, which copies them again. If its source is lost, --topic with --as and --at restores them"
+        "Left out: the offsets %d to %d of the tiered mirror %s, which will copy them from its source again. If the source is lost, restore them with --topic, --as and --at"
             .formatted(fromOffset, toOffset - 1, partition));
   }
 

@@ -61,7 +61,7 @@ record NewClusterCheck(CurrentImage current) {
   private CompletionStage<Void> retry(long deadlineMs, boolean hasWarned, Throwable failure) {
     if (nowMs() >= deadlineMs) {
       throw new InvalidConfigException(
-          "This node has no data, and the bucket can't be searched for a backup that barnabas restore should bring back: %s. Repair the store or remote.storage.url, or, only if this is a new cluster, start without remote.backup.enable"
+          "This node has no data, and can't check whether the bucket has a backup for barnabas restore: %s. Fix the object store or remote.storage.url. Only if this is a new cluster, you can start without remote.backup.enable"
               .formatted(failure.getMessage()),
           failure);
     }

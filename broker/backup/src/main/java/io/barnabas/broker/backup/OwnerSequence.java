@@ -104,7 +104,7 @@ public final class OwnerSequence {
       outdated = own();
       throw new ObjectStoreException(
           ObjectStoreException.Reason.MISCONFIGURED,
-          "this cluster runs on an old copy of its disks, or another copy has taken the bucket, so it writes nothing there. Give a clone a bucket of its own. To take this one over, and drop what is newer there, set %s=%d for all brokers"
+          "this cluster runs on an old copy of its disks, or another copy has taken over the bucket, so it does not write to the bucket. If it is a clone, give it its own bucket. To take over this bucket and discard the newer data in it, set %s=%d for all brokers"
               .formatted(BucketClaim.GENERATION, generation + 1));
     }
     if (isDue(false)) {
@@ -132,7 +132,7 @@ public final class OwnerSequence {
   private void onRenewed(@Nullable Throwable failure) {
     if (failure != null && !hasWarned) {
       LOG.warn(
-          "Raising {} failed, and is tried again: {}",
+          "Incrementing {} failed, retrying: {}",
           BucketClaim.SEQUENCE,
           Stages.causeOf(failure).getMessage());
     }

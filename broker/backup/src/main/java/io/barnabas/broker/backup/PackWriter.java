@@ -88,7 +88,7 @@ final class PackWriter implements Packs {
 
   private void drop(Attempt lost, String cause) {
     if (intact.remove(lost)) {
-      LOG.info("{}; what is still needed is packed again", cause);
+      LOG.info("{}; the records that are still needed will be uploaded again", cause);
     }
   }
 

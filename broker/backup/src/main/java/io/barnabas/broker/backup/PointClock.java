@@ -66,7 +66,7 @@ final class PointClock {
     long aheadMs = leastMs - nowMs();
     if (aheadMs > SKEW_MS && !isBehindPoints) {
       LOG.warn(
-          "The newest restore point is dated {} s ahead, as a clock was wrong. New points are dated after it, so restore by an id from barnabas restore --list",
+          "The newest restore point is dated {} s in the future, because a clock was wrong. New points get even later timestamps, so restore by an id from barnabas restore --list instead of by time",
           aheadMs / 1000);
     }
     isBehindPoints = aheadMs > SKEW_MS;

@@ -110,11 +110,12 @@ public final class RefillRewinds {
         .thenAccept(
             response -> {
               if (!response.isDone()) {
-                throw ClusterRestore.refusal("broker " + other + " answers: " + response.refusal());
+                throw ClusterRestore.refusal(
+                    "broker " + other + " responded: " + response.refusal());
               }
               if (!response.refusal().isEmpty()) {
                 LOG.error(
-                    "Broker {} can't move its groups back to the end of a refilled partition, as it runs an earlier release or lacks remote.storage.url. Reset their offsets, or they may skip records",
+                    "Broker {} can't rewind its groups to the end of a partition that was refilled from the bucket, because it runs an earlier release or lacks remote.storage.url. Reset the groups' offsets, or they may skip records",
                     other);
               }
             });

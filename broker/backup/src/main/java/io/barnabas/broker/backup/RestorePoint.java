@@ -175,7 +175,8 @@ public record RestorePoint(
         .thenAccept(
             stored -> {
               if (!stored.equals(bytes)) {
-                throw ClusterRestore.refusal("another broker has just written it");
+                throw ClusterRestore.refusal(
+                    "another broker has just written the same restore point");
               }
             });
   }

@@ -106,10 +106,10 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
   private RefusedException refusalOf(RestorePoint point) {
     return refusal(
         lackOf(point)
-            + ". --allow-gaps takes it; "
+            + ". Use --allow-gaps to restore it anyway; "
             + last(it -> it.isComplete() && it.key().compareTo(point.name().key()) < 0)
-                .map(it -> "--at " + it.time() + " takes the last complete one")
-                .orElse("there is no complete one before it"));
+                .map(it -> "--at " + it.time() + " restores the last complete point")
+                .orElse("there is no earlier complete point"));
   }
 
   private static String lackOf(RestorePoint point) {
@@ -142,7 +142,7 @@ public record RestorePoints(ShardStore store, List<RestorePoint.Name> names) {
               .formatted(time));
     }
     if (sure.isEmpty()) {
-      throw refusal("the oldest restore point is of " + names.getFirst().time());
+      throw refusal("the oldest restore point was taken at " + names.getFirst().time());
     }
     return new RestorePoints(store, sure);
   }

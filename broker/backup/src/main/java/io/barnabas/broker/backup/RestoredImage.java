@@ -71,7 +71,8 @@ final class RestoredImage {
     lostDefaults.entrySet().removeAll(defaults.entrySet());
     if (!lostDefaults.isEmpty()) {
       out.accept(
-          "This node has other defaults, so topics get the old ones as configs: " + lostDefaults);
+          "This node's defaults differ from the old cluster's, so the old defaults are set as topic configs: "
+              + lostDefaults);
     }
   }
 

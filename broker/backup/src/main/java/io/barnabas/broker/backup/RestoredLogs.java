@@ -254,7 +254,7 @@ final class RestoredLogs {
   private LogReport report(Part part, boolean countsRecords, Consumer<String> out) {
     if (damages.get(part.key()) == Damage.ANY) {
       out.accept(
-          "Unproven: %s is salvaged. If it was ever compacted, a batch may have moved into freed offsets, in order. If its catalog is lost, records that an unclean election cut off may be back"
+          "Unproven: %s was salvaged from damaged objects. If it was ever compacted, a batch may have moved to offsets that compaction had freed, although the order is kept. If its catalog is lost, records that an unclean election truncated may reappear"
               .formatted(part.key()));
     }
     return new LogReport(
@@ -359,8 +359,8 @@ final class RestoredLogs {
                         it ->
                             isOfCut(it)
                                 ? ""
-                                : ", last in a point at " + Instant.ofEpochMilli(it.timeMs()))
-                    .orElse(", in no point"));
+                                : ", last backed up at " + Instant.ofEpochMilli(it.timeMs()))
+                    .orElse(", not in any restore point"));
   }
 
   private Optional<Rewind> rewindOf(SavedTopic topic) {

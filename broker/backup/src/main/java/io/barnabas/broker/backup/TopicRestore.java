@@ -113,7 +113,7 @@ public final class TopicRestore {
     if (newName.isPresent() && configs.remove(ScheduleSettings.TARGET) != null) {
       configs.remove(ScheduleSettings.PAUSED);
       configs.remove(ScheduleSettings.PARTITIONER);
-      out.accept("The copy is no schedule topic, so that no record is delivered a second time");
+      out.accept("The copy is not a schedule topic, so that no record is delivered a second time");
     } else if (!ScheduleSettings.targetIn(configs).isEmpty()) {
       configs.put(ScheduleSettings.PAUSED, "true");
       out.accept(
@@ -134,7 +134,7 @@ public final class TopicRestore {
             configs);
     if (topic.replicas() < 0) {
       out.accept(
-          "The configs of %s are unknown. It gets %s, and the partitions that have records"
+          "The configs of %s are unknown. The topic is created with %s, and with the partitions that have records"
               .formatted(topic.name(), topic.configs()));
     }
     source
@@ -221,7 +221,7 @@ public final class TopicRestore {
                           .toList();
                   if (!others.isEmpty()) {
                     throw refusal(
-                        "several topics have had that name, so give --topic an id. The newest is %s; deleted are %s"
+                        "several topics have had that name, so pass a topic id to --topic. The newest topic is %s; the deleted topics are %s"
                             .formatted(found.id(), describe(others)));
                   }
                 });
@@ -237,7 +237,7 @@ public final class TopicRestore {
             .count();
     if (saved < topic.partitions() && !choice.allowsGaps()) {
       throw refusal(
-          "the restore point of %s is partial: %s. --allow-gaps takes it, and --list shows the others"
+          "the restore point of %s is partial: %s. Use --allow-gaps to restore it anyway, or --list to see the other points"
               .formatted(point.name().time(), String.join("; ", point.gaps())));
     }
     return new Source(topic, Optional.of(point));
@@ -276,7 +276,7 @@ public final class TopicRestore {
     }
     throw refusal(
         named.isEmpty()
-            ? "the bucket has no deleted topic %s, or the brokers have yet to note it; with backup, --as restores a live one under another name. It has %s"
+            ? "the bucket has no deleted topic %s, or the brokers have not recorded the deletion yet. With backup enabled, --as restores a live topic under another name. Deleted topics in the bucket: %s"
                 .formatted(nameOrId, describe(kept))
             : "several deleted topics have that name, so give the id: " + describe(named));
   }
@@ -329,7 +329,7 @@ public final class TopicRestore {
                           if ((left.isEmpty() && source.point().isEmpty())
                               || stored.state() != Deletion.State.RESTORING) {
                             throw refusal(
-                                "the bucket has nothing of %s: no restore point had it, or its grace time has just ended"
+                                "the bucket has no data for %s: the topic was in no restore point, or its grace period has just ended"
                                     .formatted(source.topic().name()));
                           }
                           return stored.topic();

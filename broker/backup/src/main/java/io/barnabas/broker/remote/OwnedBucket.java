@@ -212,7 +212,7 @@ final class OwnedBucket implements Bucket {
   private CompletionStage<Long> takeOver(BucketOwner last, long generation) {
     if (generation > last.generation() + 1) {
       throw refusal(
-          "%s is %d, but the bucket has generation %d: correct it, or remote.storage.url"
+          "%s is %d, but the bucket has generation %d: correct that setting or remote.storage.url"
               .formatted(BucketClaim.GENERATION, generation, last.generation()));
     }
     LOG.warn("Taking the bucket over in generation {}", generation);
@@ -316,7 +316,7 @@ final class OwnedBucket implements Bucket {
             outcome -> {
               if (outcome.errorCode() != ErrorCode.NONE.code()) {
                 throw refusal(
-                    "the controller does not store %s: %s, %s"
+                    "the controller failed to store %s: %s, %s"
                         .formatted(
                             key.name(),
                             ErrorCode.forCode(outcome.errorCode()),

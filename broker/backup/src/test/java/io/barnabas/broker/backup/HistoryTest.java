@@ -68,7 +68,7 @@ class HistoryTest {
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
     node.broker.runForMs(4 * BackedUpNode.WINDOW_MS);
     assertThatThrownBy(() -> node.plan(Mode.DRY_RUN))
-        .hasMessageContaining("the oldest restore point is of");
+        .hasMessageContaining("the oldest restore point was taken at");
     node.choice = RestorePoints.Choice.NEWEST;
     assertThat(node.restore().start().read("t", 0)).isEqualTo(records);
   }

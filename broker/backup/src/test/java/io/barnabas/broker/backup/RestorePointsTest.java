@@ -87,7 +87,7 @@ class RestorePointsTest {
   @Test
   void theOperatorChoosesBetweenAnOldCompletePointAndAPartialOneWithMore() {
     assertThatThrownBy(() -> choose(null, false, point(10, 6, "u-0")))
-        .hasMessageContainingAll("u-0", "no complete one");
+        .hasMessageContainingAll("u-0", "no earlier complete point");
     assertThat(choose(null, false, point(20, 6), point(20 + LAG_MS, 7, "u-0"))).isEqualTo(20);
     assertThatThrownBy(() -> choose(null, false, point(500, 7, "u-0")))
         .hasMessageContainingAll("u-0", "--allow-gaps", "--at 1970-01-01T00:00:00.020Z");

@@ -59,7 +59,7 @@ final class Accounts {
           new Note(
               "groups",
               "*",
-              "those that the link's user may not describe are neither copied nor listed"));
+              "groups that the link's user may not describe are neither copied nor listed"));
     }
     Responses.check(response.errorCode(), "DescribeUserScramCredentials");
     return response.results().stream()

@@ -80,7 +80,8 @@ final class AclPlan {
     source.stream().filter(it -> !it.allows()).forEach(it -> deny(it, wide));
     for (Acl acl : wanted) {
       if (acl.allows() && acl.resource().type() == ResourceType.TOPIC && isAny(acl.resource())) {
-        notes.add(note(acl, "it is copied whole, so it also covers topics created here later"));
+        notes.add(
+            note(acl, "it is copied as a wildcard, so it also covers topics created here later"));
       }
     }
   }
@@ -171,7 +172,7 @@ final class AclPlan {
             ? Set.of()
             : covered(resource, isTopic ? scope.mirrors : scope.groups);
     if (isBlocked(acl)) {
-      notes.add(note(acl, "a denial that limits it can't be copied"));
+      notes.add(note(acl, "a DENY ACL that restricts it can't be copied"));
     } else if (wanted.size() + (reachesOwn ? names.size() : 1) > MAX_ACLS) {
       notes.add(note(acl, "a link copies at most " + MAX_ACLS + " ACLs"));
     } else if (reachesOwn) {
@@ -181,7 +182,7 @@ final class AclPlan {
       notes.add(
           note(
               acl,
-              "it would reach what this cluster has of its own, so it is copied only for %d mirrored names"
+              "it would also cover this cluster's own resources, so it is copied only for %d mirrored names"
                   .formatted(names.size())));
     } else {
       wanted.add(acl);

@@ -81,7 +81,7 @@ final class AclSync {
       notBeforeMs = Long.MAX_VALUE;
       return noted().isEmpty()
           ? Stages.done()
-          : skip("those copied earlier stay, and revocations are no longer followed");
+          : skip("ACLs copied earlier remain, and revocations at the source are no longer applied");
     }
     if (!local.enforcesAcls()) {
       return skip("this cluster has no authorizer, or a plugin with its own rules");
@@ -118,12 +118,12 @@ final class AclSync {
               if (Responses.isDenial(error) && noted().isEmpty()) {
                 notBeforeMs = local.nowMs() + Responses.DENIAL_PAUSE_MS;
                 return skip(
-                    "the source does not tell them (%s); that takes Describe on its cluster"
+                    "they can't be read from the source (%s); the link's user needs Describe on the source cluster"
                         .formatted(error));
               }
               Responses.check(
                   response.errorCode(),
-                  "Revoked ACLs may still hold here: reading those of the source");
+                  "Revoked ACLs may still apply here: reading the source's ACLs");
               long count =
                   local.image().acls().byId().size()
                       + response.resources().stream().mapToLong(it -> it.acls().size()).sum();
@@ -173,7 +173,11 @@ final class AclSync {
     present.byId().values().stream()
         .filter(it -> !copies.contains(it) && plan.exceedsSource(it))
         .forEach(
-            it -> notes.add(AclPlan.note(it, "the source lacks it; it was made here, and stays")));
+            it ->
+                notes.add(
+                    AclPlan.note(
+                        it,
+                        "the source does not have it; it was created in this cluster, and is kept")));
     List<Acl> added = plan.wanted().stream().filter(it -> !present.contains(it)).toList();
     added.forEach(it -> stale.remove(hash(it)));
     plan.revoked().forEach(it -> stale.add(hash(it)));

@@ -333,7 +333,7 @@ final class Comparison {
       Long start = starts.get(name);
       Long end = ends.get(name);
       if (firstEnd == null || start == null || end == null) {
-        note(Severity.PASSING, name, "no leader at the source tells its offsets");
+        note(Severity.PASSING, name, "no leader at the source returned its offsets");
         continue;
       }
       var both =

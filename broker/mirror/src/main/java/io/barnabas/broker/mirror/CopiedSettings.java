@@ -80,7 +80,7 @@ final class CopiedSettings {
           new Note(
               "settings",
               topic,
-              "the source does not tell them (%s), so the mirror has unlimited retention. Grant DescribeConfigs on the topic, or set them after the cutover"
+              "they can't be read from the source (%s), so the mirror has unlimited retention. Grant DescribeConfigs on the topic, or set them after the cutover"
                   .formatted(
                       source.errorCode() == ErrorCode.NONE.code()
                           ? "incomplete response"
@@ -140,7 +140,7 @@ final class CopiedSettings {
     String value = RETENTION.contains(name) && given.startsWith("-") ? "-1" : given;
     if (OWN_PREFIXES.stream().anyMatch(name::startsWith)) {
       return isExplicit && !value.equals(overrides.getOrDefault(name, defaults.get(name)))
-          ? "replication, durability and tiering are set for each cluster"
+          ? "replication, durability and tiering are configured separately in each cluster"
           : "";
     }
     // Configs that delete records are always set explicitly, so that a change of this cluster's

@@ -258,7 +258,7 @@ final class Cutover {
           : copy.problem();
     }
     if (sourceEnd < 0) {
-      return "no leader at the source tells its end offset";
+      return "no leader at the source returned its end offset";
     }
     if (sourceEnd != copy.highWatermark()) {
       return "it ends at offset %d at the source and at %d here"

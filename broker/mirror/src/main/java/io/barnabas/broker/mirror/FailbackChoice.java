@@ -93,7 +93,7 @@ record FailbackChoice(ClusterImage image, MirrorLink link, List<MirrorTopicDescr
     // A failback raises the revision above the source's, so the later promotion has the higher
     // revision.
     return own != null && hasFollowed && own.revision() > their.revision()
-        ? "this cluster has taken it back since; run the failback on the other cluster"
+        ? "this cluster has promoted the topic more recently; run the failback on the other cluster"
         : "";
   }
 }

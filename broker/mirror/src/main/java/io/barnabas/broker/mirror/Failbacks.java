@@ -146,7 +146,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
         CutPlan.require(
             mirrors.containsKey(name),
             name,
-            "it is no mirror topic of " + link.name() + ", or its promotion has begun");
+            "it is not a mirror topic of " + link.name() + ", or its promotion has begun");
       }
       if (!names.isEmpty()) {
         mirrors.keySet().retainAll(Set.copyOf(names));

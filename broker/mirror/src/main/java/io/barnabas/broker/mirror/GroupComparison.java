@@ -262,11 +262,11 @@ final class GroupComparison {
     String why = group.hasMembers() ? ", where it has members" : "";
     if (group.isShareGroup()) {
       severity = Severity.LASTING;
-      why = ", where it is a share group. Delete that" + EXCLUDE;
+      why = ", where it is a share group. Delete the share group" + EXCLUDE;
     } else if (lacksRecords && origin != Origin.CONSUMER) {
       severity = Severity.LASTING;
       why =
-          ", where the log starts at %d. Let it read that far at the source%s"
+          ", where the log starts at %d. Let the group consume up to that offset at the source%s"
               .formatted(log.here().start(), EXCLUDE);
     } else if (theirs < 0 && log.isFinal()) {
       severity = Severity.REMARK;
@@ -277,10 +277,11 @@ final class GroupComparison {
               + EXCLUDE;
     } else if (isFurther && origin == Origin.CONSUMER) {
       severity = Severity.REMARK;
-      why = ", as far as its consumers have read";
+      why = ", because its consumers have read further here";
     } else if (theirs < 0 && origin == Origin.EARLIER) {
       severity = Severity.REMARK;
-      why = ", from before the mirroring, where it resumes unless you delete that offset";
+      why =
+          ", committed before mirroring began. The group resumes there unless you delete that offset";
     }
     String reason =
         "in %s it has %s at the source and %s here%s"
@@ -310,7 +311,8 @@ final class GroupComparison {
         new Note(
             "share group",
             group,
-            "the source does not tell its offsets and settings. Mend that" + EXCLUDE);
+            "its offsets and settings can't be read from the source. Fix the link's access to the group"
+                + EXCLUDE);
     return groups
         .shareStarts(group, broker)
         .thenCompose(
@@ -404,7 +406,7 @@ final class GroupComparison {
 
   private void noteShareBehind(String group, TopicPartition name, ShareStart start) {
     if (consumerGroupsHere.contains(group)) {
-      String reason = "a consumer group has its name here. Delete that" + EXCLUDE;
+      String reason = "a consumer group has its name here. Delete the consumer group" + EXCLUDE;
       add(group, new Note("share group", group, reason).as(Severity.LASTING, name.topic()));
     } else if (shareGroupsHere.getOrDefault(group, false)) {
       // With a start offset, the members will consume until they reach the source's start offset.

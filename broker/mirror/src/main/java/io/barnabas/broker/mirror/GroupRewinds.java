@@ -119,7 +119,7 @@ record GroupRewinds(
               topic,
               "the group "
                   + group.groupId()
-                  + " reads it here, and its offsets may have to go back; stop its members");
+                  + " consumes it in this cluster, and the group's offsets may have to be rewound; stop its members");
         }
       }
     }

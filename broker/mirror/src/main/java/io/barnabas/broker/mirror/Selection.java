@@ -35,7 +35,7 @@ import org.jspecify.annotations.Nullable;
 /** The topics that a link's settings ask for. */
 final class Selection {
   static final String IN_THE_WAY =
-      "a topic of this name exists here, and is no mirror of this link. Delete it here, fail it back, or exclude it";
+      "a topic of this name exists here, and is not a mirror of this link. Delete it here, fail it back, or exclude it";
 
   private final MirrorLink link;
   private final NameFilter filter;

@@ -44,16 +44,18 @@ record ShareStart(Comparison.Logs log, long theirs, long lag, long ours) {
    */
   String fault() {
     if (ours < 0) {
-      return "it may skip records. Reset it here --to-earliest";
+      return "it may skip records. Reset its offsets here with --to-earliest";
     }
     if (log.isFinal()) {
-      return Math.max(ours, log.start()) < wanted() ? "it repeats records. Reset it here" : "";
+      return Math.max(ours, log.start()) < wanted()
+          ? "it repeats records. Reset its offsets here"
+          : "";
     }
     return !isAhead()
         ? ""
         : isKnown()
             ? "it may skip records. Delete its offsets here, and the link sets them"
-            : "it may skip records. Reset it here --to-earliest";
+            : "it may skip records. Reset its offsets here with --to-earliest";
   }
 
   String faultIn(TopicPartition name) {

@@ -125,9 +125,9 @@ final class SourceGroups {
                         new Note(
                             "groups",
                             "*",
-                            "the source lists none, and hides some or all from the link's user. Grant Describe on them, name them in "
+                            "the source lists no groups, and hides some or all from the link's user. Grant Describe on the groups, name them in "
                                 + LinkSettings.GROUPS_INCLUDE
-                                + ", or set that to the empty value"));
+                                + ", or set that config to the empty value"));
                   }
                 }));
   }
@@ -294,7 +294,8 @@ final class SourceGroups {
 
   private void onError(String group, ErrorCode error) {
     if (Responses.isDenial(error)) {
-      denied.put(group, new Note("group", group, "the source does not tell its offsets: " + error));
+      denied.put(
+          group, new Note("group", group, "its offsets can't be read from the source: " + error));
     } else if (error == ErrorCode.UNSTABLE_OFFSET_COMMIT) {
       pending.add(new Note("group", group, "a transaction with its offsets is open at the source"));
     } else {

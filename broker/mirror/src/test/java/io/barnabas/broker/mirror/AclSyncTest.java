@@ -137,7 +137,7 @@ class AclSyncTest {
     both.addAcls(both.source, "DENY User:* DESCRIBE CLUSTER kafka-cluster");
     both.create("secret", 0);
     both.settle();
-    assertThat(both.report().problem()).startsWith("Revoked ACLs may still hold");
+    assertThat(both.report().problem()).startsWith("Revoked ACLs may still apply");
     assertThat(both.image().topics().find("secret")).isNull();
 
     both.command(new MirrorCommand.Alter(Map.of(), List.of(LinkSettings.ACLS_ENABLE)));

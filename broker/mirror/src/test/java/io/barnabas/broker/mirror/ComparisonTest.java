@@ -350,7 +350,7 @@ class ComparisonTest {
     }
     both.settle();
     assertThat(both.differences())
-        .anyMatch(it -> it.contains("the record at offset 99 is not the source's"));
+        .anyMatch(it -> it.contains("the record at offset 99 differs from the source"));
 
     both.command(new MirrorCommand.Recover(List.of()));
     both.settle();

@@ -32,7 +32,7 @@ public final class ImageWait {
           if (shard.clock().monotonicNs() > deadlineNs) {
             throw new RefusedException(
                 ErrorCode.REQUEST_TIMED_OUT,
-                "The controller has decided, but this broker's metadata is behind. Try again.");
+                "The controller has applied the change, but this broker's metadata is behind. Try again.");
           }
           return Stages.after(shard, POLL_MS).thenApply(_ -> true);
         });

@@ -61,7 +61,7 @@ final class LogHeapLimits {
             memory.of(StateMemory.Kind.SEGMENTS),
             home.budget().of(Share.SEGMENTS),
             MIN_SEGMENT_BYTES,
-            "Segments take {} bytes of heap: partitions with many refuse writes that need a new one. Raise segment.ms or segment.bytes, lower the retention or raise the heap");
+            "Segments take {} bytes of heap: partitions with many segments reject writes that need a new segment. Raise segment.ms or segment.bytes, lower the retention or raise the heap");
   }
 
   private record Usage(long logs, long producerBytes, long segmentBytes) {

@@ -36,7 +36,8 @@ final class GroupProtocols {
   private static void requireOnly(
       String setting, List<String> names, String name, String className) {
     if (names.isEmpty() || !List.of(name, className).containsAll(names)) {
-      throw new InvalidConfigException(setting + " names " + names + ": there is only " + name);
+      throw new InvalidConfigException(
+          setting + " names " + names + ": the only supported assignor is " + name);
     }
   }
 

@@ -62,7 +62,7 @@ public record TaskStatusHandler(
   private void passOn(Call<DescribeClusterRequest> call, int controller) {
     Optional<InetSocketAddress> address = controllers.flatMap(it -> addressOf(it, controller));
     if (address.isEmpty()) {
-      call.answer(refusal(ErrorCode.UNKNOWN_CONTROLLER_ID, "it is no registered controller"));
+      call.answer(refusal(ErrorCode.UNKNOWN_CONTROLLER_ID, "it is not a registered controller"));
       return;
     }
     RequestChannel channel =
@@ -78,7 +78,7 @@ public record TaskStatusHandler(
         (response, failure) -> {
           call.answer(
               failure != null
-                  ? refusal(ErrorCode.NETWORK_EXCEPTION, "broker " + nodeId + " does not reach it")
+                  ? refusal(ErrorCode.NETWORK_EXCEPTION, "broker " + nodeId + " can't reach it")
                   : new DescribeClusterResponse()
                       .errorCode(response.errorCode())
                       .unknownTaggedFields(response.unknownTaggedFields()));

@@ -71,7 +71,9 @@ final class StateChangeLog {
           before.leader() == PartitionImage.NO_LEADER ? "none" : before.leader());
     } else if (change.goesOffline()) {
       log.warn(
-          "Partition {} is offline: no leader succeeds broker {}", change.name(), before.leader());
+          "Partition {} is offline: no leader was elected to replace broker {}",
+          change.name(),
+          before.leader());
     }
     if (change.shrinksIsr() || change.expandsIsr()) {
       log.info(

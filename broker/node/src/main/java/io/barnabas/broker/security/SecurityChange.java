@@ -121,7 +121,7 @@ record SecurityChange(BrokerConfig before, BrokerConfig after, Supplier<ClusterI
     if (Mechanisms.ofNodes(file, listener)
         .filter(used -> !loginOf(file, listener, used).equals(loginOf(after, listener, used)))
         .isPresent()) {
-      throw needsRestart("The login of nodes at " + listener);
+      throw needsRestart("Inter-node authentication on listener " + listener);
     }
   }
 

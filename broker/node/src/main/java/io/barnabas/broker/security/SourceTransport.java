@@ -56,7 +56,8 @@ final class SourceTransport implements Transport {
 
   @Override
   public CompletionStage<Listening> listen(InetSocketAddress address, ConnectionAcceptor acceptor) {
-    return CompletableFuture.failedStage(new BindException("A link only connects"));
+    return CompletableFuture.failedStage(
+        new BindException("A mirror link's transport can't listen"));
   }
 
   @Override
@@ -136,7 +137,8 @@ final class SourceTransport implements Transport {
         new HashMap<>(UserProperties.read(Path.of(directory.strip(), file)));
     settings.replaceAll((_, value) -> value.strip());
     if (!servers(settings).containsAll(servers(link.stored()))) {
-      throw new IOException("bootstrap.servers in " + file + " must list all those of the mirror");
+      throw new IOException(
+          "bootstrap.servers in " + file + " must list all bootstrap servers of the mirror link");
     }
     for (String name : List.of("plugin.path", "plugin.timeout.ms")) {
       settings.computeIfAbsent(name, broker::get);

@@ -142,7 +142,7 @@ final class LeaderShareLog implements ShareLog {
             read -> {
               if (read.isEmpty() && log.isRemote(offset)) {
                 // An empty result would be mistaken for a compaction gap.
-                throw new LogException.StorageFailure("Remote storage has not answered yet", null);
+                throw new LogException.StorageFailure("Remote storage has not responded yet", null);
               }
               return read;
             });

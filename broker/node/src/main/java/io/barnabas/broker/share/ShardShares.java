@@ -91,7 +91,8 @@ final class ShardShares implements PartitionListener {
   SharePartition open(PartitionLeader leader, SharePartitionKey key) {
     TopicPartition partition = leader.log().topicPartition();
     if (!key.topicId().equals(leader.log().identity().topicId())) {
-      throw new RefusedException(ErrorCode.UNKNOWN_TOPIC_ID, partition + " is of another topic id");
+      throw new RefusedException(
+          ErrorCode.UNKNOWN_TOPIC_ID, partition + " has a different topic id");
     }
     SharePartition found = find(partition, key.groupId());
     if (found != null) {
@@ -120,7 +121,7 @@ final class ShardShares implements PartitionListener {
   public void onEnded(TopicPartition partition) {
     var why =
         new RefusedException(
-            ErrorCode.NOT_LEADER_OR_FOLLOWER, partition + " is not led here any more");
+            ErrorCode.NOT_LEADER_OR_FOLLOWER, partition + " is no longer led by this broker");
     List.copyOf(open.getOrDefault(partition, Map.of()).values()).forEach(it -> it.close(why));
   }
 

@@ -119,7 +119,7 @@ final class RefetchRoom {
     if (response.errorCode() == ErrorCode.CLUSTER_AUTHORIZATION_FAILED.code()
         && refusing.add(leader)) {
       log.warn(
-          "Broker {} tells no replica sizes, as this broker lacks Describe on the cluster. The missing disk's replicas are spread over the others, whatever room they need",
+          "Broker {} denied the request for replica sizes, because this broker lacks Describe on the cluster. The missing disk's replicas are spread over the other disks without checking that they fit",
           leader);
     }
     for (var directory : response.results()) {

@@ -69,7 +69,7 @@ record LongerRetention(Volume volume, BrokerConfig config, long nowMs) {
       return image;
     }
     log.warn(
-        "Kafka has kept records for over seven days, so the topics without a retention of their own get retention.ms=-1. Set it with kafka-configs.sh before the disk fills: {}",
+        "Kafka has kept records for over seven days, so topics without their own retention get retention.ms=-1. Set retention.ms with kafka-configs.sh before the disk fills. Affected topics: {}",
         String.join(", ", topics));
     ImageDelta delta = new ImageDelta(image);
     topics.forEach(it -> UndecidedRetention.begin(it).forEach(delta::replay));

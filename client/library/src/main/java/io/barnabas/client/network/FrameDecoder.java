@@ -56,7 +56,7 @@ final class FrameDecoder {
     }
     if (size <= 0 || size > MAX_FRAME_BYTES) {
       throw new IOException(
-          "This is no Kafka listener: it announces a response of " + size + " bytes");
+          "This is not a Kafka listener: it announces a response of " + size + " bytes");
     }
     if (size > maxBytes) {
       throw new ResponseTooLargeException(size, maxBytes);

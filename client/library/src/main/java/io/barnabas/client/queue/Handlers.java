@@ -64,7 +64,7 @@ final class Handlers {
       return true;
     } catch (Throwable e) {
       LOG.warn(
-          "Handling {} at offset {} failed, and it is released",
+          "Handling {} at offset {} failed; releasing the record",
           record.partition(),
           record.offset(),
           e);

@@ -202,7 +202,7 @@ final class ShareSession {
       throw error;
     }
     if (error.code() != ErrorCode.NOT_LEADER_OR_FOLLOWER) {
-      LOG.warn("Fetching from {} has to wait: {}", partition.name(), error.getMessage());
+      LOG.warn("Fetch from {} failed, retrying: {}", partition.name(), error.getMessage());
     }
     isMisdirected = true;
   }

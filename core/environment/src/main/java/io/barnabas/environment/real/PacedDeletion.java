@@ -135,7 +135,7 @@ final class PacedDeletion {
         LockSupport.parkNanos(Math.clamp(System.nanoTime() - startNs, MIN_PAUSE_NS, MAX_PAUSE_NS));
       }
     } catch (IOException e) {
-      LOG.debug("A deleted file is freed at once", e);
+      LOG.debug("Paced deletion failed; freeing the file's space at once", e);
     } finally {
       places.release();
     }

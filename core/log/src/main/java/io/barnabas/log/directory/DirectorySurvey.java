@@ -303,7 +303,7 @@ public final class DirectorySurvey {
                     .findFirst()
                     .map(
                         it ->
-                            "%s has no data, but its folder %s is a log directory. Name that one in log.dirs, or move it away to begin empty"
+                            "%s has no data, but its subfolder %s is a log directory. Put the subfolder in log.dirs, or move it away to start with no data"
                                 .formatted(it.getParent(), it)));
   }
 
@@ -419,7 +419,7 @@ public final class DirectorySurvey {
           .formatted(path, advice(nameOf(path)));
     }
     return isInFstabOnly(path)
-        ? "Log directory %s is missing: %s is in /etc/fstab, but not mounted. Mount it. To go on without that disk, take it out of /etc/fstab"
+        ? "Log directory %s is missing: %s is in /etc/fstab, but not mounted. Mount it. To continue without that disk, remove it from /etc/fstab"
             .formatted(path, folder(path).mount().orElseThrow().point())
         : advice(nameOf(path));
   }

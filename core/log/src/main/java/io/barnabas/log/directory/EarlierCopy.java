@@ -82,12 +82,12 @@ public final class EarlierCopy {
   boolean clear() throws IOException {
     Optional<ByteBuffer> inventory = inventory();
     if (inventory.isPresent()) {
-      LOG.info("Clearing {} of what an earlier copy has left", directory);
+      LOG.info("Removing stale files of an earlier copy from {}", directory);
       Inventory.setAsideOthers(volume, directory, inventory.get());
       StaleJournal.setAsideAll(volume, directory);
     } else if (generations.haveDiverged()) {
       throw new LogException.StorageFailure(
-          ("%s was copied over an earlier copy, and its stale files can't be told from current"
+          ("%s was copied over an earlier copy, and its stale files can't be distinguished from current"
                   + " ones. Copy it again with rsync --delete, or after a clean shutdown. If the"
                   + " original is gone, delete %s to start anyway: deleted records may come back")
               .formatted(directory, directory.resolve(Generations.FILE_NAME)),

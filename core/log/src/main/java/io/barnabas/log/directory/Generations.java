@@ -97,7 +97,7 @@ final class Generations {
     try {
       rename(volume, MARKER_PREFIX + runId + "-" + count++, kept);
     } catch (IOException e) {
-      LOG.warn("Can't begin a generation in {}: {}", directory, e.toString());
+      LOG.warn("Can't update the generation marker in {}: {}", directory, e.toString());
     }
   }
 

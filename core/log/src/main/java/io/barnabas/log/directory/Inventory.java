@@ -167,7 +167,8 @@ public final class Inventory {
     }
 
     if (missing > 0) {
-      LOG.warn("Not clearing {} of an earlier copy: it has changed since the shutdown", folder);
+      LOG.warn(
+          "Not removing stale files from {}: the folder has changed since the shutdown", folder);
     } else if (!stale.isEmpty()) {
       Quarantine.setAsideStale(volume, folder, stale);
     }

@@ -200,7 +200,7 @@ public record EpochCheckpoint(Volume volume, Path folder) {
     }
     long offset = entries.getFirst().startOffset();
     LOG.warn(
-        "{}: the checkpointed log start offset {} is not confirmed; keeping records from offset {}",
+        "{}: the leader epoch checkpoint does not confirm the log start offset {}; keeping records from offset {}",
         folder,
         start.logStartOffset(),
         offset);

@@ -130,7 +130,7 @@ public record SegmentCheck(
             || new SegmentInspection(volume, paths).lastIndexedOffset() >= nextOffset)) {
       throw new MalformedFileException(
           paths.log(),
-          "offsets %d to %d are missing behind it".formatted(nextOffset, endOffset - 1));
+          "offsets %d to %d are missing after this segment".formatted(nextOffset, endOffset - 1));
     }
   }
 

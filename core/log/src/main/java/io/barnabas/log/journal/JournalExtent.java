@@ -50,7 +50,7 @@ record JournalExtent(long firstSequence, long lastSequence, int fileCount, long 
     return needed.isEmpty() || needed.getLast().end() >= lastEnd
         ? DataLoss.NONE
         : DataLoss.likely(
-            "%s is readable up to position %d, and was committed up to %d"
+            "%s is readable only up to position %d, but was committed up to %d"
                 .formatted(needed.getLast().path(), needed.getLast().end(), lastEnd));
   }
 }

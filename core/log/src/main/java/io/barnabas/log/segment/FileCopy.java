@@ -18,7 +18,7 @@ public final class FileCopy {
     for (long at = start; at < end; at += piece.limit()) {
       source.read(piece.clear().limit((int) Math.min(piece.capacity(), end - at)), at);
       if (piece.hasRemaining()) {
-        throw new MalformedFileException(source.path(), "shorter than it was");
+        throw new MalformedFileException(source.path(), "truncated while it was being copied");
       }
       target.write(position + at - start, piece.flip());
     }

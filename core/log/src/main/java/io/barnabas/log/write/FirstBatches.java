@@ -37,7 +37,7 @@ final class FirstBatches {
   static RefusedException refusal(RecordBatch batch) {
     return new RefusedException(
         ErrorCode.NOT_LEADER_OR_FOLLOWER,
-        "Producer %d begins an empty partition with sequence number %d: retry from the oldest batch"
+        "Producer %d sent sequence number %d as its first batch to an empty partition: retry from the oldest batch"
             .formatted(batch.producerId(), batch.baseSequence()));
   }
 }

@@ -27,7 +27,8 @@ final class TieringRules {
     String id = before.get(BucketClaim.OWNER_ID);
     if (id != null && !id.equals(wanted.get(BucketClaim.OWNER_ID))) {
       throw new InvalidConfigException(
-          BucketClaim.OWNER_ID + " can't be changed: the bucket knows the cluster by it");
+          BucketClaim.OWNER_ID
+              + " can't be changed: it identifies this cluster as the bucket's owner");
     }
     BucketClaim claim = BucketClaim.of(before);
     long sequence = BucketClaim.of(wanted).sequence();

@@ -178,7 +178,7 @@ final class LinkFetchers {
             .findFirst();
     if (first.isPresent() && !hasProblem) {
       LOG.warn(
-          "Link {} can't copy {}, and tries again: {}",
+          "Link {} can't copy {}, retrying: {}",
           link.name(),
           first.get().name(),
           first.get().setbacks().problem());

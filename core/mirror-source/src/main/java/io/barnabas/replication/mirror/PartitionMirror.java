@@ -285,7 +285,7 @@ final class PartitionMirror {
     }
     if (contact.mayLackTombstones(batches, endOffset)) {
       return fail(
-          "the source has compacted records behind offset %d while the copy was behind for longer than delete.retention.ms, so tombstones may be missing"
+          "the source has compacted records after offset %d while the mirror lagged for longer than delete.retention.ms, so tombstones may be missing"
               .formatted(endOffset));
     }
     if (hasFailed() && isMatch && batches.isEmpty() && answer.highWatermark() > endOffset) {
@@ -353,7 +353,7 @@ final class PartitionMirror {
     verifiedStartOffset = Math.min(Math.max(logStartOffset, startOffset), tail.endOffset());
     verifiedEpoch = askedEpoch;
     if (hasFailed()) {
-      LOG.info("Mirror partition {} goes on: the source continues it again", name());
+      LOG.info("Mirror partition {} resumes: its log matches the source again", name());
       setbacks.clearFailure();
     }
     onSuccess(tail);

@@ -80,7 +80,8 @@ public final class SourceCluster {
   private MetadataResponse learn(MetadataResponse response) {
     if (response.errorCode() != ErrorCode.NONE.code() || response.brokers().isEmpty()) {
       nextTurn();
-      throw new RefusedException(ErrorCode.BROKER_NOT_AVAILABLE, "the source names no brokers");
+      throw new RefusedException(
+          ErrorCode.BROKER_NOT_AVAILABLE, "the source's metadata lists no brokers");
     }
     if (!link.clusterId().isEmpty() && !link.clusterId().equals(response.clusterId())) {
       nextTurn();

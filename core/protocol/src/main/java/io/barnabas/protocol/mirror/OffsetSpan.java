@@ -12,7 +12,7 @@ public record OffsetSpan(String topic, int partition, long fromOffset, long toOf
 
   /** Describes a mismatch at the span's first offset, for the operator. */
   public String mismatch() {
-    return "partition %s-%d: the record at offset %d is not the source's"
+    return "partition %s-%d: the record at offset %d differs from the source"
         .formatted(topic, partition, fromOffset);
   }
 }

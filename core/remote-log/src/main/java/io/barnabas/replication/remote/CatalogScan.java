@@ -211,7 +211,7 @@ public record CatalogScan(Shard shard, RemotePartition objects, Catalog catalog)
   }
 
   String lackOf(Extent segment) {
-    return "%s lacks an object of the offsets %d to %d"
+    return "%s is missing an object for offsets %d to %d"
         .formatted(objects.prefix(), segment.baseOffset(), segment.endOffset() - 1);
   }
 

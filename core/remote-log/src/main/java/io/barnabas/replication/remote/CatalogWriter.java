@@ -277,7 +277,7 @@ final class CatalogWriter {
    */
   private CompletionStage<Void> cut(Catalog catalog, long start, long common) {
     LOG.warn(
-        "Partition {} matches remote storage up to offset {} of {}, and goes on at {}: {}. The old catalog is kept as {}*.diverged",
+        "Partition {} matches remote storage only up to offset {} of {}, and continues at offset {}: {}. The old catalog is kept as {}*.diverged",
         local.topicPartition(),
         common,
         catalog.endOffset(),

@@ -172,9 +172,9 @@ final class LogBackup {
     plan(at, packs);
     long from = Math.max(at.startOffset, savedEnd());
     if (!head().extents().isEmpty() && head().endOffset() > at.stableOffset) {
-      at.giveUp("its leader has yet to learn what is committed");
+      at.giveUp("its leader does not know the high watermark yet");
     } else if (local.cleanedOffset() > at.stableOffset) {
-      at.giveUp("it was compacted beyond the cut");
+      at.giveUp("it was compacted beyond the restore point's offset");
     } else if (tail.size() >= MAX_PIECES) {
       at.giveUp("a transaction is open at offset " + at.stableOffset);
     } else if (isOutdated() || (!head().extents().isEmpty() && from < local.logStartOffset())) {

@@ -53,7 +53,10 @@ final class ObjectRepair {
     return Stream.of(missing, corrupt)
         .filter(it -> it.endOffset > log.startOffset())
         .findFirst()
-        .map(it -> it.cause + ", which are remote only: put it back, or delete those records");
+        .map(
+            it ->
+                it.cause
+                    + ", which exist only in the bucket: restore the object, or delete those records");
   }
 
   CompletionStage<Void> run() {
@@ -137,7 +140,7 @@ final class ObjectRepair {
         failure -> {
           unreadBytes = 0;
           String cause =
-              "%s. It has the offsets %d to %d"
+              "%s. The object holds offsets %d to %d"
                   .formatted(failure.getMessage(), readOffset, segment.endOffset() - 1);
           return repair(scan, segment, cause, it -> passOver(segment, it));
         });

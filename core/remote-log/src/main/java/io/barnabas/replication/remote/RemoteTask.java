@@ -76,7 +76,7 @@ final class RemoteTask {
 
   void requireCurrent() {
     if (isEnded) {
-      throw new LogException.Unavailable("the replica has another role");
+      throw new LogException.Unavailable("the replica's role has changed");
     }
   }
 

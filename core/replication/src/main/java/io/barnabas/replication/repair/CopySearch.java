@@ -274,7 +274,7 @@ final class CopySearch {
   private <T> CompletionStage<T> onLane(DiskWork<T> work) {
     return isWanted.getAsBoolean()
         ? lane.submit(work)
-        : CompletableFuture.failedStage(new IOException("the repair was given up"));
+        : CompletableFuture.failedStage(new IOException("the repair was cancelled"));
   }
 
   private ErrorCode errorOf(int peer, PartitionData answer) {

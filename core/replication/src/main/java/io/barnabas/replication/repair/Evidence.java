@@ -210,7 +210,7 @@ final class Evidence {
     if (comparison.findsNoneBetter(own, assignment) && isOpen) {
       if (doubt.isLikely()) {
         LOG.error(
-            "Partition {} goes on at offset {}, as no replica has more; later records may be lost: {}",
+            "Partition {} continues at offset {}, as no replica has a longer log; later records may be lost: {}",
             identity.get().topicPartition(),
             own.end().offset(),
             doubt.reason());

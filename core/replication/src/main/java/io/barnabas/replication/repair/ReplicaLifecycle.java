@@ -838,12 +838,14 @@ public final class ReplicaLifecycle {
             log.config().flush().journaled() ? stored.highWatermark() : 0);
     if (log.logEndOffset() < durableOffset) {
       noteLoss(
-          "%s ends at offset %d, and was durable up to %d"
+          "%s ends at offset %d, but was durable up to %d"
               .formatted(identity().folder(), log.logEndOffset(), durableOffset));
     }
     int epoch = log.leaderEpochs().latest().orElse(-1);
     if (epoch > assignment().leaderEpoch() && assignment().replicas().size() > 1) {
-      String text = "%s has epoch %d, which never began".formatted(LeaderEpochs.FILE_NAME, epoch);
+      String text =
+          "%s has epoch %d, which is above the current leader epoch"
+              .formatted(LeaderEpochs.FILE_NAME, epoch);
       noteDamage(new Fault.Corrupt(new Corruption.EpochMismatch(log.logEndOffset(), text)), null);
     }
     boolean isAsBefore = restore.onOpened(log);
@@ -1031,7 +1033,10 @@ public final class ReplicaLifecycle {
             : 0;
     boolean hasRoom = neededBytes <= Math.max(0, host.roomBytes());
     if (result instanceof Result.StartIsGone || (!hasRoom && sought.isAtStart())) {
-      acceptStart(hasRoom ? "no replica has its first segment" : "its disk lacks room for more");
+      acceptStart(
+          hasRoom
+              ? "no replica has its first segment"
+              : "its disk has no space to fetch the missing segments");
     } else if (!hasRoom || result instanceof Result.NotFound) {
       boolean isDecided = !result.equals(new Result.NotFound(false));
       if (sought.corruption() instanceof Corruption.InSegment found) {
@@ -1221,7 +1226,10 @@ public final class ReplicaLifecycle {
       return;
     }
     Quarantine aside = evidence.quarantine(done);
-    LOG.info("Replica of {} is repaired; what was set aside is in {}", partition(), aside.folder());
+    LOG.info(
+        "Replica of {} is repaired; any replaced files are kept in {}",
+        partition(),
+        aside.folder());
     if (evidence.isReplaceable()) {
       Stages.watch(change(aside::deleteEarlier));
     }

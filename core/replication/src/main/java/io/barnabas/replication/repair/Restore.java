@@ -55,7 +55,7 @@ final class Restore {
   private boolean isRefilled;
   private @Nullable Task lookup;
   private @Nullable Sealed sealed;
-  private String cause = "it is being asked";
+  private String cause = "checking the bucket";
 
   /** The result of sealing the remote log in a leader epoch. */
   private record Sealed(int epoch, long endOffset, long timeNs) {}
@@ -177,14 +177,14 @@ final class Restore {
     boolean isOptional = end.endOffset() == 0 || life.assignment().eligibility().allowsUnclean();
     if (isOptional && nowNs() - end.timeNs() >= PATIENCE_NS) {
       LOG.error(
-          "Partition {} goes on at offset {}, and groups that are beyond it will skip records: {}",
+          "Partition {} continues at offset {}; groups with higher committed offsets will skip records: {}",
           life.partition(),
           end.endOffset(),
           failure.getMessage());
       return Stages.done();
     }
     cause =
-        "groups must first be moved back to offset %d, but %s. unclean.leader.election.enable=true on the topic ends the wait"
+        "group offsets must first be reset to %d, but %s. unclean.leader.election.enable=true on the topic ends the wait"
             .formatted(end.endOffset(), failure.getMessage());
     LOG.warn("Partition {} waits: {}", life.partition(), cause);
     life.review();
@@ -203,7 +203,7 @@ final class Restore {
     LOG.error(
         "Partition {} {}: {}",
         life.partition(),
-        goesOn ? "goes on empty" : "waits for the bucket",
+        goesOn ? "continues with no data" : "waits for the bucket",
         cause);
     life.review();
     return goesOn ? completedStage(0L) : failedStage(failure);

@@ -103,7 +103,7 @@ final class GoogleTokens extends HttpTransport {
     } catch (IOException | RuntimeException e) {
       // The parser's message may quote the key.
       throw new ObjectStoreException(
-          Reason.MISCONFIGURED, source + " does not give Google credentials in JSON");
+          Reason.MISCONFIGURED, source + " does not contain Google credentials in JSON");
     }
   }
 

@@ -127,6 +127,6 @@ abstract class HttpBucket implements Bucket {
   }
 
   static ObjectStoreException incompleteListing() {
-    return new ObjectStoreException(Reason.UNAVAILABLE, "the answer is not a complete listing");
+    return new ObjectStoreException(Reason.UNAVAILABLE, "the response is not a complete listing");
   }
 }

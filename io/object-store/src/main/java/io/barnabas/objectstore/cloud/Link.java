@@ -117,7 +117,8 @@ final class Link implements SdkHttpClient {
             Map.of(
                 "ssl.truststore.location", store.location(), "ssl.truststore.type", store.type()));
     store.password().ifPresent(it -> settings.put("ssl.truststore.password", it.text()));
-    String problem = "it shows no certificate; is remote.storage.ssl.truststore.password set?";
+    String problem =
+        "the trust store has no readable certificate; is remote.storage.ssl.truststore.password set?";
     try {
       X509TrustManager trust = JdkTls.load(TlsSettings.from(settings::get)).trustManager();
       if (trust.getAcceptedIssuers().length > 0) {
@@ -229,7 +230,7 @@ final class Link implements SdkHttpClient {
       throw new ObjectStoreException(
           Reason.DENIED,
           proxy
-              + " refuses the login (HTTP 407); check "
+              + " rejected the credentials (HTTP 407); check "
               + (proxy.source().equals(PROXY_SETTING)
                   ? "remote.storage.proxy.username and remote.storage.proxy.password"
                   : "its user and password"));
@@ -254,7 +255,7 @@ final class Link implements SdkHttpClient {
       return failure;
     }
     ForwardProxy proxy = route.proxy().get();
-    String problem = "is not reached through " + proxy;
+    String problem = "can't be reached through " + proxy;
     if (route.way() == Routes.Way.FALLBACK) {
       problem += ", nor directly";
     } else if (!proxy.source().equals(PROXY_SETTING)) {

@@ -36,7 +36,7 @@ record Refusal(int status, String code, String message) {
       case "PublicEndpointForbidden" ->
           failure(
               Reason.MISCONFIGURED,
-              "Alibaba closes its public endpoint in mainland China to accounts since March 2025; run the brokers in the bucket's region, and set remote.storage.s3.endpoint=https://s3.oss-REGION-internal.aliyuncs.com");
+              "Alibaba blocks its public endpoint in mainland China for accounts created since March 2025; run the brokers in the bucket's region, and set remote.storage.s3.endpoint=https://s3.oss-REGION-internal.aliyuncs.com");
       case "SecondLevelDomainForbidden" ->
           failure(
               Reason.MISCONFIGURED,

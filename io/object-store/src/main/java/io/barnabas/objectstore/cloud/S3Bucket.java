@@ -163,7 +163,7 @@ public final class S3Bucket extends HttpBucket {
               noteVersion(answer.versionId());
               return reader.read(answer.sdkHttpResponse(), body);
             } catch (IOException e) {
-              throw RetryableException.create("the answer broke off: " + e.getMessage(), e);
+              throw RetryableException.create("the response was interrupted: " + e.getMessage(), e);
             } catch (ObjectStoreException e) {
               body.abort(); // closing would download the rest
               throw e;

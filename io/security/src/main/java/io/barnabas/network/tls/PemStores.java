@@ -76,7 +76,7 @@ public final class PemStores {
     String text = String.join("", certificates);
     if (text.isEmpty()) {
       throw new InvalidTlsException(
-          "The trust store shows no certificate: check ssl.truststore.password");
+          "No certificate was found in the trust store: check ssl.truststore.password");
     }
     if (MessageWriter.canWrite(text)) {
       settings.keySet().removeIf(it -> it.startsWith("ssl.truststore."));

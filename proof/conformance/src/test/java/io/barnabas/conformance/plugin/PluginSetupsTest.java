@@ -76,7 +76,8 @@ class PluginSetupsTest {
         Eventually.holds(
             () -> outputOf(broker).contains(plugin + " failed"), () -> outputOf(broker));
       }
-      assertThatThrownBy(asked.getLast()::get).hasMessageContaining("Rules did not answer in time");
+      assertThatThrownBy(asked.getLast()::get)
+          .hasMessageContaining("Rules did not respond in time");
       stuck.forEach(it -> it.close(Duration.ZERO));
       newTopics(ann, "afterwards").get();
       assertThat(ann.listTopics().names().get()).containsExactly("afterwards");

@@ -39,7 +39,7 @@ final class KeptDrain {
         new AlterConfigOp(new ConfigEntry("balancer.enable", "true"), AlterConfigOp.OpType.SET);
     var all = new ConfigResource(ConfigResource.Type.BROKER, "");
     cluster.ask(admin -> admin.incrementalAlterConfigs(Map.of(all, List.of(enable))).all());
-    assertThat(drain("--timeout 0").errors()).contains("The drain goes on");
+    assertThat(drain("--timeout 0").errors()).contains("The drain continues");
     checkSpareTakesNothing();
   }
 

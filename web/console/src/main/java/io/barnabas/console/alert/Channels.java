@@ -40,7 +40,8 @@ final class Channels {
     channel.check();
     reload();
     if (outbox.channels().size() >= MAX_CHANNELS) {
-      throw new BadRequestException("there are " + MAX_CHANNELS + " channels; remove one first");
+      throw new BadRequestException(
+          "there are " + MAX_CHANNELS + " channels already, which is the limit; remove one first");
     }
     history.ask(
         it -> {

@@ -17,7 +17,7 @@ public record LagThreshold(String group, long maxLag, long maxLagSeconds) {
   public LagThreshold {
     if (group == null || group.isEmpty() || group.length() > GroupCheck.MAX_ID_CHARS) {
       throw new BadRequestException(
-          "a threshold names a group in up to " + GroupCheck.MAX_ID_CHARS + " characters");
+          "a threshold needs a group id of at most " + GroupCheck.MAX_ID_CHARS + " characters");
     }
     if (maxLag < 0 || maxLagSeconds < 0 || (maxLag == 0 && maxLagSeconds == 0)) {
       throw new BadRequestException("a threshold needs maxLag or maxLagSeconds above 0");

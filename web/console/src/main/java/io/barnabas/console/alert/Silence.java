@@ -13,7 +13,7 @@ public record Silence(String about, long untilMs) {
 
   public Silence {
     if (about == null || about.isBlank() || about.length() > MAX_CHARS) {
-      throw new BadRequestException("a silence names an alert, or * for all");
+      throw new BadRequestException("a silence needs the name of an alert, or * for all alerts");
     }
   }
 

@@ -61,7 +61,7 @@ public record Racks(Cluster cluster) {
         shown.put(it.name(), it.value());
       } else if (it.name().startsWith("balancer.")) {
         throw new ClientException(
-            "Apache Kafka hides the drains: name a Barnabas broker in --bootstrap-server");
+            "Apache Kafka brokers do not report which brokers are draining: name a Barnabas broker in --bootstrap-server");
       }
     }
     return ClusterState.DRAINING.read(shown);

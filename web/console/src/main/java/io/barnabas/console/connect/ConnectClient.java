@@ -129,7 +129,7 @@ record ConnectClient(ConnectAddress address) {
   /** Encodes the name as a single path segment. */
   private static String segment(String connector) {
     if (connector.matches("\\.{0,2}")) {
-      throw new BadRequestException("'" + connector + "' is no name of a connector");
+      throw new BadRequestException("'" + connector + "' is not a valid connector name");
     }
     return URLEncoder.encode(connector, UTF_8).replace("+", "%20");
   }

@@ -19,7 +19,8 @@ record ConnectorConfig(SortedMap<String, @Nullable String> values) {
   record Changes(Map<String, @Nullable String> values) {
     Changes {
       if (values == null || values.isEmpty()) {
-        throw new BadRequestException("values names the settings to change");
+        throw new BadRequestException(
+            "the field values must contain at least one setting to change");
       }
     }
   }

@@ -40,7 +40,9 @@ interface ImportTimes {
                       .collect(
                           Collectors.toMap(
                               ConfigEntry::name, it -> String.valueOf(it.value()).strip())));
-      default -> throw new BadRequestException("times is now or keep, not '" + choice + "'");
+      default ->
+          throw new BadRequestException(
+              "the parameter times must be now or keep, not '" + choice + "'");
     };
   }
 

@@ -12,7 +12,9 @@ enum Isolation {
     return switch (request.text("isolation")) {
       case "", "read_committed" -> READ_COMMITTED;
       case "read_uncommitted" -> READ_UNCOMMITTED;
-      default -> throw new BadRequestException("isolation is read_committed or read_uncommitted");
+      default ->
+          throw new BadRequestException(
+              "the parameter isolation must be read_committed or read_uncommitted");
     };
   }
 }

@@ -81,7 +81,7 @@ record MessageLineParser(String line, JsonParser parser) {
     if (parser.hasToken(JsonToken.VALUE_NULL) || text.equals("-1")) {
       return null;
     }
-    require(text.matches("\\d{1,9}"), "the partition is a number from 0 on");
+    require(text.matches("\\d{1,9}"), "the partition must be a non-negative integer");
     return Integer.valueOf(text);
   }
 
@@ -134,13 +134,13 @@ record MessageLineParser(String line, JsonParser parser) {
         headers.add(header());
       }
     } else {
-      require(parser.hasToken(JsonToken.VALUE_NULL), "headers are an object or an array");
+      require(parser.hasToken(JsonToken.VALUE_NULL), "headers must be an object or an array");
     }
     return headers;
   }
 
   private Header header() throws IOException {
-    String form = "a header is an object with a name and a value";
+    String form = "a header must be an object with a name and a value";
     require(parser.hasToken(JsonToken.START_OBJECT), form);
     String name = null;
     Bytes value = null;

@@ -24,7 +24,7 @@ enum Partitioning {
       case "" -> KEEP_IF_POSSIBLE;
       case "keep" -> KEEP;
       case "key" -> BY_KEY;
-      default -> throw new BadRequestException("partitions is keep or key");
+      default -> throw new BadRequestException("the parameter partitions must be keep or key");
     };
   }
 

@@ -295,7 +295,7 @@ public final class CodeFlow {
     UserGroups groups = groupsIn(claims).orElse(UserGroups.NONE);
     if (!groups.isComplete()) {
       throw refusal(
-          "the claim %s of %s is no list of names, so ACLs that deny a group could be missed. Microsoft Entra leaves the groups out above 200: have it send only those that are assigned to the application",
+          "the claim %s of %s is not a list of names, so ACLs that deny a group could be missed. Microsoft Entra omits the groups of a user who has more than 200: configure it to send only the groups assigned to the application",
           settings.groupsClaim(), name);
     }
     Object person =

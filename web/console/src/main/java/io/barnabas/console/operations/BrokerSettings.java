@@ -44,7 +44,8 @@ final class BrokerSettings {
   record Changes(Map<String, @Nullable String> values, boolean isClusterWide) {
     Changes {
       if (values == null || values.isEmpty()) {
-        throw new BadRequestException("values names the settings to change");
+        throw new BadRequestException(
+            "the field values must contain at least one setting to change");
       }
     }
   }

@@ -94,7 +94,7 @@ final class Reassignments {
   record Target(List<Integer> replicas) {
     Target {
       if (replicas == null || replicas.isEmpty() || replicas.stream().anyMatch(Objects::isNull)) {
-        throw new BadRequestException("replicas lists the ids of brokers");
+        throw new BadRequestException("the field replicas must be a non-empty list of broker ids");
       }
     }
   }

@@ -193,7 +193,7 @@ public final class HttpCaller implements AutoCloseable {
       throw CallException.timeout(deadline);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("was not waited for: the console is closing", e);
+      throw new IOException("did not respond before the console shut down", e);
     } finally {
       response.cancel(true);
     }

@@ -63,15 +63,16 @@ public record Url(
     Matcher form = FORM.matcher(text.strip());
     require(
         form.matches() && form.group(1).matches("(?i)" + plain + "s?"),
-        "an address begins with %s:// or %<ss://".formatted(plain));
+        "the URL must begin with %s:// or %<ss://".formatted(plain));
     String login = Objects.requireNonNullElse(form.group(2), "");
     require(
         (login + form.group(3) + form.group(4)).chars().noneMatch(Character::isWhitespace),
-        "an address has no white space; write a space as %20");
+        "the URL must not contain white space; write a space as %20");
     Matcher server = SERVER.matcher(form.group(3));
     require(
         server.matches() && !form.group(3).contains(","),
-        "an address has one host and one port, and an IPv6 address is in brackets; " + ENCODE);
+        "the URL must have one host and at most one port, with an IPv6 address in brackets; "
+            + ENCODE);
     String[] account = login.split(":", 2);
     Url url =
         new Url(
@@ -102,11 +103,11 @@ public record Url(
       require(!it.path.contains("@"), ENCODE);
       require(
           !it.path.matches(".*(,|://).*"),
-          "a list has commas, and http:// or https:// before each address");
-      require(it.query.length() <= 1, "the address of an API has no query; " + ENCODE);
+          "separate the URLs with commas, and begin each with http:// or https://");
+      require(it.query.length() <= 1, "the URL of an API must have no query; " + ENCODE);
       require(
           Set.of(CERTIFICATE).containsAll(it.options.keySet()),
-          "the only option behind # is certificate; " + ENCODE);
+          "the only option allowed after # is certificate; " + ENCODE);
       String base = it.path.replaceAll("/+$", "");
       urls.add(new Url(it.scheme, it.user, it.password, it.host, it.port, base, "", it.options));
     }
@@ -140,7 +141,8 @@ public record Url(
       host = "";
     }
     require(
-        host.matches("\\[.*|\\w[\\w.-]*"), "an address has a host name or an IP address after //");
+        host.matches("\\[.*|\\w[\\w.-]*"),
+        "the URL must have a host name or an IP address after //");
     return host;
   }
 
@@ -149,7 +151,7 @@ public record Url(
       return -1;
     }
     int port = text.matches("\\d{1,5}") ? Integer.parseInt(text) : 0;
-    require(port > 0 && port <= MAX_PORT, "a port is a number from 1 to 65535; " + ENCODE);
+    require(port > 0 && port <= MAX_PORT, "the port must be a number from 1 to 65535; " + ENCODE);
     return port;
   }
 
@@ -187,7 +189,7 @@ public record Url(
     } else {
       require(
           !scheme.equals("https") || hasStandardHost(),
-          "Java checks no certificate against such a host name; use another name, or add"
+          "Java can't verify a certificate for a non-standard host name, such as one with an underscore; use another name, or add"
               + " #certificate= and the certificate's SHA-256 fingerprint");
     }
   }

@@ -105,7 +105,8 @@ public final class QueueRoutes {
   private Answer resend(Request request) {
     Resend wish = request.body(Resend.class);
     if (!resending.tryAcquire()) {
-      throw new BadRequestException("dead letters are being sent just now; try again later");
+      throw new BadRequestException(
+          "another resend of dead letters is in progress; try again later");
     }
     try {
       return Answer.json(clients.ask(client -> resend(client, request.name("group"), wish)));

@@ -284,7 +284,8 @@ record RegistryClient(RegistryConnection connection) implements SchemaCatalog {
     try {
       return JSON.readTree(response.body());
     } catch (StreamConstraintsException _) {
-      throw connection.failure("sent more than " + MAX_TOKENS + " JSON tokens, or too deep ones");
+      throw connection.failure(
+          "sent more than " + MAX_TOKENS + " JSON tokens, or JSON that is nested too deeply");
     } catch (IOException _) {
       throw foreign();
     }

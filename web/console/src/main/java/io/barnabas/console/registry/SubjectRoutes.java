@@ -73,7 +73,7 @@ public final class SubjectRoutes {
       List<SchemaReference> complete = new ArrayList<>();
       for (SchemaReference it : references == null ? List.<SchemaReference>of() : references) {
         if (it == null || it.name() == null || it.subject() == null) {
-          throw new BadRequestException("a reference has a name, a subject and a version");
+          throw new BadRequestException("a reference must have a name, a subject and a version");
         }
         complete.add(it);
       }

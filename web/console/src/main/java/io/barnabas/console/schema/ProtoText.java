@@ -38,7 +38,7 @@ record ProtoText(FileDescriptor file) {
       }
       return new ProtoText(parsed.descriptor());
     } catch (InvalidSchemaException e) {
-      throw new IOException("this is no complete .proto file: " + e.getMessage(), e);
+      throw new IOException("invalid or incomplete .proto file: " + e.getMessage(), e);
     }
   }
 

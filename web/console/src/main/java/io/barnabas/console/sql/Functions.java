@@ -39,7 +39,7 @@ record Functions(Cursor cursor, ExpressionParser expressions) {
     int at = cursor.peek().at();
     Expression value = expressions.value();
     if (value.hasAggregate()) {
-      throw new BrokenQueryException("an aggregate can't be taken of an aggregate", at);
+      throw new BrokenQueryException("aggregate functions can't be nested", at);
     }
     return new Expression.Aggregate(function, value, isDistinct);
   }

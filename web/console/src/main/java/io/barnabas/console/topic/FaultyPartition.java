@@ -44,7 +44,7 @@ public record FaultyPartition(String topic, @JsonUnwrapped PartitionState state)
           }
           default ->
               throw new BadRequestException(
-                  "fault is WITHOUT_LEADER, UNDER_MIN_ISR, UNDER_REPLICATED or TOO_FEW_RACKS");
+                  "the parameter fault must be WITHOUT_LEADER, UNDER_MIN_ISR, UNDER_REPLICATED or TOO_FEW_RACKS");
         };
     return new Paging(request).page(found, it -> it.topic + "-" + it.state.partition(), Map.of());
   }

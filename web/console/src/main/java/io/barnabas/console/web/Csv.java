@@ -43,7 +43,7 @@ public final class Csv {
     return switch (request.text("format")) {
       case "", "json" -> false;
       case "csv" -> true;
-      default -> throw new BadRequestException("format is json or csv");
+      default -> throw new BadRequestException("the parameter format must be json or csv");
     };
   }
 

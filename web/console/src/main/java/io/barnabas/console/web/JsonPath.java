@@ -36,7 +36,7 @@ public record JsonPath(List<String> steps) {
     for (int at = 0; at < path.length(); at = step.end()) {
       if (!step.region(at, path.length()).lookingAt()) {
         throw new BadRequestException(
-            "'" + text + "' is no path to one field, such as customer.name or $.items[0].id");
+            "'" + text + "' is not a path to one field, such as customer.name or $.items[0].id");
       }
       IntStream.rangeClosed(1, step.groupCount())
           .mapToObj(step::group)

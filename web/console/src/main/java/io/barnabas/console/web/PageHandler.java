@@ -128,7 +128,7 @@ final class PageHandler implements HttpServer.Handler {
       return Answer.refusal(422, String.valueOf(e.getMessage()));
     } catch (IOException | RuntimeException failure) {
       Exchange.logFailure(head, failure);
-      return Answer.refusal(500, "this failed, and the broker's log says more: " + failure);
+      return Answer.refusal(500, "internal error; the broker's log has the details: " + failure);
     }
   }
 

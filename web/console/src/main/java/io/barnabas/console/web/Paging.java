@@ -67,7 +67,7 @@ public final class Paging {
     String column = request.text("sort");
     Comparator<T> order = columns.get(column);
     if (order == null && !column.isEmpty()) {
-      throw new BadRequestException("there is no order by " + column);
+      throw new BadRequestException("unknown sort column " + column);
     }
     return order == null ? rows : rows.sorted(request.flag("down") ? order.reversed() : order);
   }

@@ -100,7 +100,8 @@ record SubjectReads(Registry registry) {
     List<String> keys = request.parameters("key");
     List<String> values = request.parameters("value");
     if (keys.size() != values.size()) {
-      throw RegistryError.BAD_REQUEST.because("Each parameter key needs a parameter value");
+      throw RegistryError.BAD_REQUEST.because(
+          "Each 'key' parameter needs a matching 'value' parameter");
     }
     boolean withDeleted = request.flag("deleted");
     RegistryState state = target.state();

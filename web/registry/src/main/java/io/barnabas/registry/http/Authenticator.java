@@ -63,7 +63,11 @@ final class Authenticator {
         names
             .nameOf(certified.get())
             .orElseThrow(
-                () -> refused(address, "No rule fits the certificate of " + certified.get()));
+                () ->
+                    refused(
+                        address,
+                        "No rule in ssl.principal.mapping.rules matches the certificate of "
+                            + certified.get()));
     return loggedIn(caller(user, address, () -> true));
   }
 

@@ -168,7 +168,10 @@ final class Dispatcher implements HttpServer.Handler {
     String type = Request.mediaType(head.header("Content-Type"));
     if (head.bodyLength() != 0 && !type.isEmpty() && !JSON_TYPE.matcher(type).matches()) {
       throw new HttpError(
-          415, "Unsupported Content-Type '" + type + "': the body must be JSON, and say so");
+          415,
+          "Unsupported Content-Type '"
+              + type
+              + "': the body must be JSON, with a JSON Content-Type");
     }
   }
 

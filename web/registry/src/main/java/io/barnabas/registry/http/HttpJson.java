@@ -89,7 +89,7 @@ public final class HttpJson {
     try (JsonParser parser = STREAMS.createParser(strictly(body))) {
       T result = scan.read(parser);
       if (parser.nextToken() != null) {
-        throw new HttpError(400, "Invalid JSON: more follows the document");
+        throw new HttpError(400, "Invalid JSON: unexpected content after the document");
       }
       return result;
     } catch (JsonProcessingException | CharacterCodingException | NumberFormatException e) {

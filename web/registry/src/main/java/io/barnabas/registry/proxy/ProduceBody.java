@@ -170,11 +170,11 @@ final class ProduceBody {
       throw new HttpError(
           422,
           record()
-              + " takes a text in one of schedule_delay, schedule_at and schedule_cancel, and perhaps a schedule_id");
+              + " must have a string in one of schedule_delay, schedule_at and schedule_cancel, and may have a schedule_id");
     }
     if (headers.size() > MAX_SCHEDULED_RECORDS) {
       throw new HttpError(
-          413, "A request can schedule %d records".formatted(MAX_SCHEDULED_RECORDS));
+          413, "A request can schedule at most %d records".formatted(MAX_SCHEDULED_RECORDS));
     }
     try {
       if (name.equals(ScheduleHeaders.DELAY)) {

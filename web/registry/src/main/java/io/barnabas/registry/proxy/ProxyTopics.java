@@ -158,7 +158,7 @@ final class ProxyTopics {
   /** Parses a partition number from a path or query parameter. */
   static int index(String text) {
     if (!text.matches("\\d{1,9}")) {
-      throw new HttpError(40402, "Partition not found: a partition is a number from 0");
+      throw new HttpError(40402, "Partition not found: a partition must be a non-negative integer");
     }
     return Integer.parseInt(text);
   }

@@ -74,7 +74,7 @@ final class RecordStream {
     authorize();
     TopicView topic = route.topics().existing(request.path("topic"));
     if (!topic.id().toString().equals(position.topicId())) {
-      throw new HttpError(40401, "The topic was deleted, and created anew");
+      throw new HttpError(40401, "The topic was deleted and recreated");
     }
     List<Integer> partitions = StreamRoute.partitions(request, topic);
     List<Integer> added =

@@ -133,7 +133,7 @@ final class SharedProducer {
           new ClientException(
               ClientException.Kind.BUFFER_FULL,
               results.isStalled()
-                  ? "not written, since the records before it were not"
+                  ? "not written, because an earlier record of the request failed"
                   : "not written: the proxy's buffer of %d bytes is full"
                       .formatted(config.batching().bufferBytes()));
       while (results.count() < count) {

@@ -56,7 +56,7 @@ record StreamRoute(
     StreamPosition resumed = StreamPosition.parse(lastId.get());
     if (!resumed.topicId().equals(topic.id().toString())) {
       throw new HttpError(
-          41601, "Last-Event-ID is of another topic, or of a deleted one of this name");
+          41601, "Last-Event-ID belongs to another topic, or to a deleted topic with this name");
     }
     if (!partitions.containsAll(resumed.offsets().keySet())) {
       throw new HttpError(400, "Last-Event-ID has partitions that this stream does not read");

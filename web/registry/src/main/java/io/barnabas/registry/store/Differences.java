@@ -109,7 +109,8 @@ record Differences(RegistryState state, ParsedSchemas schemas) {
     StoredVersion served = state.withId(version.context(), version.id()).getLast();
     if (!served.content().text().equals(content.text())) {
       found.add(
-          "%s is served by id as the other text that '%s' has".formatted(name, served.subject()));
+          "%s shares its id with a different schema in '%s', which a lookup by id returns instead"
+              .formatted(name, served.subject()));
     }
     if (content.ruleSet().contains("\"type\":\"ENCRYPT")) {
       found.add(
@@ -135,7 +136,7 @@ record Differences(RegistryState state, ParsedSchemas schemas) {
     if (parsed instanceof ProtobufSchema proto && proto.file().isShifted()) {
       found.add(
           name
-              + " has a message behind a map: a producer that counts the map's entry, and was normalized to this id, needs a new version");
+              + " has a nested message after a map: a producer that got this id through normalization needs a new version if its message indexes count the map's entry type");
     }
     try {
       ParsedSchemas.validate(state, version.parsable());
@@ -162,7 +163,7 @@ record Differences(RegistryState state, ParsedSchemas schemas) {
           .ifPresent(
               it ->
                   found.add(
-                      "versions %d and %d differ in spelling only: a third spelling finds the later one"
+                      "versions %d and %d differ only in formatting: a lookup that matches neither text exactly finds the later version"
                           .formatted(it.version(), version.version())));
       similar.add(version);
       StoredVersion before =

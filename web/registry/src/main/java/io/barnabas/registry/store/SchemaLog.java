@@ -227,7 +227,7 @@ public final class SchemaLog {
   private String send(Route route, ByteBuffer batch, int attempt) {
     try {
       partition.append(route, batch);
-      return "the leader took it for a duplicate";
+      return "the leader dropped the batch as a duplicate";
     } catch (ClientException e) {
       if (!e.isRetriable()
           && !ServerErrorException.isAmong(e, ErrorCode.OUT_OF_ORDER_SEQUENCE_NUMBER)) {
@@ -307,7 +307,7 @@ public final class SchemaLog {
         && view.reader().hasRival()
         && view.reader().foreignEndOffset() > mirroredEnds.applyAsLong(TOPIC)) {
       throw RegistryError.STORE_ERROR.because(
-          "Another registry has written to %s in the last 15 minutes. Stop it, or both may give the same id"
+          "Another registry has written to %s in the last 15 minutes. Stop it, or both may assign the same id to different schemas"
               .formatted(TOPIC));
     }
   }

@@ -118,7 +118,7 @@ final class SchemasPartition {
             .call(() -> locateAtAny(followers))
             .filter(theirs -> theirs.partition().leaderEpoch() > partition.leaderEpoch())
             .isPresent()) {
-      throw retriable("this node has yet to learn who leads " + TOPIC);
+      throw retriable("this node's metadata has a stale leader for " + TOPIC);
     }
   }
 

@@ -146,7 +146,7 @@ public final class Settings {
   private static void requireNoSchemas(RegistryState state, @Nullable String subject) {
     if (subjectsIn(state, subject).anyMatch(state::isLive)) {
       throw RegistryError.NOT_PERMITTED.because(
-          nameOf(subject) + " has schemas; use force=true to import all the same");
+          nameOf(subject) + " has schemas; use force=true to import anyway");
     }
   }
 

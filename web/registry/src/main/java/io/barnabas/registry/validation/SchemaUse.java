@@ -74,7 +74,7 @@ record SchemaUse(
     if (subjects.isEmpty()) {
       return invalid(
           indexes.isEmpty()
-              ? "has no title to name its subject by"
+              ? "has no title, which the subject name strategy needs"
               : "has no message at the indexes " + indexes);
     }
     List<String> accepted =

@@ -70,7 +70,9 @@ final class Bounds {
             .noneMatch(rule -> pattern.equals(rule.assertions.get("pattern")))) {
       reasons.add(
           reader.location,
-          "the reader has the pattern " + pattern + ", and the writer has not the same");
+          "the reader has the pattern "
+              + pattern
+              + ", and the writer does not have the same pattern");
     }
   }
 

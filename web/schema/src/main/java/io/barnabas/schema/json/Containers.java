@@ -50,7 +50,7 @@ record Containers(JsonComparison comparison, Rule reader, Case written, Reasons 
                         reader, rule, "contains", "minContains", "maxContains"))) {
       reasons.add(
           reader.location + "/contains",
-          "the writer has not the same, and a change cannot be compared");
+          "this keyword differs in the writer, and a change to it cannot be compared");
     }
     checkUnevaluated("unevaluatedItems");
   }

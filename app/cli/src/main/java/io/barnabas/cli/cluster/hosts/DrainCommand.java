@@ -178,7 +178,7 @@ public final class DrainCommand implements Callable<Integer> {
       }
       if (left > 0 && Duration.ofNanos(System.nanoTime() - startNs).toSeconds() >= timeoutSeconds) {
         throw new ClientException(
-            "not empty after %d s. The drain goes on; see kafka-reassign-partitions.sh --list and the active controller's log"
+            "not empty after %d s. The drain continues; see kafka-reassign-partitions.sh --list and the active controller's log"
                 .formatted(timeoutSeconds));
       }
     }

@@ -101,7 +101,7 @@ public final class AutoCreation implements ControllerClient.CreationReview {
                 recovery(
                     _ -> {
                       LOG.warn(
-                          "Creating {}, although the source of the mirror link {} does not tell whether it has them",
+                          "Creating {}, although the source of the mirror link {} could not be checked for these topics",
                           names,
                           link.name());
                       return Set.of();

@@ -55,7 +55,8 @@ record ShareCall(Call<?> call, SharePartitions partitions, ShareSessions.Member 
         groupId,
         () -> {
           if (memberId == null || memberId.isEmpty() || memberId.length() > MAX_MEMBER_ID_LENGTH) {
-            throw invalidRequest("A member id has 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
+            throw invalidRequest(
+                "A member id must have 1 to " + MAX_MEMBER_ID_LENGTH + " characters");
           }
           return action.apply(
               new ShareCall(call, partitions, new ShareSessions.Member(groupId, memberId)));

@@ -105,11 +105,11 @@ public record ShareFetchHandler(
       throw invalidRequest("A ShareFetch that renews must not ask for records");
     }
     if (acknowledges && request.shareSessionEpoch() == ShareSessions.OPENING_EPOCH) {
-      throw invalidRequest("A ShareFetch that opens a session has nothing to acknowledge");
+      throw invalidRequest("A ShareFetch that opens a session must not contain acknowledgements");
     }
     if (request.shareAcquireMode() != BATCH_OPTIMIZED
         && request.shareAcquireMode() != RECORD_LIMIT) {
-      throw invalidRequest("There is no acquire mode " + request.shareAcquireMode());
+      throw invalidRequest("Unknown acquire mode " + request.shareAcquireMode());
     }
   }
 

@@ -86,7 +86,7 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
     }
     int epoch = committer.generationOrEpoch();
     if (epoch > member.epoch()) {
-      throw stale(member, "epoch " + epoch + " is newer than the member's " + member.epoch());
+      throw stale(member, "epoch " + epoch + " is newer than the member epoch " + member.epoch());
     }
     return epoch == member.epoch()
         ? PartitionCommitCheck.PASS
@@ -101,10 +101,11 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
     Integer since = ownedSince(member, topic, partition);
     String name = topic + "-" + partition;
     if (since == null) {
-      throw stale(member, name + " is not the member's");
+      throw stale(member, name + " is not assigned to the member");
     }
     if (epoch < since) {
-      throw stale(member, name + " is the member's since epoch " + since + ", not " + epoch);
+      throw stale(
+          member, name + " was assigned to the member in epoch " + since + ", not " + epoch);
     }
   }
 
@@ -123,7 +124,8 @@ public abstract class EpochGroup<M extends EpochMember, T> implements Group {
     }
     M member = requireMember(memberId == null ? "" : memberId);
     if (memberEpoch != member.epoch()) {
-      throw stale(member, "epoch " + memberEpoch + " is not the member's " + member.epoch());
+      throw stale(
+          member, "epoch " + memberEpoch + " does not match the member epoch " + member.epoch());
     }
   }
 

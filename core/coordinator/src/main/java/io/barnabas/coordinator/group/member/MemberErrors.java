@@ -33,7 +33,7 @@ public final class MemberErrors {
   public static RefusedException fencedEpoch(int epoch, int memberEpoch) {
     return new RefusedException(
         ErrorCode.FENCED_MEMBER_EPOCH,
-        "epoch %d is not the member's %d; it must give up its partitions and rejoin"
+        "epoch %d does not match the member epoch %d; the member must give up its partitions and rejoin"
             .formatted(epoch, memberEpoch));
   }
 

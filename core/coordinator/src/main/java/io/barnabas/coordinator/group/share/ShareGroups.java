@@ -105,7 +105,7 @@ public final class ShareGroups implements GroupProtocol {
       throw MemberErrors.invalid("a joining member must subscribe to topics");
     }
     if (request.memberEpoch() < LEAVE_EPOCH) {
-      throw MemberErrors.invalid("there is no member epoch " + request.memberEpoch());
+      throw MemberErrors.invalid("invalid member epoch " + request.memberEpoch());
     }
   }
 

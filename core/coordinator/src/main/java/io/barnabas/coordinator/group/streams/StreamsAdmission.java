@@ -33,10 +33,10 @@ final class StreamsAdmission {
       throw invalid("a member must send its topology when it joins, and only then");
     }
     if (epoch == CurrentAssignment.STATIC_LEFT && request.instanceId() == null) {
-      throw invalid("only a member with an instance id can leave for a while");
+      throw invalid("only a member with an instance id can leave temporarily");
     }
     if (epoch < CurrentAssignment.STATIC_LEFT) {
-      throw invalid("there is no member epoch " + epoch);
+      throw invalid("invalid member epoch " + epoch);
     }
   }
 

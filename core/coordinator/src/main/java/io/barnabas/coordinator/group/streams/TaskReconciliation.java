@@ -45,7 +45,7 @@ record TaskReconciliation(
     if (owned == null || !owned.isEmpty()) {
       throw new RefusedException(
           ErrorCode.FENCED_MEMBER_EPOCH,
-          "the member's state is unknown; it must give up its tasks and join anew");
+          "the member's state is unknown; it must give up its tasks and rejoin");
     }
     return towardsTarget(change.targetEpoch());
   }

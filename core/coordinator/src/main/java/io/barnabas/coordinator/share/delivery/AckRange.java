@@ -36,7 +36,7 @@ public record AckRange(long firstOffset, long lastOffset, Type type) {
     for (Batch batch : batches) {
       require(batch.firstOffset <= batch.lastOffset, "ends before it begins");
       require(batch.firstOffset >= previousLast, "overlaps the one before it");
-      require(batch.lastOffset < Long.MAX_VALUE, "ends behind the last possible offset");
+      require(batch.lastOffset < Long.MAX_VALUE, "ends beyond the last possible offset");
       int count = batch.types.size();
       require(
           count == 1 || (count > 1 && batch.lastOffset - batch.firstOffset == count - 1),

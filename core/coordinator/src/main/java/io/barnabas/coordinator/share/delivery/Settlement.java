@@ -33,7 +33,7 @@ record Settlement(RecordWindow window, ShareSettings settings, ShareCounters cou
 
   private void check(String memberId, long first, AckRange range, long previousLast) {
     if (range.lastOffset() >= window.endOffset() && window.spans().offsets() > 0) {
-      throw refusal(ErrorCode.INVALID_REQUEST, range, "reach behind the acquired records");
+      throw refusal(ErrorCode.INVALID_REQUEST, range, "extend beyond the acquired records");
     }
     long held =
         window.spans().within(first, range.lastOffset()).stream()

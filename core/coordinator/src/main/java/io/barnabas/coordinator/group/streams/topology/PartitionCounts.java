@@ -118,7 +118,7 @@ final class PartitionCounts {
         .filter(it -> fixed.contains(it) || !repartitionTopics.contains(it))
         .forEach(it -> given.put(it, of(it)));
     if (new HashSet<>(given.values()).size() > 1) {
-      note("Topics that are joined must have equally many partitions: " + given);
+      note("Topics that are joined must have the same number of partitions: " + given);
     }
     int count =
         (given.isEmpty() ? names : given.keySet()).stream().mapToInt(this::of).max().orElse(0);
