@@ -16,7 +16,7 @@ import org.springframework.test.context.aot.DisabledInAotMode;
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
 @DisabledInAotMode
-@ExtendWith({BarnabasExtension.class, EmbeddedKafkaHabits.class})
+@ExtendWith({BarnabasExtension.class, EmbeddedKafkaCompatibility.class})
 public @interface EmbeddedBarnabas {
   /** The number of nodes. A cluster of three survives the loss of one node. */
   int count() default 1;

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Inherited
-@ExtendWith({BarnabasExtension.class, EmbeddedKafkaHabits.class})
+@ExtendWith({BarnabasExtension.class, EmbeddedKafkaCompatibility.class})
 public @interface WithBarnabas {
   /** The number of nodes. A cluster of three survives the loss of one node. */
   int nodes() default 1;

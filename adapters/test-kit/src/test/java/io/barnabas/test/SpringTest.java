@@ -294,7 +294,7 @@ class SpringTest {
     assertThat(System.getProperty("spring.embedded.kafka.brokers"))
         .isEqualTo(its.bootstrapServers());
 
-    new EmbeddedKafkaHabits().afterAll(null);
+    new EmbeddedKafkaCompatibility().afterAll(null);
 
     assertThat(System.getProperty("spring.embedded.kafka.brokers"))
         .isEqualTo(cluster.bootstrapServers());

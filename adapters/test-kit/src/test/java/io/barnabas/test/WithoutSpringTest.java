@@ -19,7 +19,7 @@ class WithoutSpringTest {
   @ParameterizedTest
   @CsvSource({
     "spring, BarnabasExtension",
-    "spring, EmbeddedKafkaHabits",
+    "spring, EmbeddedKafkaCompatibility",
     "spring, DeclaredCluster",
     "spring-kafka|kafka-clients, SpringWiring$Customizer",
     "junit, SpringWiring",

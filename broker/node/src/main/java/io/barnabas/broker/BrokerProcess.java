@@ -100,7 +100,7 @@ public final class BrokerProcess {
       broker.metrics().countFailures(network.plugins());
       broker.metrics().countConnections(limits.transport()::connectionUsage);
       Shard home = shards.all().getFirst();
-      home.execute(new IdleCollections(home)::start);
+      home.execute(new PeriodicGcTuner(home)::start);
       return new BrokerProcess(broker, network, shards, diskThreads);
     } catch (RuntimeException | Error e) {
       if (network != null) {

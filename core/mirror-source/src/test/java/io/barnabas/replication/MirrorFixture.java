@@ -44,13 +44,13 @@ abstract class MirrorFixture {
     mirrors.configure(
         Map.of("old", link),
         _ ->
-            new MirrorTerms(
+            new MirrorPartitionMetadata(
                 "old",
                 state,
                 sourceTopicId,
                 sinceMs,
                 hasBegun,
-                MirrorTerms.Reset.PRODUCERS,
+                MirrorPartitionMetadata.Reset.PRODUCERS,
                 -1,
                 -1,
                 MirrorProgress.Gaps.NONE));

@@ -47,7 +47,7 @@ public final class MirrorLog {
   static @Nullable MirrorLog update(
       @Nullable MirrorLog current, Replica replica, PartitionLeader leader) {
     Mirrors mirrors = replica.world().fetches().mirrors();
-    MirrorTerms terms = mirrors.termsOf(replica.log().identity());
+    MirrorPartitionMetadata terms = mirrors.termsOf(replica.log().identity());
     if (terms == null || terms.state() == MirrorState.PROMOTED) {
       if (current != null) {
         current.end();
@@ -83,7 +83,7 @@ public final class MirrorLog {
     return replica.log();
   }
 
-  public Arrivals arrivals() {
+  public BatchArrivalTimes arrivals() {
     return replica.arrivals();
   }
 
@@ -160,11 +160,11 @@ public final class MirrorLog {
    * Aborts the open transactions, which this cluster's coordinators do not know. Completes when the
    * markers are written. Safe to repeat.
    */
-  public CompletionStage<Void> seal(MirrorTerms.Reset reset) {
+  public CompletionStage<Void> seal(MirrorPartitionMetadata.Reset reset) {
     List<RecordBatch> markers = aborts();
-    if (reset != MirrorTerms.Reset.NONE) {
+    if (reset != MirrorPartitionMetadata.Reset.NONE) {
       int epoch =
-          reset == MirrorTerms.Reset.FAILOVER
+          reset == MirrorPartitionMetadata.Reset.FAILOVER
               ? EndTransactionMarker.ofFailover().coordinatorEpoch()
               : 0;
       markers.add(abort(RecordBatch.RESET_PRODUCER_ID, (short) 0, epoch));

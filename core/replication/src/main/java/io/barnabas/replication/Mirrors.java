@@ -10,10 +10,10 @@ public interface Mirrors {
   Mirrors NONE = _ -> null;
 
   /** Null for a partition that never was a mirror. */
-  @Nullable MirrorTerms termsOf(LogIdentity partition);
+  @Nullable MirrorPartitionMetadata termsOf(LogIdentity partition);
 
   /** Starts fetching for a leader until {@link #end} is called, or applies changed metadata. */
-  default void lead(MirrorLog log, MirrorTerms terms) {}
+  default void lead(MirrorLog log, MirrorPartitionMetadata terms) {}
 
   default void end(MirrorLog log) {}
 }

@@ -37,7 +37,7 @@ public final class Replica {
   final AppendTimer appendTimer;
   private final ReplicaWorld world;
   private final Owner owner;
-  private final Arrivals arrivals = new Arrivals();
+  private final BatchArrivalTimes arrivals = new BatchArrivalTimes();
   private PartitionLog log;
   private WholeLog whole;
   private ReplicaTerms terms;
@@ -303,7 +303,7 @@ public final class Replica {
     return role;
   }
 
-  Arrivals arrivals() {
+  BatchArrivalTimes arrivals() {
     return arrivals;
   }
 

@@ -124,13 +124,13 @@ class ReplicaLifecycleTest implements ReplicaLifecycle.Host {
     }
     cluster.mirrors =
         _ ->
-            new MirrorTerms(
+            new MirrorPartitionMetadata(
                 "old",
                 MirrorState.MIRRORING,
                 Uuid.ZERO,
                 0,
                 true,
-                MirrorTerms.Reset.PRODUCERS,
+                MirrorPartitionMetadata.Reset.PRODUCERS,
                 1,
                 1,
                 MirrorProgress.Gaps.NONE);

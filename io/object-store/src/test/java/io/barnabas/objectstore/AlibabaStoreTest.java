@@ -8,9 +8,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @Tag("slow")
-class AlibabaStoreTest extends StandInContract {
+class AlibabaStoreTest extends FakeCloudStoreContract {
   AlibabaStoreTest() {
-    super(new StandIn(false));
+    super(new FakeCloudStore(false));
   }
 
   @Override

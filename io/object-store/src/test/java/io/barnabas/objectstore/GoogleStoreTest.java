@@ -19,11 +19,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("slow")
-class GoogleStoreTest extends StandInContract {
+class GoogleStoreTest extends FakeCloudStoreContract {
   private final String privateKey;
 
   GoogleStoreTest() throws IOException, GeneralSecurityException {
-    super(new StandIn(true));
+    super(new FakeCloudStore(true));
     privateKey = PrivateCa.load().keyPem();
   }
 

@@ -1,8 +1,8 @@
 package io.barnabas.objectstore;
 
+import static io.barnabas.objectstore.FakeCloudStore.tag;
 import static io.barnabas.objectstore.Loopback.answer;
 import static io.barnabas.objectstore.Loopback.refuse;
-import static io.barnabas.objectstore.StandIn.tag;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.net.httpserver.HttpHandler;

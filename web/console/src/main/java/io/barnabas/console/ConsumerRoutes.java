@@ -12,7 +12,7 @@ import io.barnabas.console.figures.ShareRecord;
 import io.barnabas.console.group.GroupLag;
 import io.barnabas.console.group.GroupRow;
 import io.barnabas.console.group.LagTrend;
-import io.barnabas.console.queue.QueueReading;
+import io.barnabas.console.queue.ShareGroupReader;
 import io.barnabas.console.web.Answer;
 import io.barnabas.console.web.Paging;
 import io.barnabas.console.web.Request;
@@ -66,7 +66,7 @@ final class ConsumerRoutes {
             KEPT_MS,
             all -> all.stream().mapToInt(it -> PARTITIONS_PER_GROUP + it.partitions().size()).sum(),
             () -> "",
-            () -> clients.ask(it -> new QueueReading(it).lags()));
+            () -> clients.ask(it -> new ShareGroupReader(it).lags()));
   }
 
   void addTo(Routes routes) {
@@ -106,7 +106,7 @@ final class ConsumerRoutes {
     try {
       if (group.protocol().equals("share")) {
         Optional<ShareRecord> record =
-            clients.ask(it -> new QueueReading(it).record(group.id(), partition, offset));
+            clients.ask(it -> new ShareGroupReader(it).record(group.id(), partition, offset));
         return new Position(
             group.id(),
             group.protocol(),

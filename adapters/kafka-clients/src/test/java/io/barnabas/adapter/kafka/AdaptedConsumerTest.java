@@ -58,7 +58,7 @@ class AdaptedConsumerTest {
     return new SimpleRecord(ByteBuffer.allocate(4).putInt(number).array());
   }
 
-  private Consumer<String, Integer> reading(Make make, String... lines) {
+  private Consumer<String, Integer> reading(ClientImplementation make, String... lines) {
     Consumer<String, Integer> consumer = make.consumer(broker, lines);
     consumer.assign(Set.of(FIRST));
     consumer.seek(FIRST, 0);
@@ -73,7 +73,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRecordComesWithAllItsParts(Make make) {
+  void aRecordComesWithAllItsParts(ClientImplementation make) {
     Header[] headers = {new RecordHeader("h", new byte[] {1}), new RecordHeader("h", null)};
     broker.log.add(new SimpleRecord(1234, "key".getBytes(UTF_8), null, headers));
     try (var consumer = reading(make)) {
@@ -101,7 +101,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRecordThatCannotBeDeserializedHidesNoOtherAndStaysUntilASeek(Make make) {
+  void aRecordThatCannotBeDeserializedHidesNoOtherAndStaysUntilASeek(ClientImplementation make) {
     broker.log.addAll(List.of(numbered(10), new SimpleRecord(new byte[] {7}), numbered(30)));
     try (var consumer = reading(make)) {
       assertThat(consumer.poll(LONG)).map(ConsumerRecord::value).containsExactly(10);
@@ -119,7 +119,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void interceptorsAndMetricsFollowPollsAndCommits(Make make) {
+  void interceptorsAndMetricsFollowPollsAndCommits(ClientImplementation make) {
     Spy.CALLS.clear();
     broker.log.addAll(List.of(numbered(1), numbered(2), numbered(3)));
     String spies = "interceptor.classes=" + Spy.Broken.class.getName() + "," + Spy.class.getName();
@@ -128,7 +128,7 @@ class AdaptedConsumerTest {
       consumer.commitSync();
       assertThat(broker.heard).containsExactly("{t-0=2}");
       assertThat(Spy.CALLS).containsExactly("consumed 2", "committed [t-0]");
-      assertThat(Make.values(consumer.metrics(), "me"))
+      assertThat(ClientImplementation.values(consumer.metrics(), "me"))
           .contains(
               entry("records-lag-max", 1.0),
               entry("commit-total", 1.0),
@@ -138,7 +138,8 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void asynchronousCommitsCallBackInOrderOnTheCallersThreadBeforeASynchronousOneReturns(Make make) {
+  void asynchronousCommitsCallBackInOrderOnTheCallersThreadBeforeASynchronousOneReturns(
+      ClientImplementation make) {
     List<Object> calledBack = new CopyOnWriteArrayList<>();
     try (var consumer = reading(make, GROUP)) {
       consumer.commitSync();
@@ -158,7 +159,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void badArgumentsAreRefused(Make make) {
+  void badArgumentsAreRefused(ClientImplementation make) {
     try (var consumer = make.consumer(broker, GROUP, "group.protocol=consumer")) {
       assertAllThrow(
           IllegalArgumentException.class,
@@ -179,7 +180,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void callsNeedAnAssignmentAGroupAndAnOpenConsumer(Make make) {
+  void callsNeedAnAssignmentAGroupAndAnOpenConsumer(ClientImplementation make) {
     var consumer = make.consumer(broker);
     try (consumer) {
       assertAllThrow(
@@ -200,7 +201,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aSubscriptionExcludesAssignUntilAnEmptyOneEndsIt(Make make) {
+  void aSubscriptionExcludesAssignUntilAnEmptyOneEndsIt(ClientImplementation make) {
     try (var consumer = make.consumer(broker, GROUP)) {
       consumer.subscribe(List.of("t", "u"));
       assertThat(consumer.subscription()).containsOnly("t", "u");
@@ -215,7 +216,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aListenerHearsOfPartitionsInPollAndCloseAndItsFailureReachesPoll(Make make) {
+  void aListenerHearsOfPartitionsInPollAndCloseAndItsFailureReachesPoll(ClientImplementation make) {
     List<String> calls = new ArrayList<>();
     try (var consumer = make.consumer(broker, GROUP)) {
       consumer.subscribe(
@@ -243,7 +244,7 @@ class AdaptedConsumerTest {
 
   @Test
   void unlikeKafkasASubscriptionReplacesAnAssignmentWhichIsCommitted() {
-    try (var consumer = reading(Make.ADAPTER, GROUP, "enable.auto.commit=true")) {
+    try (var consumer = reading(ClientImplementation.ADAPTER, GROUP, "enable.auto.commit=true")) {
       consumer.seek(FIRST, 5);
       consumer.subscribe(List.of("u"));
       assertThat(consumer.assignment()).isEmpty();
@@ -253,7 +254,7 @@ class AdaptedConsumerTest {
 
   @ParameterizedTest
   @EnumSource
-  void anotherThreadMayOnlyWakeTheConsumerUp(Make make) {
+  void anotherThreadMayOnlyWakeTheConsumerUp(ClientImplementation make) {
     AtomicReference<Throwable> refusal = new AtomicReference<>();
     try (var consumer = reading(make, GROUP)) {
       consumer.commitSync();

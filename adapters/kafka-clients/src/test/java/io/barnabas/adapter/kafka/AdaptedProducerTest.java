@@ -51,7 +51,7 @@ class AdaptedProducerTest {
     Spy.CALLS.add("callback " + metadata + (failure == null ? "" : " failed"));
   }
 
-  private Producer<String, String> inTransaction(Make make, String... lines) {
+  private Producer<String, String> inTransaction(ClientImplementation make, String... lines) {
     String[] all =
         Stream.concat(Stream.of("transactional.id=id"), Stream.of(lines)).toArray(String[]::new);
     Producer<String, String> producer = make.producer(broker, all);
@@ -62,15 +62,15 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void interceptorsHearOfARecordBeforeItsCallbackAndABrokenOneIsPassedOver(Make make)
-      throws Exception {
+  void interceptorsHearOfARecordBeforeItsCallbackAndABrokenOneIsPassedOver(
+      ClientImplementation make) throws Exception {
     try (Producer<String, String> producer = make.producer(broker, INTERCEPTED, "client.id=me")) {
       Future<RecordMetadata> sent = producer.send(RECORD, AdaptedProducerTest::callBack);
       assertThat(sent.cancel(true)).isFalse();
       assertThat(sent.get().serializedKeySize()).isEqualTo(-1);
       assertThat(sent.get().serializedValueSize()).isEqualTo(6);
       assertThat(Spy.CALLS).containsExactly("acknowledged t-1@40", "callback t-1@40");
-      assertThat(Make.values(producer.metrics(), "me"))
+      assertThat(ClientImplementation.values(producer.metrics(), "me"))
           .contains(
               entry("record-send-total", 1.0),
               entry("record-error-total", 0.0),
@@ -80,7 +80,7 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRefusalIsToldByCallbackAndFutureWithThePartition(Make make) {
+  void aRefusalIsToldByCallbackAndFutureWithThePartition(ClientImplementation make) {
     broker.refusals.put(ApiKeys.PRODUCE, Errors.INVALID_TIMESTAMP);
     try (Producer<String, String> producer = make.producer(broker, INTERCEPTED)) {
       var keyed = new ProducerRecord<>("t", "key", "value");
@@ -92,12 +92,13 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void anOversizedRecordAndAMissingTopicFailTheFutureAndNotTheCall(Make make) {
+  void anOversizedRecordAndAMissingTopicFailTheFutureAndNotTheCall(ClientImplementation make) {
     try (Producer<String, String> producer =
         make.producer(broker, "max.request.size=10", "client.id=me")) {
       assertThatThrownBy(producer.send(RECORD)::get)
           .hasCauseInstanceOf(RecordTooLargeException.class);
-      assertThat(Make.values(producer.metrics(), "me")).containsEntry("record-error-total", 1.0);
+      assertThat(ClientImplementation.values(producer.metrics(), "me"))
+          .containsEntry("record-error-total", 1.0);
     }
     try (Producer<String, String> producer = make.producer(broker, "max.block.ms=1")) {
       assertThatThrownBy(producer.send(new ProducerRecord<>("absent", "v"))::get)
@@ -107,7 +108,7 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aWrongTypeAndAClosedProducerThrowWithoutACallback(Make make) {
+  void aWrongTypeAndAClosedProducerThrowWithoutACallback(ClientImplementation make) {
     Producer<String, Object> producer = make.producer(broker);
     try (producer) {
       assertThatThrownBy(
@@ -126,7 +127,7 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aCallbackThatThrowsDoesNotFailItsRecord(Make make) throws Exception {
+  void aCallbackThatThrowsDoesNotFailItsRecord(ClientImplementation make) throws Exception {
     try (Producer<String, String> producer = make.producer(broker)) {
       var sent =
           producer.send(
@@ -140,7 +141,8 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aPartitionerSeesTheClusterAndYieldsToARecordsOwnPartition(Make make) throws Exception {
+  void aPartitionerSeesTheClusterAndYieldsToARecordsOwnPartition(ClientImplementation make)
+      throws Exception {
     try (Producer<String, String> producer = make.producer(broker, "partitioner.class=" + SPY)) {
       assertThat(producer.send(new ProducerRecord<>("t", "1", "v")).get().partition()).isOne();
       assertThat(producer.send(new ProducerRecord<>("t", 0, "1", "v")).get().partition()).isZero();
@@ -155,7 +157,7 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void transactionalCallsOutOfOrderAreRefused(Make make) throws Exception {
+  void transactionalCallsOutOfOrderAreRefused(ClientImplementation make) throws Exception {
     try (var producer = inTransaction(make)) {
       assertThatThrownBy(producer::beginTransaction).isInstanceOf(IllegalStateException.class);
       assertThatThrownBy(
@@ -174,7 +176,7 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aFailedSendSpoilsItsTransactionAndNoLaterOne(Make make) throws Exception {
+  void aFailedSendSpoilsItsTransactionAndNoLaterOne(ClientImplementation make) throws Exception {
     try (var producer = inTransaction(make, "max.request.size=200")) {
       producer.send(RECORD).get();
       assertThatThrownBy(producer.send(new ProducerRecord<>("t", "x".repeat(200)))::get)
@@ -192,7 +194,7 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void refusedOffsetsSpoilTheTransaction(Make make) {
+  void refusedOffsetsSpoilTheTransaction(ClientImplementation make) {
     broker.refusals.put(ApiKeys.ADD_OFFSETS_TO_TXN, Errors.GROUP_AUTHORIZATION_FAILED);
     var offsets = Map.of(new TopicPartition("t", 0), new OffsetAndMetadata(1));
     try (var producer = inTransaction(make);
@@ -207,7 +209,7 @@ class AdaptedProducerTest {
 
   @ParameterizedTest
   @EnumSource
-  void aFencedProducerStaysFenced(Make make) throws Exception {
+  void aFencedProducerStaysFenced(ClientImplementation make) throws Exception {
     try (var producer = inTransaction(make)) {
       producer.send(RECORD).get();
       broker.refusals.put(ApiKeys.END_TXN, Errors.PRODUCER_FENCED);
@@ -220,7 +222,7 @@ class AdaptedProducerTest {
 
   @Test
   void unlikeKafkasItMustAbortAfterAPartitionerHasThrownAndMayAbortTwice() {
-    try (var producer = inTransaction(Make.ADAPTER, "partitioner.class=" + SPY)) {
+    try (var producer = inTransaction(ClientImplementation.ADAPTER, "partitioner.class=" + SPY)) {
       assertThatThrownBy(() -> producer.send(new ProducerRecord<>("t", "no number", "v")).get())
           .isInstanceOf(NumberFormatException.class);
       assertThatThrownBy(producer::commitTransaction).hasMessageContaining("can only be aborted");

@@ -37,12 +37,13 @@ class SettingsTest {
     Spy.CALLS.clear();
   }
 
-  private static void assertAlike(Function<Make, AutoCloseable> client) {
-    Function<Make, Optional<Class<?>>> refusal =
+  private static void assertAlike(Function<ClientImplementation, AutoCloseable> client) {
+    Function<ClientImplementation, Optional<Class<?>>> refusal =
         make ->
             Optional.ofNullable(catchThrowable(() -> client.apply(make).close()))
                 .map(Object::getClass);
-    assertThat(refusal.apply(Make.ADAPTER)).isEqualTo(refusal.apply(Make.KAFKA));
+    assertThat(refusal.apply(ClientImplementation.ADAPTER))
+        .isEqualTo(refusal.apply(ClientImplementation.KAFKA));
   }
 
   @ParameterizedTest
@@ -86,7 +87,7 @@ class SettingsTest {
 
   @Test
   void aMissingSerializerAndANameThatIsNoTextAreRefused() {
-    Properties settings = Make.settings(broker);
+    Properties settings = ClientImplementation.settings(broker);
     settings.remove("value.serializer");
     assertThatThrownBy(() -> new AdaptedProducer<>(settings))
         .isInstanceOf(ConfigException.class)
@@ -97,8 +98,8 @@ class SettingsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aPluginGetsItsOwnSettingFromAProviderAndIsClosedOnce(Make make, @TempDir Path folder)
-      throws IOException {
+  void aPluginGetsItsOwnSettingFromAProviderAndIsClosedOnce(
+      ClientImplementation make, @TempDir Path folder) throws IOException {
     Path file = Files.writeString(folder.resolve("secrets"), "word=sesame");
     var consumer =
         make.consumer(
@@ -114,7 +115,7 @@ class SettingsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aFailedConstructionClosesThePluginsThatWereMade(Make make) {
+  void aFailedConstructionClosesThePluginsThatWereMade(ClientImplementation make) {
     for (String fault :
         List.of("interceptor.classes=" + SPY + ",java.lang.String", "spy.refuses=yes")) {
       Spy.CALLS.clear();
@@ -126,7 +127,7 @@ class SettingsTest {
 
   @ParameterizedTest
   @EnumSource
-  void aReporterShowsTheMetricsUntilTheClientIsClosed(Make make) throws Exception {
+  void aReporterShowsTheMetricsUntilTheClientIsClosed(ClientImplementation make) throws Exception {
     var jmx = ManagementFactory.getPlatformMBeanServer();
     var name = new ObjectName("kafka.producer:type=producer-metrics,client-id=me");
     try (var _ =
@@ -142,8 +143,8 @@ class SettingsTest {
 
   @Test
   void clientsWithoutAnIdHaveMetricsOfTheirOwn() {
-    try (var one = Make.ADAPTER.consumer(broker);
-        var other = Make.ADAPTER.consumer(broker, "client.id=")) {
+    try (var one = ClientImplementation.ADAPTER.consumer(broker);
+        var other = ClientImplementation.ADAPTER.consumer(broker, "client.id=")) {
       assertThat(List.<Object>copyOf(one.metrics().keySet()))
           .doesNotContainAnyElementsOf(other.metrics().keySet());
     }

@@ -44,7 +44,7 @@ record JarFolder(Path folder, List<URI> repositories, @Nullable Path certificate
     }
     Files.createDirectories(folder);
     progress.printf("Fetching %d jars of Apache Kafka (first use only)", missing.size());
-    try (HttpClient proxied = client(ProxyChoice.applyTo(HttpClient.newBuilder()));
+    try (HttpClient proxied = client(DownloadProxySelector.applyTo(HttpClient.newBuilder()));
         HttpClient plain = client(HttpClient.newBuilder().connectTimeout(CONNECT_TIME_OUT));
         ExecutorService threads = Executors.newFixedThreadPool(DOWNLOADS_AT_ONCE)) {
       List<Future<Path>> downloads =

@@ -444,7 +444,7 @@ public final class RestoreCommand implements Runnable {
           await(
               shard,
               () -> restore.plan(found.clusterId(), wanted, Optional.ofNullable(newName), size));
-      var returning = new ReturningTopic(cluster, plan, this::print);
+      var returning = new RestoredTopicCreator(cluster, plan, this::print);
       returning.validate();
       if (!isDryRun) {
         returning.create(await(shard, plan::seal));

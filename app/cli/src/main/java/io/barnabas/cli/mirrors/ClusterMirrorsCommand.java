@@ -215,7 +215,7 @@ public final class ClusterMirrorsCommand implements Callable<Integer> {
   }
 
   private void run(Verb verb, Cluster cluster, int seconds) {
-    Waiting waiting = new Waiting(console.out(), seconds);
+    CommandPoller waiting = new CommandPoller(console.out(), seconds);
     MirrorAdmin admin = new MirrorAdmin(cluster);
     LinkChanges changes = new LinkChanges(admin, link, console.out(), waiting);
     Promotion promotion = new Promotion(admin, link, console.out(), waiting);

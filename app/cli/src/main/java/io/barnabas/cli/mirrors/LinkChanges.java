@@ -35,7 +35,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The commands that decide what a link copies. */
-record LinkChanges(MirrorAdmin admin, String link, PrintStream out, Waiting waiting) {
+record LinkChanges(MirrorAdmin admin, String link, PrintStream out, CommandPoller waiting) {
   private static final String KEPT =
       "The link is saved and keeps trying. --alter corrects it, and --describe shows its state.";
   private static final int SHOWN_PROBLEMS = 5;

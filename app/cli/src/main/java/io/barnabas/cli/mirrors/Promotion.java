@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * The commands that make mirror topics writable. The brokers do the work; this class waits and
  * reports.
  */
-record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waiting) {
+record Promotion(MirrorAdmin admin, String link, PrintStream out, CommandPoller waiting) {
   private static final String PENDING =
       "The cutover stays pending after this tool exits. Run --cutover to wait for it again, or --cutover --cancel to cancel it.";
   private static final String UNCHANGED = "This command changed nothing.";
@@ -262,7 +262,7 @@ record Promotion(MirrorAdmin admin, String link, PrintStream out, Waiting waitin
     boolean needsSource =
         status.topics().stream().anyMatch(it -> it.state() == MirrorState.DRAINING);
     if (needsSource && status.lag() > 0) {
-      reasons.add(MirrorText.progress(status.lag(), pace.add(status, Waiting.nowMs())));
+      reasons.add(MirrorText.progress(status.lag(), pace.add(status, CommandPoller.nowMs())));
     }
     reasons.addAll(needsSource ? status.linkProblems() : status.failures());
     reasons.addAll(status.waitsFor());

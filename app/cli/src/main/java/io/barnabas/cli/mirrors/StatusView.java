@@ -55,14 +55,16 @@ record StatusView(MirrorAdmin admin, PrintStream out) {
     Map<String, MirrorPace> paces = new HashMap<>();
     Function<LinkStatus, MirrorPace.Estimate> sample =
         it ->
-            paces.computeIfAbsent(it.link().name(), _ -> new MirrorPace()).add(it, Waiting.nowMs());
+            paces
+                .computeIfAbsent(it.link().name(), _ -> new MirrorPace())
+                .add(it, CommandPoller.nowMs());
     List<LinkStatus> links = read(link, choice);
     if (links.stream().anyMatch(it -> it.lag() > 0)) {
       links.forEach(
           it -> {
             var _ = sample.apply(it);
           });
-      Waiting.pause(SAMPLE_MS);
+      CommandPoller.pause(SAMPLE_MS);
       links = read(link, choice);
     }
     if (form == Form.JSON) {

@@ -129,7 +129,7 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
 
   private MirrorAnswer.Compared compare(TopicChoice choice, int seconds, String afterTimeout) {
     try {
-      return new Waiting(out, seconds)
+      return new CommandPoller(out, seconds)
           .get(
               () ->
                   admin.ask(
@@ -149,12 +149,12 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
     List<OffsetSpan> differing = new ArrayList<>();
     long compared = 0;
     long compacted = 0;
-    for (long reportAtMs = Waiting.nowMs() + REPORT_MS; !open.isEmpty(); ) {
+    for (long reportAtMs = CommandPoller.nowMs() + REPORT_MS; !open.isEmpty(); ) {
       List<OffsetSpan> some =
           Stream.generate(open::remove).limit(Math.min(open.size(), SPANS_AT_ONCE)).toList();
       var question = new MirrorQuestion.CompareRecords(some, false);
       MirrorAnswer.Records found =
-          new Waiting(out, seconds)
+          new CommandPoller(out, seconds)
               .get(
                   () -> admin.ask(link, question, MirrorAnswer.Records.class, ANSWER_TIMEOUT_MS),
                   UNKNOWN);
@@ -162,8 +162,8 @@ record Verification(MirrorAdmin admin, String link, PrintStream out) {
       differing.addAll(found.differing());
       compared += found.compared();
       compacted += found.compacted();
-      if (Waiting.nowMs() >= reportAtMs) {
-        reportAtMs = Waiting.nowMs() + REPORT_MS;
+      if (CommandPoller.nowMs() >= reportAtMs) {
+        reportAtMs = CommandPoller.nowMs() + REPORT_MS;
         out.println(
             "Offsets left: "
                 + open.stream().mapToLong(it -> it.toOffset() - it.fromOffset()).sum());

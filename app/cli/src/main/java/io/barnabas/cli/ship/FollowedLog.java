@@ -18,7 +18,7 @@ final class FollowedLog implements Closeable {
   private final Path path;
   private final Set<Path> allLogs;
   private final Options options;
-  private final Siblings siblings;
+  private final RotatedFileFilter siblings;
   private final Consumer<String> warnings;
   private Place place;
   private @Nullable LineFile open;
@@ -49,7 +49,7 @@ final class FollowedLog implements Closeable {
     this.path = path;
     this.allLogs = allLogs;
     this.options = options;
-    this.siblings = new Siblings(path, warnings);
+    this.siblings = new RotatedFileFilter(path, warnings);
     this.warnings = warnings;
     this.place =
         saved.isPresent()

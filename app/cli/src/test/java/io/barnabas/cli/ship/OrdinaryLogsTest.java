@@ -199,7 +199,7 @@ class OrdinaryLogsTest {
     append("worker.log", "started\n");
     ship();
     append("worker.log.1.xz", "new");
-    Siblings siblings = new Siblings(folder.resolve("worker.log"), warnings::add);
+    RotatedFileFilter siblings = new RotatedFileFilter(folder.resolve("worker.log"), warnings::add);
     warnings.clear();
     siblings.reportUnreadable(saved.orElseThrow());
     siblings.reportUnreadable(saved.orElseThrow());

@@ -66,14 +66,14 @@ public final class Backup {
   private final NewestPoint newest;
   private final PointClock clock;
   private final BackupLag lag;
-  private final History history;
+  private final RestorePointExpiry history;
   private final Tasks tasks;
   private final long intervalMs;
 
   /** Why each kind of work failed the last time. */
   private final Map<String, String> troubles = new ConcurrentSkipListMap<>();
 
-  private @Nullable BrokerCut own;
+  private @Nullable RestorePointParticipant own;
   private @Nullable OtherBrokers others;
   private CompletableFuture<?> expiry = CompletableFuture.completedFuture(null);
   private long nextExpiryMs = Long.MIN_VALUE;
@@ -103,7 +103,7 @@ public final class Backup {
     newest = new NewestPoint(current.store());
     clock = new PointClock(current.store());
     lag = new BackupLag(home.clock());
-    history = new History(current, config, deleted);
+    history = new RestorePointExpiry(current, config, deleted);
     intervalMs = config.checkIntervalMs(broker.remoteLog().taskIntervalMs());
   }
 
@@ -135,7 +135,9 @@ public final class Backup {
   /** To be called before {@link #start}. */
   public void join(HostedCoordinators<TransactionCoordinator> transactions, OtherBrokers brokers) {
     own =
-        config.isEnabled() ? new BrokerCut(current, config, partitions, transactions, tasks) : null;
+        config.isEnabled()
+            ? new RestorePointParticipant(current, config, partitions, transactions, tasks)
+            : null;
     others = brokers;
   }
 
@@ -165,24 +167,31 @@ public final class Backup {
    */
   public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
       Shard asker, WriteTxnMarkersRequest request) {
-    return CutWire.Request.in(request)
-        .map(it -> Stages.ask(asker, home, () -> take(it)).thenApply(CutWire.Response::encode));
+    return RestorePointProtocol.Request.in(request)
+        .map(
+            it ->
+                Stages.ask(asker, home, () -> take(it))
+                    .thenApply(RestorePointProtocol.Response::encode));
   }
 
-  private CompletionStage<CutWire.Response> take(CutWire.Request request) {
+  private CompletionStage<RestorePointProtocol.Response> take(
+      RestorePointProtocol.Request request) {
     lag.onStep(request);
-    if (request.step() == CutWire.Step.END) {
+    if (request.step() == RestorePointProtocol.Step.END) {
       troubles.compute(POINT, (_, _) -> request.text().isEmpty() ? null : request.text());
     }
-    return own == null ? completedStage(CutWire.Response.refused("it " + LACK)) : own.take(request);
+    return own == null
+        ? completedStage(RestorePointProtocol.Response.refused("it " + LACK))
+        : own.take(request);
   }
 
-  private CompletionStage<CutWire.Response> ask(int broker, CutWire.Request request) {
+  private CompletionStage<RestorePointProtocol.Response> ask(
+      int broker, RestorePointProtocol.Request request) {
     return broker == current.nodeId() || others == null
         ? take(request)
         : others
             .ask(home, broker, request.encode(), WriteTxnMarkersResponse.class)
-            .thenApply(CutWire.Response::in);
+            .thenApply(RestorePointProtocol.Response::in);
   }
 
   /** Finds the partition's newest backup in the bucket. May be called from any shard. */
@@ -292,7 +301,7 @@ public final class Backup {
       return Stages.done();
     }
     long startMs = nowMs();
-    ClusterCut cut = new ClusterCut(current, this::ask);
+    RestorePointCoordinator cut = new RestorePointCoordinator(current, this::ask);
     return noted(POINT, () -> makePoint(cut).thenAccept(this::onPoint))
         .thenRun(
             () -> {
@@ -310,7 +319,7 @@ public final class Backup {
             });
   }
 
-  private CompletionStage<RestorePoint> makePoint(ClusterCut cut) {
+  private CompletionStage<RestorePoint> makePoint(RestorePointCoordinator cut) {
     return current
         .generation()
         .thenCompose(
@@ -331,7 +340,7 @@ public final class Backup {
   }
 
   private CompletionStage<RestorePoint> makePoint(
-      ClusterCut cut, long generation, long number, @Nullable RestorePoint before) {
+      RestorePointCoordinator cut, long generation, long number, @Nullable RestorePoint before) {
     RestorePoint.Name last = newest.name();
     long leastMs = last == null ? 0 : last.timeMs() + 1;
     return cut.run(number, () -> clock.nowMs(leastMs))

@@ -54,11 +54,11 @@ final class BackupLag {
     sinceMs = monotonicAt(timeMs, nowMs);
   }
 
-  void onStep(CutWire.Request request) {
-    if (request.step() == CutWire.Step.HOLD) {
+  void onStep(RestorePointProtocol.Request request) {
+    if (request.step() == RestorePointProtocol.Step.HOLD) {
       heldCutId = request.cutId();
       heldMs = monotonicMs();
-    } else if (request.step() == CutWire.Step.END && request.value() > 0) {
+    } else if (request.step() == RestorePointProtocol.Step.END && request.value() > 0) {
       if (request.cutId() == heldCutId && request.text().isEmpty()) {
         completeMs = request.value();
         sinceMs = heldMs;

@@ -13,11 +13,11 @@ import java.util.function.Consumer;
 
 /**
  * Observes the batches of one restored partition, to report on them and to feed a {@link
- * Rewinding}.
+ * RestoredOffsetRewinder}.
  */
 final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
   private final String partition;
-  private final Optional<Rewinding> rewinding;
+  private final Optional<RestoredOffsetRewinder> rewinding;
   private final boolean countsRecords;
   private final Consumer<String> gaps;
   private long records;
@@ -26,7 +26,7 @@ final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
 
   LogReport(
       String partition,
-      Optional<Rewinding> rewinding,
+      Optional<RestoredOffsetRewinder> rewinding,
       boolean countsRecords,
       Consumer<String> gaps) {
     this.partition = partition;
@@ -81,7 +81,7 @@ final class LogReport implements CatalogSeal.Observer, SavedBatches.Sink {
 
   @Override
   public List<ByteBuffer> amendments() {
-    return rewinding.map(Rewinding::batches).orElse(List.of());
+    return rewinding.map(RestoredOffsetRewinder::batches).orElse(List.of());
   }
 
   long records() {

@@ -105,8 +105,8 @@ public final class RefillRewinds {
    */
   private CompletionStage<Void> ask(int other, RewindRequest request) {
     return others
-        .ask(home, other, CutWire.encode(request), WriteTxnMarkersResponse.class)
-        .thenApply(CutWire.Response::in)
+        .ask(home, other, RestorePointProtocol.encode(request), WriteTxnMarkersResponse.class)
+        .thenApply(RestorePointProtocol.Response::in)
         .thenAccept(
             response -> {
               if (!response.isDone()) {
@@ -127,7 +127,7 @@ public final class RefillRewinds {
    */
   public Optional<CompletionStage<WriteTxnMarkersResponse>> serve(
       Shard asker, WriteTxnMarkersRequest request) {
-    return CutWire.rewindIn(request)
+    return RestorePointProtocol.rewindIn(request)
         .map(
             it ->
                 Stages.ask(asker, home, () -> Stages.attempt(() -> here(it)))
@@ -135,7 +135,8 @@ public final class RefillRewinds {
                     .exceptionally(recovery(failure -> String.valueOf(failure.getMessage())))
                     .thenApply(
                         why ->
-                            new CutWire.Response(why, why.isEmpty(), -1, 0, List.of(), List.of())
+                            new RestorePointProtocol.Response(
+                                    why, why.isEmpty(), -1, 0, List.of(), List.of())
                                 .encode()));
   }
 

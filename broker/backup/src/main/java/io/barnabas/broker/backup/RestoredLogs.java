@@ -142,7 +142,7 @@ final class RestoredLogs {
 
   private CompletionStage<String> rehearse(Part part, Consumer<String> out) {
     LogReport report = report(part, true, out);
-    var seal = sealOf(part, new Unwritten(store), 0);
+    var seal = sealOf(part, new DryRunStore(store), 0);
     return open(part)
         .thenCompose(source -> seal.successor(Catalog.EMPTY, source, Integer.MAX_VALUE, report))
         .thenApply(
@@ -259,7 +259,8 @@ final class RestoredLogs {
     }
     return new LogReport(
         part.key().toString(),
-        rewindOf(part.topic()).map(it -> new Rewinding(it, store.shard().clock().wallMs())),
+        rewindOf(part.topic())
+            .map(it -> new RestoredOffsetRewinder(it, store.shard().clock().wallMs())),
         countsRecords,
         out);
   }

@@ -2,11 +2,11 @@ package io.barnabas.broker.backup;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.broker.backup.CutWire.Commit;
-import io.barnabas.broker.backup.CutWire.Outcome;
-import io.barnabas.broker.backup.CutWire.Request;
-import io.barnabas.broker.backup.CutWire.Response;
-import io.barnabas.broker.backup.CutWire.Step;
+import io.barnabas.broker.backup.RestorePointProtocol.Commit;
+import io.barnabas.broker.backup.RestorePointProtocol.Outcome;
+import io.barnabas.broker.backup.RestorePointProtocol.Request;
+import io.barnabas.broker.backup.RestorePointProtocol.Response;
+import io.barnabas.broker.backup.RestorePointProtocol.Step;
 import io.barnabas.log.TopicPartition;
 import io.barnabas.protocol.message.WriteTxnMarkersRequest;
 import io.barnabas.protocol.message.WriteTxnMarkersResponse;

@@ -197,7 +197,7 @@ class RestorePointsTest {
                         Long.parseLong(it[2])))
             .toList();
 
-    assertThat(History.firstKept(new RestorePoints(node.store(), names), 200, 100))
+    assertThat(RestorePointExpiry.firstKept(new RestorePoints(node.store(), names), 200, 100))
         .isEqualTo(firstKept);
   }
 }

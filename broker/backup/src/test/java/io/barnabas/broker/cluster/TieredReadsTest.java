@@ -33,7 +33,7 @@ class TieredReadsTest {
     topic.start(1);
     topic.cluster.await(() -> topic.partition().leader() == 1);
 
-    AccidentClient member = new AccidentClient(topic);
+    GroupTestClient member = new GroupTestClient(topic);
     ShareFetchResponse.PartitionData fetched = member.shareFetch(member.share("earliest"));
 
     assertThat(fetched.errorCode()).isZero();

@@ -51,12 +51,12 @@ record FailbackChoice(ClusterImage image, MirrorLink link, List<MirrorTopicDescr
     for (String name : names.isEmpty() ? byName.keySet() : new TreeSet<>(names)) {
       MirrorTopicDescription their = byName.get(name);
       if (their == null) {
-        throw CutPlan.refusal(
+        throw TruncationPlan.refusal(
             name, "the source has no such topic that was a mirror of this cluster");
       }
       String obstacle = obstacle(their);
       if (!obstacle.isEmpty()) {
-        skipped.add(CutPlan.refusal(name, obstacle));
+        skipped.add(TruncationPlan.refusal(name, obstacle));
       } else if (!MirrorTopic.isReadOnly(image, name)) {
         chosen.add(their);
       }
@@ -71,7 +71,7 @@ record FailbackChoice(ClusterImage image, MirrorLink link, List<MirrorTopicDescr
 
   private String obstacle(MirrorTopicDescription their) {
     if (their.state() == MirrorState.STOPPING || their.state() == MirrorState.SEALING) {
-      throw CutPlan.tryAgain("The source is still promoting " + their.name());
+      throw TruncationPlan.tryAgain("The source is still promoting " + their.name());
     }
     if (link.excludes(their.name())) {
       return "the link excludes it";

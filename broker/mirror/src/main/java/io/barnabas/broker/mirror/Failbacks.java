@@ -65,7 +65,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
       return rewinds.serve(rewind);
     }
     if (isRunning) {
-      throw CutPlan.tryAgain("Another failback or recovery is under way");
+      throw TruncationPlan.tryAgain("Another failback or recovery is under way");
     }
     Run run = new Run(link);
     isRunning = true;
@@ -97,14 +97,14 @@ public final class Failbacks implements MirrorRequests.Cuts {
           .thenCompose(plans -> plans.isEmpty() ? Stages.done() : carryOut(plans));
     }
 
-    private CompletionStage<List<CutPlan>> failback(List<String> names) {
+    private CompletionStage<List<TruncationPlan>> failback(List<String> names) {
       return source
           .metadata(List.of())
           .thenCompose(_ -> promotions())
           .thenCompose(
               theirs -> {
                 if (link.sourceClusterId().isEmpty()) {
-                  throw CutPlan.tryAgain(
+                  throw TruncationPlan.tryAgain(
                       "The mirror " + link.name() + " has not reached its source yet");
                 }
                 ClusterImage image = local.image();
@@ -117,7 +117,9 @@ public final class Failbacks implements MirrorRequests.Cuts {
                     .thenApply(
                         seen -> {
                           return chosen.stream()
-                              .map(it -> CutPlan.ofFailback(image, it, origin(seen, it.name())))
+                              .map(
+                                  it ->
+                                      TruncationPlan.ofFailback(image, it, origin(seen, it.name())))
                               .toList();
                         });
               });
@@ -137,13 +139,13 @@ public final class Failbacks implements MirrorRequests.Cuts {
                               : failure)));
     }
 
-    private CompletionStage<List<CutPlan>> recovery(List<String> names) {
+    private CompletionStage<List<TruncationPlan>> recovery(List<String> names) {
       Map<String, MirrorTopic> mirrors = new TreeMap<>();
       local
           .mirrors(link.name(), MirrorState.MIRRORING, MirrorState.PAUSED, MirrorState.DRAINING)
           .forEach(it -> mirrors.put(it.name(), it));
       for (String name : names) {
-        CutPlan.require(
+        TruncationPlan.require(
             mirrors.containsKey(name),
             name,
             "it is not a mirror topic of " + link.name() + ", or its promotion has begun");
@@ -158,12 +160,12 @@ public final class Failbacks implements MirrorRequests.Cuts {
                   Source.of(member.home(), source, mirrors.keySet())
                       .thenApply(
                           seen -> {
-                            List<CutPlan> plans = new ArrayList<>();
+                            List<TruncationPlan> plans = new ArrayList<>();
                             for (MirrorTopic mirror : mirrors.values()) {
                               List<Integer> failed = failed(mirror, progress);
                               if (!failed.isEmpty()) {
                                 plans.add(
-                                    CutPlan.ofRecovery(
+                                    TruncationPlan.ofRecovery(
                                         mirror, failed, origin(seen, mirror.name())));
                               }
                             }
@@ -171,9 +173,9 @@ public final class Failbacks implements MirrorRequests.Cuts {
                           }));
     }
 
-    private CompletionStage<Void> carryOut(List<CutPlan> plans) {
+    private CompletionStage<Void> carryOut(List<TruncationPlan> plans) {
       return local
-          .ranges(plans.stream().map(CutPlan::topic).toList())
+          .ranges(plans.stream().map(TruncationPlan::topic).toList())
           .thenCompose(
               ranges ->
                   diverged(plans, ranges)
@@ -187,7 +189,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
      * because the record to compare may be gone.
      */
     private CompletionStage<List<OffsetSpan>> diverged(
-        List<CutPlan> plans, Map<TopicPartition, LogRange> ranges) {
+        List<TruncationPlan> plans, Map<TopicPartition, LogRange> ranges) {
       List<OffsetSpan> unproven = new ArrayList<>();
       List<OffsetSpan> spans = new ArrayList<>();
       plans.forEach(
@@ -202,7 +204,8 @@ public final class Failbacks implements MirrorRequests.Cuts {
               .thenApply(it -> Stream.concat(it.stream(), unproven.stream()).toList());
     }
 
-    private CompletionStage<Void> cut(List<CutPlan> plans, Map<TopicPartition, LogRange> ranges) {
+    private CompletionStage<Void> cut(
+        List<TruncationPlan> plans, Map<TopicPartition, LogRange> ranges) {
       var cut =
           new MirrorCommand.Cut(
               plans.stream().map(it -> it.cut(settings(it.topic()), ranges)).toList());
@@ -236,7 +239,7 @@ public final class Failbacks implements MirrorRequests.Cuts {
       TopicPartition name = new TopicPartition(mirror.name(), number);
       MirrorProgress known = progress.get(name);
       if (known == null) {
-        throw CutPlan.tryAgain("No leader of " + name + " responds");
+        throw TruncationPlan.tryAgain("No leader of " + name + " responds");
       }
       if (known.phase() == MirrorProgress.Phase.FAILED) {
         failed.add(number);
@@ -248,7 +251,8 @@ public final class Failbacks implements MirrorRequests.Cuts {
   private static MetadataResponseTopic origin(Source source, String name) {
     MetadataResponseTopic found = source.topics().get(name);
     if (found == null || found.errorCode() != ErrorCode.NONE.code()) {
-      throw CutPlan.refusal(name, "the source has no such topic, or hides it from the link's user");
+      throw TruncationPlan.refusal(
+          name, "the source has no such topic, or hides it from the link's user");
     }
     return found;
   }

@@ -48,7 +48,7 @@ record GroupRewinds(
         InternalTopics.coordinatorsByBroker(
             member.image().get(),
             List.of(InternalTopics.OFFSETS, InternalTopics.SHARE_STATE),
-            topic -> CutPlan.tryAgain("A partition of " + topic + " has no leader"));
+            topic -> TruncationPlan.tryAgain("A partition of " + topic + " has no leader"));
     Function<Boolean, CompletionStage<Void>> round =
         onlyChecks ->
             Stages.all(
@@ -78,9 +78,9 @@ record GroupRewinds(
       if (topic == null
           || MirrorTopic.of(image, topic.name()).map(MirrorTopic::revision).orElse(0L)
               != cut.topic().revision()) {
-        throw CutPlan.tryAgain("A topic has changed meanwhile");
+        throw TruncationPlan.tryAgain("A topic has changed meanwhile");
       }
-      CutPlan.require(
+      TruncationPlan.require(
           cut.offsets().values().stream().allMatch(it -> it >= 0),
           topic.name(),
           "an offset is negative");
@@ -100,7 +100,7 @@ record GroupRewinds(
                     shares.askAll(home, it -> it.rewind(ends(byId))),
                     (ofGroups, ofShares) -> {
                       if (ofGroups.size() + ofShares.size() != rewind.coordinators()) {
-                        throw CutPlan.tryAgain("A group coordinator has moved meanwhile");
+                        throw TruncationPlan.tryAgain("A group coordinator has moved meanwhile");
                       }
                       return ofGroups.contains(true) || ofShares.contains(true);
                     }));
@@ -115,7 +115,7 @@ record GroupRewinds(
     for (Group group : coordinator.groups().all()) {
       for (String topic : group.isEmpty() ? Set.<String>of() : topics) {
         if (group.isSubscribedTo(topic)) {
-          throw CutPlan.refusal(
+          throw TruncationPlan.refusal(
               topic,
               "the group "
                   + group.groupId()

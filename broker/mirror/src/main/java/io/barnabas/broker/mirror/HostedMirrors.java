@@ -12,7 +12,7 @@ import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.protocol.mirror.MirrorPartition;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.replication.Brokers;
-import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.mirror.ShardMirrors;
 import io.barnabas.replication.mirror.SourceCluster;
 import io.barnabas.replication.mirror.SourceLink;
@@ -103,7 +103,7 @@ public final class HostedMirrors {
         limit);
   }
 
-  private static @Nullable MirrorTerms termsOf(
+  private static @Nullable MirrorPartitionMetadata termsOf(
       ClusterImage image, Map<String, Reach> links, LogIdentity log) {
     MirrorTopic topic = MirrorTopic.of(image, log.topicPartition().topic()).orElse(null);
     if (topic == null || !topic.topic().id().equals(log.topicId())) {
@@ -114,11 +114,13 @@ public final class HostedMirrors {
     // After a failover, the reset marker also clears state that a follower kept from an earlier
     // leader.
     boolean sharesIds = reach == null || reach.link().sharesProducerIds();
-    MirrorTerms.Reset reset =
+    MirrorPartitionMetadata.Reset reset =
         topic.isFailover()
-            ? MirrorTerms.Reset.FAILOVER
-            : sharesIds ? MirrorTerms.Reset.PRODUCERS : MirrorTerms.Reset.NONE;
-    return new MirrorTerms(
+            ? MirrorPartitionMetadata.Reset.FAILOVER
+            : sharesIds
+                ? MirrorPartitionMetadata.Reset.PRODUCERS
+                : MirrorPartitionMetadata.Reset.NONE;
+    return new MirrorPartitionMetadata(
         topic.link(),
         topic.state(),
         topic.sourceTopicId(),

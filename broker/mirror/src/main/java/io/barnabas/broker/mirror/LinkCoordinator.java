@@ -276,7 +276,7 @@ final class LinkCoordinator {
 
   private CompletionStage<Void> listAccounts(Source source) {
     accountsDueMs = local.nowMs() + ACCOUNTS_INTERVAL_MS;
-    return Accounts.missing(source, local.image())
+    return MissingUsersAndQuotas.missing(source, local.image())
         .thenAccept(missing -> accounts = Note.lines(missing.stream()));
   }
 

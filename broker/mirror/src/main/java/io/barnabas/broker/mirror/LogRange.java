@@ -115,6 +115,6 @@ record LogRange(long start, long localStart, long end) {
   }
 
   private static RefusedException unknown(TopicPartition name) {
-    return CutPlan.tryAgain(name + " has no leader that knows its offsets");
+    return TruncationPlan.tryAgain(name + " has no leader that knows its offsets");
   }
 }

@@ -112,7 +112,7 @@ final class RecordComparison {
     for (OffsetSpan span : spans) {
       var origin = source.partition(nameOf(span));
       if (origin == null || origin.leaderId() < 0) {
-        throw CutPlan.tryAgain(nameOf(span) + " has no leader at the source");
+        throw TruncationPlan.tryAgain(nameOf(span) + " has no leader at the source");
       }
     }
     long deadlineMs = local.nowMs() + TURN_MS;
@@ -150,7 +150,7 @@ final class RecordComparison {
     private CompletionStage<Void> fetch() {
       if (idleFetches++ >= MAX_IDLE_FETCHES) {
         OffsetSpan first = open.firstEntry().getValue();
-        throw CutPlan.tryAgain(
+        throw TruncationPlan.tryAgain(
             "%s can't be compared: one cluster sends no records at offset %d"
                 .formatted(nameOf(first), first.fromOffset()));
       }

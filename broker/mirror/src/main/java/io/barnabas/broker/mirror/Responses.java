@@ -60,7 +60,7 @@ final class Responses {
   static <T> CompletionStage<T> toTryAgain(Throwable failure) {
     return CompletableFuture.failedStage(
         failure instanceof IOException lost
-            ? CutPlan.tryAgain(String.valueOf(lost.getMessage()))
+            ? TruncationPlan.tryAgain(String.valueOf(lost.getMessage()))
             : failure);
   }
 

@@ -9,9 +9,9 @@ import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorPlaceholder;
 import io.barnabas.metadata.mirror.MirrorTopic;
 import io.barnabas.metadata.mirror.NameFilter;
-import io.barnabas.metadata.mirror.Placeholder;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.MetadataResponse.MetadataResponseTopic;
 import io.barnabas.protocol.mirror.Difference;
@@ -81,7 +81,9 @@ final class Selection {
     List<String> placeholders =
         source.topics().keySet().stream()
             .filter(
-                it -> Placeholder.isFor(link.name(), local.image(), it) && fits(it, source, local))
+                it ->
+                    MirrorPlaceholder.isFor(link.name(), local.image(), it)
+                        && fits(it, source, local))
             .toList();
     Set<String> unused = new HashSet<>(placeholders);
     // If the check fails, assume that the topic is unused. The link checks again before taking it

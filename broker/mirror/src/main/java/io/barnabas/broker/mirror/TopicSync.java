@@ -10,8 +10,8 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.SchemasTopic;
 import io.barnabas.metadata.image.TopicImage;
 import io.barnabas.metadata.mirror.MirrorLink;
+import io.barnabas.metadata.mirror.MirrorPlaceholder;
 import io.barnabas.metadata.mirror.MirrorTopic;
-import io.barnabas.metadata.mirror.Placeholder;
 import io.barnabas.protocol.ApiKey;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.RefusedException;
@@ -90,7 +90,7 @@ final class TopicSync {
             .filter(
                 it ->
                     it.equals(SchemasTopic.NAME)
-                        || Placeholder.isFor(link.name(), local.image(), it))
+                        || MirrorPlaceholder.isFor(link.name(), local.image(), it))
             .map(local.image().topics()::find)
             .filter(Objects::nonNull)
             .toList();
@@ -163,8 +163,8 @@ final class TopicSync {
   }
 
   /**
-   * Turns a {@link Placeholder}, or the empty topic that the schema registry creates at startup,
-   * into a mirror. Truncating to offset 0 sets aside any concurrent write.
+   * Turns a {@link MirrorPlaceholder}, or the empty topic that the schema registry creates at
+   * startup, into a mirror. Truncating to offset 0 sets aside any concurrent write.
    */
   private CompletionStage<Void> adopt(TopicImage topic, MetadataResponseTopic origin) {
     return local

@@ -115,10 +115,10 @@ public final class Verifications implements MirrorRequests.Answers {
     MirrorLink link =
         MirrorLink.of(member.image().get(), name).orElseThrow(() -> MirrorLink.unknown(name));
     if (link.sourceClusterId().isEmpty()) {
-      throw CutPlan.tryAgain("The mirror " + name + " has not reached its source yet");
+      throw TruncationPlan.tryAgain("The mirror " + name + " has not reached its source yet");
     }
     if (running >= MAX_AT_ONCE) {
-      throw CutPlan.tryAgain("Other comparisons are under way");
+      throw TruncationPlan.tryAgain("Other comparisons are under way");
     }
     running++;
     Destination local = new Destination(context);

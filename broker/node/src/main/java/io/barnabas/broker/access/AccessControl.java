@@ -161,7 +161,9 @@ public final class AccessControl {
         this,
         asker.requester(),
         asker.api(),
-        external.isEmpty() ? null : new Verdicts(external.get(), asker, shard, trustsBrokers));
+        external.isEmpty()
+            ? null
+            : new AuthorizationDecisions(external.get(), asker, shard, trustsBrokers));
   }
 
   boolean allows(Requester requester, Operation operation, ResourceType type, String name) {

@@ -1,10 +1,10 @@
 package io.barnabas.broker.access;
 
-import static io.barnabas.broker.access.Needs.nothing;
-import static io.barnabas.broker.access.Needs.on;
-import static io.barnabas.broker.access.Needs.onCluster;
-import static io.barnabas.broker.access.Needs.onEach;
-import static io.barnabas.broker.access.Needs.onTopics;
+import static io.barnabas.broker.access.RequiredPermissions.nothing;
+import static io.barnabas.broker.access.RequiredPermissions.on;
+import static io.barnabas.broker.access.RequiredPermissions.onCluster;
+import static io.barnabas.broker.access.RequiredPermissions.onEach;
+import static io.barnabas.broker.access.RequiredPermissions.onTopics;
 import static io.barnabas.metadata.acl.Operation.ALTER;
 import static io.barnabas.metadata.acl.Operation.ALTER_CONFIGS;
 import static io.barnabas.metadata.acl.Operation.CLUSTER_ACTION;
@@ -108,7 +108,8 @@ public final class ApiPermissions {
   private static final byte SHARE_KEY = 2;
 
   /** Filled on first use, to keep start-up short. Entries are immutable, so a race is harmless. */
-  private static final @Nullable Needs<?>[] ENTRIES = new Needs<?>[2 * ApiKey.values().length];
+  private static final @Nullable RequiredPermissions<?>[] ENTRIES =
+      new RequiredPermissions<?>[2 * ApiKey.values().length];
 
   private ApiPermissions() {}
 
@@ -129,9 +130,9 @@ public final class ApiPermissions {
   }
 
   @SuppressWarnings("EnumOrdinal") // an index that never leaves the process
-  static Needs<?> of(ApiKey api, boolean isController) {
+  static RequiredPermissions<?> of(ApiKey api, boolean isController) {
     int index = 2 * api.ordinal() + (isController ? 1 : 0);
-    Needs<?> entry = ENTRIES[index];
+    RequiredPermissions<?> entry = ENTRIES[index];
     if (entry == null) {
       entry = isController ? ofController(api) : ofRecords(api);
       ENTRIES[index] = entry;
@@ -139,7 +140,7 @@ public final class ApiPermissions {
     return entry;
   }
 
-  private static Needs<?> ofController(ApiKey api) {
+  private static RequiredPermissions<?> ofController(ApiKey api) {
     return switch (api) {
       case FETCH -> onCluster(CLUSTER_ACTION);
       case DESCRIBE_CLUSTER ->
@@ -154,7 +155,7 @@ public final class ApiPermissions {
     };
   }
 
-  private static Needs<?> ofRecords(ApiKey api) {
+  private static RequiredPermissions<?> ofRecords(ApiKey api) {
     return switch (api) {
       case PRODUCE ->
           on(TO_PRODUCE, TOPIC).and(on(WRITE, TRANSACTIONAL_ID)).namedBy(ApiPermissions::produce);
@@ -201,7 +202,7 @@ public final class ApiPermissions {
     };
   }
 
-  private static Needs<?> ofAdministration(ApiKey api) {
+  private static RequiredPermissions<?> ofAdministration(ApiKey api) {
     return switch (api) {
       case METADATA ->
           on(DESCRIBE, TOPIC).and(on(TO_CREATE_TOPIC, TOPIC)).namedBy(ApiPermissions::metadata);
@@ -253,7 +254,7 @@ public final class ApiPermissions {
     };
   }
 
-  private static Needs<?> ofCluster(ApiKey api) {
+  private static RequiredPermissions<?> ofCluster(ApiKey api) {
     return switch (api) {
       case LIST_PARTITION_REASSIGNMENTS,
           DESCRIBE_ACLS,
@@ -392,7 +393,7 @@ public final class ApiPermissions {
     return owner.equals(ask.principal()) || ask.one(USER, owner.toString());
   }
 
-  private static <Q, R> Needs<Q> onConfigs(
+  private static <Q, R> RequiredPermissions<Q> onConfigs(
       Operation operation,
       Function<Q, List<R>> resources,
       Function<R, Byte> type,

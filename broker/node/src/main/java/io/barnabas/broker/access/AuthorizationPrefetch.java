@@ -23,13 +23,17 @@ import org.jspecify.annotations.Nullable;
  * everything is allowed.
  */
 record AuthorizationPrefetch(
-    Needs<?> needs, Verdicts verdicts, AccessControl control, Principal principal, short version) {
+    RequiredPermissions<?> needs,
+    AuthorizationDecisions verdicts,
+    AccessControl control,
+    Principal principal,
+    short version) {
 
   @SuppressWarnings("unchecked") // the request's class matches its API
   boolean run(Message request) {
     Operation shortcut = needs.shortcut();
     return (shortcut != null && suffices(shortcut))
-        || ((Needs<Message>) needs).prefetch().test(request, this);
+        || ((RequiredPermissions<Message>) needs).prefetch().test(request, this);
   }
 
   boolean one(ResourceType type, @Nullable String name) {

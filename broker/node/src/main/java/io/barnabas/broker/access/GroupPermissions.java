@@ -1,9 +1,9 @@
 package io.barnabas.broker.access;
 
 import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
-import static io.barnabas.broker.access.Needs.on;
-import static io.barnabas.broker.access.Needs.onEach;
-import static io.barnabas.broker.access.Needs.onTopics;
+import static io.barnabas.broker.access.RequiredPermissions.on;
+import static io.barnabas.broker.access.RequiredPermissions.onEach;
+import static io.barnabas.broker.access.RequiredPermissions.onTopics;
 import static io.barnabas.metadata.acl.Operation.DELETE;
 import static io.barnabas.metadata.acl.Operation.DESCRIBE;
 import static io.barnabas.metadata.acl.Operation.READ;
@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupPermissions {
   private GroupPermissions() {}
 
-  static Needs<?> of(ApiKey api) {
+  static RequiredPermissions<?> of(ApiKey api) {
     return switch (api) {
       case JOIN_GROUP -> on(READ, GROUP, (JoinGroupRequest it) -> it.groupId());
       case SYNC_GROUP -> on(READ, GROUP, (SyncGroupRequest it) -> it.groupId());
@@ -91,7 +91,8 @@ final class GroupPermissions {
   }
 
   /** Describing a group also needs Describe on its topics, because the response names them. */
-  private static <Q> Needs<Q> describing(Function<Q, @Nullable List<String>> groupIds) {
+  private static <Q> RequiredPermissions<Q> describing(
+      Function<Q, @Nullable List<String>> groupIds) {
     return onEach(DESCRIBE, GROUP, groupIds).and(on(DESCRIBE, TOPIC));
   }
 

@@ -42,9 +42,13 @@ public final class Rights {
   private final AccessControl control;
   private final Requester requester;
   private final ApiKey api;
-  private final @Nullable Verdicts verdicts;
+  private final @Nullable AuthorizationDecisions verdicts;
 
-  Rights(AccessControl control, Requester requester, ApiKey api, @Nullable Verdicts verdicts) {
+  Rights(
+      AccessControl control,
+      Requester requester,
+      ApiKey api,
+      @Nullable AuthorizationDecisions verdicts) {
     this.verdicts = verdicts;
     this.control = control;
     this.requester = requester;
@@ -53,7 +57,7 @@ public final class Rights {
 
   /** Null unless a plugin decides. */
   @Internal
-  public @Nullable Verdicts verdicts() {
+  public @Nullable AuthorizationDecisions verdicts() {
     return verdicts;
   }
 
@@ -65,7 +69,7 @@ public final class Rights {
         .run(request);
   }
 
-  private Needs<?> needs() {
+  private RequiredPermissions<?> needs() {
     return ApiPermissions.of(api, control.trustsBrokers());
   }
 

@@ -28,7 +28,7 @@ import java.util.concurrent.CompletionStage;
 public final class ControllerClient {
   private final Shard shard;
   private final ControllerLink controller;
-  private final Referrals referrals;
+  private final LeaderRedirects referrals;
   private volatile CreationReview review = _ -> CompletableFuture.completedStage(Map.of());
 
   /** Sees the topics that are to be created automatically, on the controller's shard. */
@@ -45,10 +45,10 @@ public final class ControllerClient {
   public ControllerClient(Shard shard, ControllerLink controller) {
     this.shard = shard;
     this.controller = controller;
-    this.referrals = new Referrals(shard.clock());
+    this.referrals = new LeaderRedirects(shard.clock());
   }
 
-  Referrals referrals() {
+  LeaderRedirects referrals() {
     return referrals;
   }
 

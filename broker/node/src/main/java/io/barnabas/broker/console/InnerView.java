@@ -14,7 +14,7 @@ import io.barnabas.console.figures.BrokerTraffic;
 import io.barnabas.console.figures.ClusterFigures;
 import io.barnabas.console.figures.ClusterHealth;
 import io.barnabas.console.figures.ConsoleMemory;
-import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.console.figures.ObservedBroker;
 import io.barnabas.console.figures.ObservedNode;
 import io.barnabas.console.figures.PartitionFaults;
@@ -160,7 +160,7 @@ public final class InnerView implements ObservedBroker, ObservedNode {
 
   @Internal
   @Override
-  public List<MirrorFigures> mirrors() {
+  public List<MirrorLinkMetrics> mirrors() {
     return metrics.features().stream().flatMap(it -> it.mirrors().stream()).toList();
   }
 

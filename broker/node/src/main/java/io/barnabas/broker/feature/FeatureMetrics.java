@@ -1,6 +1,6 @@
 package io.barnabas.broker.feature;
 
-import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.observability.metrics.MetricSource;
 import java.util.List;
 import java.util.Map;
@@ -26,7 +26,7 @@ public interface FeatureMetrics {
   }
 
   /** For the console's alerts: the state of each mirror link on this broker. */
-  default List<MirrorFigures> mirrors() {
+  default List<MirrorLinkMetrics> mirrors() {
     return List.of();
   }
 }

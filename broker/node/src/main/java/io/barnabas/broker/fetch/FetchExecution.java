@@ -131,7 +131,8 @@ final class FetchExecution {
   private void read(PartitionBatch batch, FetchTarget target, FetchPartition wanted) {
     TopicPartition partition = Objects.requireNonNull(target.partition());
     Subscription subscription = context.subscribe(target.entry(), partitions.shardOf(partition));
-    var question = new ReadQuestion(wanted, target.followersHighWatermark(), limits, subscription);
+    var question =
+        new FetchPartitionRead(wanted, target.followersHighWatermark(), limits, subscription);
     Stages.whenDone(
         target.inTime(batch.ask(partition, question), it -> it.data().data()),
         (result, failure) -> {

@@ -49,7 +49,7 @@ final class VerificationQueues {
 
   private final Shard shard;
   private final Partitions partitions;
-  private final GatheredEnrollment enrollment;
+  private final BatchedEnrollment enrollment;
   private final Map<Key, List<Waiting>> queues = new HashMap<>();
 
   /**
@@ -61,7 +61,7 @@ final class VerificationQueues {
   VerificationQueues(Shard shard, Partitions partitions, Enrollment enrollment) {
     this.shard = shard;
     this.partitions = partitions;
-    this.enrollment = new GatheredEnrollment(shard, enrollment);
+    this.enrollment = new BatchedEnrollment(shard, enrollment);
   }
 
   CompletionStage<AppendResult> append(PartitionLeader leader, TransactionalAppend append) {

@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 public final class ApiTable {
   private final Map<ApiKey, ServedApi<?>> apis = new EnumMap<>(ApiKey.class);
 
-  private final Map<Place, CallTurns> turns = new ConcurrentHashMap<>();
+  private final Map<Place, SerialRequestQueue> turns = new ConcurrentHashMap<>();
   private final AccessControl access;
   private final ClientQuotas quotas;
   private final ProduceRule produceRule;
@@ -87,8 +87,8 @@ public final class ApiTable {
     return quotas;
   }
 
-  CallTurns turnsOf(ApiKey api, Shard shard) {
-    return turns.computeIfAbsent(new Place(api, shard), _ -> new CallTurns(shard));
+  SerialRequestQueue turnsOf(ApiKey api, Shard shard) {
+    return turns.computeIfAbsent(new Place(api, shard), _ -> new SerialRequestQueue(shard));
   }
 
   @Nullable ServedApi<?> find(ApiKey apiKey) {

@@ -1,8 +1,8 @@
 package io.barnabas.broker.request;
 
 import io.barnabas.broker.access.AccessControl;
+import io.barnabas.broker.access.AuthorizationDecisions;
 import io.barnabas.broker.access.Rights;
-import io.barnabas.broker.access.Verdicts;
 import io.barnabas.broker.metrics.RequestKind;
 import io.barnabas.broker.metrics.RequestPhases;
 import io.barnabas.broker.metrics.ShardMetrics;
@@ -338,7 +338,7 @@ public final class Call<Q extends Message> {
   }
 
   private void send(Message response) {
-    Verdicts verdicts = rights.verdicts();
+    AuthorizationDecisions verdicts = rights.verdicts();
     if (verdicts != null && verdicts.hasGap()) {
       // A denial is final to clients, whereas they ask again on a new connection.
       log.warn(

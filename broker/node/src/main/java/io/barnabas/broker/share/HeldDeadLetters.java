@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 final class HeldDeadLetters implements PartitionListener {
   private static final long PAUSE_MS = 100;
 
-  private final ShardShares shares;
+  private final SharePartitionCache shares;
   private final ShareWorld world;
   private final Supplier<ClusterImage> image;
   private final SequencedMap<TopicPartition, PartitionLeader> pending = new LinkedHashMap<>();
@@ -39,7 +39,7 @@ final class HeldDeadLetters implements PartitionListener {
   private List<String> groups = List.of();
   private @Nullable Object groupsFrom;
 
-  HeldDeadLetters(ShardShares shares, Supplier<ClusterImage> image) {
+  HeldDeadLetters(SharePartitionCache shares, Supplier<ClusterImage> image) {
     this.shares = shares;
     this.world = shares.world();
     this.image = image;

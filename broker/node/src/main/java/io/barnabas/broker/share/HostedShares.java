@@ -52,12 +52,12 @@ public final class HostedShares {
     var reads = new DividedMemory(budget.of(ResourceBudget.Share.DECOMPRESSION), shards.size());
     this.hosted = hosted;
     coordinators = ShareCoordinators.start(config, image, hosted);
-    List<ShardShares> shardShares = new ArrayList<>();
+    List<SharePartitionCache> shardShares = new ArrayList<>();
     for (Shard shard : shards) {
       TopicCreation topics = new TopicCreation(shard, controller);
       states.add(new ShareStateClient(shard, coordinators, forState, topics, image));
       shardShares.add(
-          new ShardShares(
+          new SharePartitionCache(
               new ShareWorld(
                   shard,
                   states.getLast(),
@@ -102,12 +102,12 @@ public final class HostedShares {
   }
 
   private ShareFigures figuresOf(Shard shard) {
-    ShardShares own = partitions.on(shard);
+    SharePartitionCache own = partitions.on(shard);
     return new ShareFigures(
         sessions.on(shard).size(),
         sessions.on(shard).partitionCount(),
         own.world().memory().usedBytes(),
-        ShardShares.activityOf(own.world().counters()),
+        SharePartitionCache.activityOf(own.world().counters()),
         own.figures());
   }
 }

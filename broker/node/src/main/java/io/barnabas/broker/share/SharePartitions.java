@@ -35,20 +35,21 @@ public final class SharePartitions {
 
   private final Supplier<ClusterImage> image;
   private final Partitions partitions;
-  private final List<ShardShares> shards;
+  private final List<SharePartitionCache> shards;
 
-  SharePartitions(Supplier<ClusterImage> image, Partitions partitions, List<ShardShares> shards) {
+  SharePartitions(
+      Supplier<ClusterImage> image, Partitions partitions, List<SharePartitionCache> shards) {
     this.image = image;
     this.partitions = partitions;
     this.shards = List.copyOf(shards);
     partitions.orderAll(owner -> owner.follow(on(owner.shard())));
   }
 
-  ShardShares on(Shard shard) {
+  SharePartitionCache on(Shard shard) {
     return shards.get(shard.index());
   }
 
-  private ShardShares ownerOf(Target target) {
+  private SharePartitionCache ownerOf(Target target) {
     return on(partitions.shardOf(target.partition()));
   }
 

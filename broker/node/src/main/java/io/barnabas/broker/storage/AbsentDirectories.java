@@ -47,7 +47,7 @@ public final class AbsentDirectories {
   private final LogDirsOpening opening;
   private final Supplier<GivenPartitions> given;
   private final Tasks tasks;
-  private final RefetchRoom room;
+  private final RefetchPlacement room;
   private final Set<String> logged = new HashSet<>();
   private CompletionStage<Void> attaching = Stages.done();
   private int looks;
@@ -68,7 +68,7 @@ public final class AbsentDirectories {
     this.opening = logDirs.opening();
     this.given = given;
     this.tasks = new Tasks(home);
-    this.room = new RefetchRoom(home, tasks, logDirs, others);
+    this.room = new RefetchPlacement(home, tasks, logDirs, others);
   }
 
   /**

@@ -35,7 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("slow")
 class ClientsInAccidentsTest {
-  private static final String GROUP = AccidentClient.GROUP;
+  private static final String GROUP = GroupTestClient.GROUP;
   private static final long EARLIEST = -2;
   private static final long LATEST = -1;
 
@@ -47,7 +47,7 @@ class ClientsInAccidentsTest {
               "share.coordinator.state.topic.num.partitions", "1",
               "share.coordinator.state.topic.replication.factor", "1",
               "share.coordinator.state.topic.min.isr", "1"));
-  private final AccidentClient member = new AccidentClient(topic);
+  private final GroupTestClient member = new GroupTestClient(topic);
 
   @Test
   void aShareGroupWaitsForAFirstSegmentThatAnotherReplicaHas() throws IOException {

@@ -66,7 +66,7 @@ public interface ObservedBroker extends ObservedCluster, ConsoleHost {
 
   /** One for each link of the cluster. Waits for all shards if there are any. */
   @Internal
-  default List<MirrorFigures> mirrors() {
+  default List<MirrorLinkMetrics> mirrors() {
     return List.of();
   }
 

@@ -6,7 +6,7 @@ import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupRecordTypes;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
@@ -222,7 +222,8 @@ final class BudgetedCoordinators {
     return await(
             () ->
                 groups.ask(
-                    it -> it.consumer().heartbeat(request, new Heartbeater(requester(1), true))))
+                    it ->
+                        it.consumer().heartbeat(request, new HeartbeatSender(requester(1), true))))
         .errorCode();
   }
 
@@ -245,7 +246,8 @@ final class BudgetedCoordinators {
             () ->
                 groups.ask(
                     it ->
-                        ShareGroups.of(it).heartbeat(request, new Heartbeater(requester(1), true))))
+                        ShareGroups.of(it)
+                            .heartbeat(request, new HeartbeatSender(requester(1), true))))
         .errorCode();
   }
 
@@ -270,7 +272,7 @@ final class BudgetedCoordinators {
                 groups.ask(
                     it ->
                         StreamsGroups.of(it)
-                            .heartbeat(request, new Heartbeater(requester(1), true))))
+                            .heartbeat(request, new HeartbeatSender(requester(1), true))))
         .response()
         .errorCode();
   }

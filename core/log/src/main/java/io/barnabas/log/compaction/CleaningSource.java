@@ -96,7 +96,7 @@ final class CleaningSource {
         resumed == null ? BatchScanner.streaming(log, position, part.fileBytes()) : resumed;
     scanner.resume(log);
     resumed = scanner;
-    PagedIn pages = new PagedIn(log, position, part.fileBytes());
+    PageCachePrefetch pages = new PageCachePrefetch(log, position, part.fileBytes());
     pages.reach(scanner.readEnd());
     while (position < Math.min(end, part.fileBytes())) {
       RecordBatch header = scanner.next();

@@ -101,6 +101,6 @@ public record MetaPropertiesBackup(Volume volume, Path directory) {
             found.nodeId(),
             found.directoryId().or(copy::directoryId));
     return (!found.equals(copy) && completed.equals(copy))
-        || Garbling.isGarbled(text(found), text(copy));
+        || GarbledIdCheck.isGarbled(text(found), text(copy));
   }
 }

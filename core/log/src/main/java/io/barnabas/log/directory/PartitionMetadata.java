@@ -43,7 +43,7 @@ public record PartitionMetadata(Uuid topicId) {
 
   /** Whether a file's content is this one's, corrupted. */
   public boolean isGarbledIn(ByteBuffer content) {
-    return Garbling.isGarbled(
+    return GarbledIdCheck.isGarbled(
         UTF_8.decode(content).toString().strip(), UTF_8.decode(encode()).toString());
   }
 }

@@ -44,7 +44,7 @@ public final class LogAppender {
   private final Runnable onSealed;
 
   /** Kept only while the log is empty. */
-  private @Nullable FirstBatches firstBatches;
+  private @Nullable FirstSequenceCheck firstBatches;
 
   /**
    * @deprecated use {@link #LogAppender(LogState, WriteQueue, Lane, Lane, Runnable)}
@@ -120,16 +120,16 @@ public final class LogAppender {
       rule.decide();
     }
     if (first.hasProducerId() && state.logEndOffset() == 0 && !firstBatches().admits(first)) {
-      return CompletableFuture.failedFuture(FirstBatches.refusal(first));
+      return CompletableFuture.failedFuture(FirstSequenceCheck.refusal(first));
     }
     boolean stamps = state.config().messages().timestampType() == TimestampType.LOG_APPEND_TIME;
     return appendAsLeader(
         checked, leaderEpoch, stamps ? nowMs : NO_APPEND_TIME, AppendOrigin.CLIENT);
   }
 
-  private FirstBatches firstBatches() {
+  private FirstSequenceCheck firstBatches() {
     if (firstBatches == null) {
-      firstBatches = new FirstBatches();
+      firstBatches = new FirstSequenceCheck();
     }
     return firstBatches;
   }

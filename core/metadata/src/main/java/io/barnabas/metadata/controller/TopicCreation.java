@@ -13,7 +13,7 @@ import io.barnabas.metadata.image.ConfigResource;
 import io.barnabas.metadata.image.ImageDelta;
 import io.barnabas.metadata.image.RetentionHold;
 import io.barnabas.metadata.image.TextSizes;
-import io.barnabas.metadata.mirror.Placeholder;
+import io.barnabas.metadata.mirror.MirrorPlaceholder;
 import io.barnabas.metadata.mirror.TopicTransitions;
 import io.barnabas.metadata.policy.PolicyReview;
 import io.barnabas.metadata.policy.Proposal;
@@ -136,7 +136,7 @@ record TopicCreation(BrokerConfig broker, Randomness randomness, Clock clock) {
                 new TopicTransitions(image, it.link(), clock.wallMs())
                     .create(topic.name(), it.sourceTopicId()))
         .ifPresent(stored::putAll);
-    Placeholder.addTo(stored, topic, image);
+    MirrorPlaceholder.addTo(stored, topic, image);
     if (restored.isPresent()) {
       RetentionHold.addTo(
           stored,

@@ -16,7 +16,7 @@ import io.barnabas.record.RecordBatch;
 import io.barnabas.record.RecordBatches;
 import io.barnabas.replication.FetchedBatches;
 import io.barnabas.replication.MirrorLog;
-import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.fetch.FetchKey;
 import io.barnabas.replication.fetch.FetchPartition;
 import io.barnabas.replication.mirror.CopyState.Comparing;
@@ -50,8 +50,8 @@ final class PartitionMirror {
 
   private final MirrorLog target;
   private final SourceContact contact;
-  private final Setbacks setbacks;
-  private MirrorTerms terms;
+  private final MirrorBackoff setbacks;
+  private MirrorPartitionMetadata terms;
   private CopyState state = new Unread();
 
   /** The source's log start offset when the logs last matched. Still valid after fetching stops. */
@@ -68,18 +68,18 @@ final class PartitionMirror {
   private long copiedBytes;
   private Gaps gaps = Gaps.NONE;
 
-  PartitionMirror(MirrorLog target, MirrorTerms terms, Clock clock) {
+  PartitionMirror(MirrorLog target, MirrorPartitionMetadata terms, Clock clock) {
     this.target = target;
     this.terms = terms;
     this.contact = new SourceContact(clock);
-    this.setbacks = new Setbacks(contact::nowMs);
+    this.setbacks = new MirrorBackoff(contact::nowMs);
   }
 
   TopicPartition name() {
     return log().topicPartition();
   }
 
-  MirrorTerms terms() {
+  MirrorPartitionMetadata terms() {
     return terms;
   }
 
@@ -91,7 +91,7 @@ final class PartitionMirror {
     return log().config().retention().compact();
   }
 
-  void update(MirrorTerms next) {
+  void update(MirrorPartitionMetadata next) {
     if (next.isFetching() != terms.isFetching()) {
       setbacks.clearProblem();
       contact.onProgress();
@@ -121,7 +121,7 @@ final class PartitionMirror {
     } else if ((!hasId || sourceLeaderEpoch < 0)
         && state instanceof Copying copying
         && copying.isExtended()
-        && contact.ageMs() > Setbacks.GRACE_MS) {
+        && contact.ageMs() > MirrorBackoff.GRACE_MS) {
       doubt(); // Without a topic id and leader epoch, no error would reveal a change at the source.
     }
     Fetching now = fetching();
@@ -423,7 +423,7 @@ final class PartitionMirror {
     }
   }
 
-  Setbacks setbacks() {
+  MirrorBackoff setbacks() {
     return setbacks;
   }
 

@@ -5,7 +5,7 @@ import io.barnabas.environment.Shard;
 import io.barnabas.log.LogIdentity;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.replication.MirrorLog;
-import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.Mirrors;
 import java.util.HashMap;
 import java.util.List;
@@ -24,7 +24,7 @@ public final class ShardMirrors implements Mirrors {
   private final Map<MirrorLog, PartitionMirror> led = new HashMap<>();
   private final Map<String, LinkFetchers> byLink = new TreeMap<>();
   private Map<String, SourceLink> links = Map.of();
-  private Function<LogIdentity, @Nullable MirrorTerms> terms = _ -> null;
+  private Function<LogIdentity, @Nullable MirrorPartitionMetadata> terms = _ -> null;
 
   public ShardMirrors(Shard shard) {
     this.shard = shard;
@@ -32,7 +32,8 @@ public final class ShardMirrors implements Mirrors {
 
   /** Must be called with new metadata before the replicas receive it. */
   public void configure(
-      Map<String, SourceLink> links, Function<LogIdentity, @Nullable MirrorTerms> terms) {
+      Map<String, SourceLink> links,
+      Function<LogIdentity, @Nullable MirrorPartitionMetadata> terms) {
     this.links = links;
     this.terms = terms;
     byLink.forEach(
@@ -40,12 +41,12 @@ public final class ShardMirrors implements Mirrors {
   }
 
   @Override
-  public @Nullable MirrorTerms termsOf(LogIdentity partition) {
+  public @Nullable MirrorPartitionMetadata termsOf(LogIdentity partition) {
     return terms.apply(partition);
   }
 
   @Override
-  public void lead(MirrorLog log, MirrorTerms next) {
+  public void lead(MirrorLog log, MirrorPartitionMetadata next) {
     PartitionMirror known = led.get(log);
     if (known != null
         && !(known.terms().link().equals(next.link())

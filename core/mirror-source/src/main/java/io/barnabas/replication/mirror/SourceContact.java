@@ -3,8 +3,8 @@ package io.barnabas.replication.mirror;
 import io.barnabas.environment.Clock;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.record.RecordBatch;
-import io.barnabas.replication.Arrivals;
-import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.BatchArrivalTimes;
+import io.barnabas.replication.MirrorPartitionMetadata;
 import java.util.List;
 
 /** Tracks a partition's source end offset, last contact time and lag. */
@@ -70,9 +70,9 @@ final class SourceContact {
   /**
    * Inherits the outage and lag of earlier leaders, unless this leader has already had a response.
    */
-  void inherit(Arrivals arrivals, long lastTimestampMs, MirrorTerms terms) {
+  void inherit(BatchArrivalTimes arrivals, long lastTimestampMs, MirrorPartitionMetadata terms) {
     if (endOffset < 0) {
-      Arrivals.Past past = arrivals.past(lastTimestampMs, terms, clock.wallMs());
+      BatchArrivalTimes.Past past = arrivals.past(lastTimestampMs, terms, clock.wallMs());
       earlierOutageMs = Math.max(0, past.outageMs() - ageMs());
       earlierLagMs = Math.max(0, past.lagMs() - lagMs());
     }
@@ -83,7 +83,7 @@ final class SourceContact {
     long nowMs = nowMs();
     long keptMs = log.config().compaction().deleteRetentionMs();
     boolean isLate =
-        nowMs - contactMs + earlierOutageMs > Arrivals.maxOutageMs(log)
+        nowMs - contactMs + earlierOutageMs > BatchArrivalTimes.maxOutageMs(log)
             || nowMs - caughtUpMs + earlierLagMs > Math.max(keptMs, MIN_LAG_MS);
     if (Math.max(log.logStartOffset(), startOffset) >= log.logEndOffset()) {
       // No earlier record remains in the mirror, so a missed tombstone is harmless.

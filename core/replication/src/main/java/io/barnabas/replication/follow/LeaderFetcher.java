@@ -40,7 +40,7 @@ final class LeaderFetcher {
   private final FetchSettings settings;
   private final int leader;
   private final ClientFetchSession session = new ClientFetchSession();
-  private final ServedShards served;
+  private final FetchSessionShards served;
   private final Task fetches;
   private @Nullable RequestChannel channel;
 
@@ -59,7 +59,7 @@ final class LeaderFetcher {
     this.brokers = brokers;
     this.settings = settings;
     this.leader = leader;
-    served = new ServedShards(shard, session);
+    served = new FetchSessionShards(shard, session);
     fetches = new Tasks(shard).loop("replica fetch", Backoff.fixed(RETRY_MS), this::beginRun);
   }
 

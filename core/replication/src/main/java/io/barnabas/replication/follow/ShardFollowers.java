@@ -27,7 +27,7 @@ final class ShardFollowers {
   private final int leader;
   private final FollowerSession followers;
   private final FollowerWrites writes;
-  private final SessionChoice choice;
+  private final FetchSessionPolicy choice;
 
   /** The owner of the fetcher that currently serves this shard. */
   private ShardFetchers host;
@@ -73,7 +73,7 @@ final class ShardFollowers {
     this.leader = leader;
     host = shared;
     shard = own.shard();
-    choice = new SessionChoice();
+    choice = new FetchSessionPolicy();
     followers = new FollowerSession(settings.partitionMaxBytes());
     writes = new FollowerWrites(shard, settings.maxBytes(), this::fetchSoon, this::onChangeOfAll);
   }

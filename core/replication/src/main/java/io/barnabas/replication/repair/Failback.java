@@ -7,10 +7,10 @@ import io.barnabas.log.LogIdentity;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.log.integrity.Corruption;
-import io.barnabas.log.integrity.TailCut;
+import io.barnabas.log.integrity.TailTruncation;
 import io.barnabas.protocol.mirror.MirrorState;
 import io.barnabas.replication.Assignment;
-import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaWorld;
 import io.barnabas.replication.WholeLog;
@@ -63,8 +63,8 @@ final class Failback {
   }
 
   /** The mirror's metadata if it has a cut whose leader epoch has begun; otherwise null. */
-  private @Nullable MirrorTerms cut() {
-    MirrorTerms mirror = world.fetches().mirrors().termsOf(life.identity());
+  private @Nullable MirrorPartitionMetadata cut() {
+    MirrorPartitionMetadata mirror = world.fetches().mirrors().termsOf(life.identity());
     return mirror != null
             && mirror.cutEpoch() >= 0
             && mirror.cutEpoch() <= life.assignment().leaderEpoch()
@@ -74,11 +74,11 @@ final class Failback {
 
   /** Whether the log has records to truncate. A closed log is assumed to, if there is a cut. */
   boolean awaitsCut(@Nullable Replica open) {
-    MirrorTerms cut = cut();
+    MirrorPartitionMetadata cut = cut();
     return cut != null && (open == null || hasVoidTail(open.whole(), cut));
   }
 
-  private boolean hasVoidTail(WholeLog whole, MirrorTerms cut) {
+  private boolean hasVoidTail(WholeLog whole, MirrorPartitionMetadata cut) {
     PartitionLog log = whole.local();
     Damage damage = evidence.damage();
     boolean isLonger = log.logEndOffset() > cut.cutOffset();
@@ -136,7 +136,8 @@ final class Failback {
     life.discard(
         () -> {
           long nowMs = world.shard().clock().wallMs();
-          TailCut tail = new TailCut(life.identity(), nowMs, offset, restOf(whole, offset));
+          TailTruncation tail =
+              new TailTruncation(life.identity(), nowMs, offset, restOf(whole, offset));
           life.load(() -> life.change(tail::begin).thenCompose(_ -> finishCut()));
         });
   }
@@ -144,14 +145,14 @@ final class Failback {
   /** Finishes a truncation that a crash or failure interrupted. Runs before every open. */
   CompletionStage<?> finishCut() {
     LogIdentity log = life.identity();
-    MirrorTerms mirror = world.fetches().mirrors().termsOf(log);
+    MirrorPartitionMetadata mirror = world.fetches().mirrors().termsOf(log);
     return mirror == null || mirror.cutEpoch() < 0
         ? Stages.done()
-        : life.onLane(volume -> TailCut.pending(volume, log))
+        : life.onLane(volume -> TailTruncation.pending(volume, log))
             .thenCompose(found -> found.map(this::finish).orElseGet(Stages::done));
   }
 
-  private CompletionStage<Void> finish(TailCut tail) {
+  private CompletionStage<Void> finish(TailTruncation tail) {
     StartPoint before = life.stored().start();
     Lane lane =
         world.shard().disk().of(life.identity().directory()).coldLane(life.partition().hashCode());
@@ -163,7 +164,7 @@ final class Failback {
         .thenAccept(_ -> {});
   }
 
-  private void onTailCut(TailCut tail, TailCut.Result result) {
+  private void onTailCut(TailTruncation tail, TailTruncation.Result result) {
     LOG.warn(
         "Truncated mirror partition {} to offset {} for a failback or recovery; {}",
         life.partition(),
@@ -175,17 +176,19 @@ final class Failback {
     Damage damage = evidence.damage();
     if (damage != null
         && damage.finding() != Finding.REPAIRED
-        && (tail.rest() != TailCut.Rest.PREFIX || damage.liesFrom(tail.offset()))) {
+        && (tail.rest() != TailTruncation.Rest.PREFIX || damage.liesFrom(tail.offset()))) {
       evidence.setDamage(null);
     }
   }
 
-  private static TailCut.Rest restOf(WholeLog whole, long offset) {
+  private static TailTruncation.Rest restOf(WholeLog whole, long offset) {
     if (offset > 0 && offset >= whole.local().logStartOffset()) {
       // Compaction may have removed values that only the invalidated records superseded.
-      return whole.local().cleanedOffset() > offset ? TailCut.Rest.LOST : TailCut.Rest.PREFIX;
+      return whole.local().cleanedOffset() > offset
+          ? TailTruncation.Rest.LOST
+          : TailTruncation.Rest.PREFIX;
     }
     // The producer state of an offloaded offset is not on this disk.
-    return offset > whole.startOffset() ? TailCut.Rest.LOST : TailCut.Rest.EMPTY;
+    return offset > whole.startOffset() ? TailTruncation.Rest.LOST : TailTruncation.Rest.EMPTY;
   }
 }

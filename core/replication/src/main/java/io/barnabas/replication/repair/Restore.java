@@ -12,7 +12,7 @@ import io.barnabas.log.LogException;
 import io.barnabas.log.PartitionLog;
 import io.barnabas.log.StartPoint;
 import io.barnabas.protocol.mirror.MirrorState;
-import io.barnabas.replication.MirrorTerms;
+import io.barnabas.replication.MirrorPartitionMetadata;
 import io.barnabas.replication.RemoteLogs;
 import io.barnabas.replication.Replica;
 import io.barnabas.replication.ReplicaWorld;
@@ -138,7 +138,7 @@ final class Restore {
       return completedStage(Task.IDLE);
     }
     int epoch = life.assignment().leaderEpoch();
-    MirrorTerms mirror = world.fetches().mirrors().termsOf(life.identity());
+    MirrorPartitionMetadata mirror = world.fetches().mirrors().termsOf(life.identity());
     boolean isMirror = mirror != null && mirror.state() != MirrorState.PROMOTED;
     if (isMirror && Objects.requireNonNull(mirror).cutEpoch() >= 0) {
       // Skip the bucket: it may hold records that a failback truncated. The source has the rest.

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.barnabas.conformance.archive.Job;
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.Command;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
@@ -31,7 +31,7 @@ class IcebergPageTest {
 
   @Test
   void eachRecordBecomesOneRowThoughTheWorkerIsRestarted(@TempDir Path folder) throws IOException {
-    try (TypedPage page = new TypedPage(folder, "docs/iceberg.md", "# ")) {
+    try (ManualPageRunner page = new ManualPageRunner(folder, "docs/iceberg.md", "# ")) {
       installReader(page);
       page.startBroker();
       page.with("./mvnw", "cd '" + CHECKOUT + "' && ./mvnw")
@@ -55,7 +55,7 @@ class IcebergPageTest {
   }
 
   /** Runs a Connect worker until the table has {@code total} rows. */
-  private static void writeAThousand(TypedPage page, int total) {
+  private static void writeAThousand(ManualPageRunner page, int total) {
     try (Job worker = page.begin("connect-standalone.sh")) {
       page.type("seq ");
       worker.awaitOutput("completed commit to table db.events");
@@ -67,7 +67,7 @@ class IcebergPageTest {
     }
   }
 
-  private static void installReader(TypedPage page) throws IOException {
+  private static void installReader(ManualPageRunner page) throws IOException {
     assumeTrue(
         Command.run("", List.of("sh", "-c", "command -v micromamba")).exitCode() == 0,
         "micromamba is not installed");

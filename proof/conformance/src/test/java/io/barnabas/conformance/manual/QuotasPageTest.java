@@ -2,7 +2,7 @@ package io.barnabas.conformance.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 class QuotasPageTest {
   @Test
   void quotasAreSetEnforcedListedAndRemoved(@TempDir Path folder) throws IOException {
-    try (TypedPage page = new TypedPage(folder, "docs/operations/quotas.md", "# ")) {
+    try (ManualPageRunner page = new ManualPageRunner(folder, "docs/operations/quotas.md", "# ")) {
       int console = page.startBroker();
 
       page.type("importer --add-config");

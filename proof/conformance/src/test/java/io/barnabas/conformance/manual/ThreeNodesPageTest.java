@@ -2,7 +2,7 @@ package io.barnabas.conformance.manual;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.Ports;
 import io.barnabas.conformance.group.Eventually;
 import java.io.IOException;
@@ -27,13 +27,13 @@ class ThreeNodesPageTest {
 
   @Test
   void theClusterFormsAndOutlivesItsFirstNode() throws IOException {
-    try (TypedPage first = machine(1);
-        TypedPage second = machine(2);
-        TypedPage third = machine(3)) {
+    try (ManualPageRunner first = machine(1);
+        ManualPageRunner second = machine(2);
+        ManualPageRunner third = machine(3)) {
       first.type("format");
-      List<TypedPage> all = List.of(first, second, third);
+      List<ManualPageRunner> all = List.of(first, second, third);
       all.forEach(it -> it.type("kafka-server-start.sh"));
-      all.forEach(TypedPage::awaitReady);
+      all.forEach(ManualPageRunner::awaitReady);
       Eventually.holds(() -> voters(first).matches("(.*\"id\": \\d){3}.*"), () -> voters(first));
 
       first.type("--create");
@@ -50,7 +50,7 @@ class ThreeNodesPageTest {
     }
   }
 
-  private static String voters(TypedPage page) {
+  private static String voters(ManualPageRunner page) {
     return page.type("describe --status")
         .lines()
         .filter(line -> line.startsWith("CurrentVoters"))
@@ -58,10 +58,10 @@ class ThreeNodesPageTest {
         .orElseThrow();
   }
 
-  private TypedPage machine(int id) throws IOException {
+  private ManualPageRunner machine(int id) throws IOException {
     Path own = Files.createDirectory(folder.resolve("kafka" + id));
-    TypedPage page =
-        new TypedPage(own, "docs/operations/three-nodes.md", "# ")
+    ManualPageRunner page =
+        new ManualPageRunner(own, "docs/operations/three-nodes.md", "# ")
             .with("node.id=1", "console.port=-1\nnode.id=" + id)
             .with("//kafka1:", "//kafka" + id + ":")
             .with("//:", "//kafka" + id + ":")

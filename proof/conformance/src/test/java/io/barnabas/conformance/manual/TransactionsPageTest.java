@@ -3,7 +3,7 @@ package io.barnabas.conformance.manual;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.archive.Job;
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +22,7 @@ class TransactionsPageTest {
 
   @Test
   void onlyCommittedRecordsAreReadAndCopied(@TempDir Path folder) throws IOException {
-    try (TypedPage page = new TypedPage(folder, "docs/transactions.md", "# ")) {
+    try (ManualPageRunner page = new ManualPageRunner(folder, "docs/transactions.md", "# ")) {
       page.startBroker();
       String transfer = page.block("amalia");
       run(page, transfer).awaitExit(0);
@@ -53,7 +53,7 @@ class TransactionsPageTest {
    * Runs Java statements with the installation's kafka-clients jar. Uses the test's JDK, because
    * the bundled runtime has no compiler.
    */
-  private static Job run(TypedPage page, String statements) throws IOException {
+  private static Job run(ManualPageRunner page, String statements) throws IOException {
     Files.writeString(
         page.home().resolve("Example.java"),
         """

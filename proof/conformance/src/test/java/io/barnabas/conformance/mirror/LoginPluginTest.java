@@ -2,7 +2,7 @@ package io.barnabas.conformance.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.Ports;
 import java.nio.file.Files;
@@ -48,7 +48,8 @@ class LoginPluginTest {
                     .with(
                         "listener.security.protocol.map", "PLAINTEXT:PLAINTEXT,GATED:PLAINTEXT"));
         IamGate gate = new IamGate(port, port + 1);
-        TypedPage page = new TypedPage(folder, "docs/reference/mirror-settings.md", "# ")) {
+        ManualPageRunner page =
+            new ManualPageRunner(folder, "docs/reference/mirror-settings.md", "# ")) {
       source.create("orders", 1).write("a", "b");
       Path plugins = Files.createDirectories(page.home().resolve("plugins"));
       Files.createSymbolicLink(

@@ -2,7 +2,7 @@ package io.barnabas.conformance.mirror;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.streams.WordCounting;
@@ -41,7 +41,7 @@ class MirroringPagesTest {
     try (Site east = Site.single(folder.resolve("east"), Make.barnabas())) {
       migrate(east);
       try (Site west = Site.single(folder.resolve("west"), Make.barnabas());
-          TypedPage page = page("docs/operations/disaster-recovery.md")) {
+          ManualPageRunner page = page("docs/operations/disaster-recovery.md")) {
         page.with("east:9092", east.servers()).with("west:9092", west.servers());
         Files.writeString(
             page.home().resolve("east.properties"), "bootstrap.servers=" + east.servers());
@@ -78,7 +78,7 @@ class MirroringPagesTest {
 
   private void migrate(Site target) throws Exception {
     try (Site source = Site.ofThree(folder.resolve("old"), KafkaServer.V4_4.make());
-        TypedPage page = page("docs/migration/mirroring.md")) {
+        ManualPageRunner page = page("docs/migration/mirroring.md")) {
       page.with("new:9092", target.servers());
       Files.writeString(
           page.home().resolve("source.properties"), "bootstrap.servers=" + source.servers());
@@ -109,8 +109,8 @@ class MirroringPagesTest {
     }
   }
 
-  private TypedPage page(String name) throws IOException {
-    return new TypedPage(Files.createTempDirectory(folder, "page"), name, "# ");
+  private ManualPageRunner page(String name) throws IOException {
+    return new ManualPageRunner(Files.createTempDirectory(folder, "page"), name, "# ");
   }
 
   /**

@@ -83,7 +83,7 @@ class AccidentTest {
   @Test
   void theDisksAreSlowAndThenTheNetwork() throws Exception {
     AccidentRun.assumeInstalled("strace", "kcat");
-    compare(THREE, run -> new SlowDay(run).happen(), "all in sync", "kcat reads all");
+    compare(THREE, run -> new SlowClusterScenario(run).happen(), "all in sync", "kcat reads all");
   }
 
   @Test

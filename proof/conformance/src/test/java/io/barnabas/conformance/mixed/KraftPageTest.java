@@ -5,7 +5,7 @@ import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.conformance.archive.Job;
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
 import io.barnabas.conformance.client.Ledger;
@@ -30,14 +30,14 @@ class KraftPageTest {
   private static final Make KAFKA = KafkaServer.V4_3.make();
 
   private MixedCluster cluster;
-  private TypedPage page;
+  private ManualPageRunner page;
   private Ledger ledger;
 
   @Test
   void aNodeIsTriedAndAllAreReplaced(@TempDir Path folder) throws Exception {
     try (MixedCluster _ =
             cluster = new MixedCluster(folder, BOTH, "broker", BOTH).withVotersInTheLog();
-        TypedPage _ = page = new TypedPage(folder, "docs/migration/kraft.md", "# ")) {
+        ManualPageRunner _ = page = new ManualPageRunner(folder, "docs/migration/kraft.md", "# ")) {
       cluster.set("min.insync.replicas", "1").set("console.port", "-1");
       cluster.begin(1, KAFKA, "--standalone");
       cluster.begin(2, KAFKA, "--no-initial-controllers");

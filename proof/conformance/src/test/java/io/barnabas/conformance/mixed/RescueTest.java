@@ -5,7 +5,7 @@ import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
 import static java.nio.file.StandardCopyOption.REPLACE_EXISTING;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.Folders;
 import io.barnabas.conformance.broker.KafkaServer;
 import io.barnabas.conformance.broker.Make;
@@ -46,11 +46,13 @@ class RescueTest {
   Path folder;
 
   private final List<Integer> written = new ArrayList<>();
-  private TypedPage page;
+  private ManualPageRunner page;
 
   @BeforeEach
   void openThePage() throws IOException {
-    page = new TypedPage(folder, "docs/operations/recovery.md", "## Loss of the controller quorum");
+    page =
+        new ManualPageRunner(
+            folder, "docs/operations/recovery.md", "## Loss of the controller quorum");
   }
 
   @AfterEach
@@ -132,8 +134,8 @@ class RescueTest {
   @Test
   void aVoterInTheLogIsRemovedAndAddedAfterItHasLostItsDisk() throws Exception {
     try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withVotersInTheLog();
-        TypedPage votes =
-            new TypedPage(
+        ManualPageRunner votes =
+            new ManualPageRunner(
                 Files.createDirectory(folder.resolve("votes")),
                 "docs/migration/kraft.md",
                 "## Try one node first")) {

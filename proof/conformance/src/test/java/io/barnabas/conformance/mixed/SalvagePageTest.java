@@ -5,7 +5,7 @@ import static io.barnabas.conformance.mixed.MixedCluster.BOTH;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.BrokerSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +41,9 @@ class SalvagePageTest {
   @Test
   void aLastCopyIsSalvagedOnlyWhenItIsCalledThat() throws Exception {
     try (MixedCluster cluster = new MixedCluster(folder, BOTH, BOTH, BOTH).withFixedVoters();
-        TypedPage page =
-            new TypedPage(folder, "docs/operations/self-repair.md", "## Verify and salvage")) {
+        ManualPageRunner page =
+            new ManualPageRunner(
+                folder, "docs/operations/self-repair.md", "## Verify and salvage")) {
       fill(cluster);
       page.with("localhost:9092", cluster.broker(2).bootstrapServers()).type("--bootstrap-server");
       cluster.stop(1);

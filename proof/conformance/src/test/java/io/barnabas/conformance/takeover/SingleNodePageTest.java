@@ -2,7 +2,7 @@ package io.barnabas.conformance.takeover;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.broker.BrokerProcess;
 import io.barnabas.conformance.broker.BrokerSettings;
 import io.barnabas.conformance.broker.KafkaServer;
@@ -29,7 +29,7 @@ class SingleNodePageTest {
   private Ledger ledger;
 
   /** Formats, starts and stops a Kafka node configured like that release's sample config. */
-  private TypedPage startAndStop(KafkaServer release) throws Exception {
+  private ManualPageRunner startAndStop(KafkaServer release) throws Exception {
     String clients = "127.0.0.1:" + Ports.free();
     String controller = "127.0.0.1:" + Ports.free();
     boolean isOld = release == KafkaServer.V3_9;
@@ -51,7 +51,7 @@ class SingleNodePageTest {
     }
     ledger = new Ledger(clients);
     writeTo(release.start(settings), "Kafka");
-    TypedPage page = new TypedPage(folder, "docs/migration/single-node.md", "# ");
+    ManualPageRunner page = new ManualPageRunner(folder, "docs/migration/single-node.md", "# ");
     Files.writeString(
         page.home().resolve("config/server.properties"),
         "listeners=PLAINTEXT://" + clients + "\nconsole.port=-1\n",
@@ -68,7 +68,7 @@ class SingleNodePageTest {
 
   @Test
   void aNodeIsTakenOverAndRolledBack() throws Exception {
-    try (TypedPage page = startAndStop(KafkaServer.V4_3)) {
+    try (ManualPageRunner page = startAndStop(KafkaServer.V4_3)) {
       assertThat(page.type("--check")).contains("To take it over");
       page.type("kafka-server-start.sh");
       page.awaitReady();
@@ -87,7 +87,7 @@ class SingleNodePageTest {
   void afterATakeoverByTheFirstReleaseNoProducerIdIsGivenTwice(KafkaServer release)
       throws Exception {
     PreviousRelease previous = PreviousRelease.build(PreviousRelease.FIRST);
-    try (TypedPage page = startAndStop(release)) {
+    try (ManualPageRunner page = startAndStop(release)) {
       writeTo(BrokerProcess.start(settings.madeBy(previous)), "the first release");
       page.type(".kafka");
       page.type("metadata export");

@@ -2,7 +2,7 @@ package io.barnabas.conformance.zookeeper;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.conformance.archive.TypedPage;
+import io.barnabas.conformance.archive.ManualPageRunner;
 import io.barnabas.conformance.client.Ledger;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,7 +18,7 @@ class ZooKeeperPageTest {
   @Test
   void aBrokerIsMigratedRolledBackAndMovedToKraftAndBack(@TempDir Path folder) throws Exception {
     try (Installation cluster = new Installation(folder, Ensemble.of(folder, 1), 1);
-        TypedPage page = new TypedPage(folder, "docs/migration/zookeeper.md", "# ")) {
+        ManualPageRunner page = new ManualPageRunner(folder, "docs/migration/zookeeper.md", "# ")) {
       Path file = Installation.fileOf(cluster.settings(0));
       page.with("/etc/kafka/server.properties", file)
           .with("localhost:2181/kafka", cluster.ensemble().address());

@@ -147,7 +147,7 @@ final class ClusterRun {
 
   /** What Kafka would keep available must be available. */
   void ordinaryPhase() {
-    new OrdinaryDay(cluster, clients, partitions, patience).run();
+    new AvailabilityScenario(cluster, clients, partitions, patience).run();
   }
 
   /** Runs with a guest as the only client. */

@@ -42,7 +42,7 @@ public final class ClusterSimulation implements Simulation {
   /** Nodes stop and disks are slow, with the product's own time-outs and two or three replicas. */
   static Outcome runOrdinaryDay(long seed) {
     return run(
-        new ClusterRun(seed, ClusterShape.of(seed), Flaws.NONE, OrdinaryDay.settings())
+        new ClusterRun(seed, ClusterShape.of(seed), Flaws.NONE, AvailabilityScenario.settings())
             .withReplicas(2 + Math.floorMod(seed, 2)),
         ClusterRun::ordinaryPhase);
   }

@@ -262,7 +262,7 @@ public record Mix(
   /** The topics that applications write to. */
   public List<CreatableTopic> topics(boolean compactsTransactions) {
     List<CreatableTopic> topics = new ArrayList<>();
-    int retentionBytes = has(Feature.RETENTION) ? Retained.RETENTION_BYTES : -1;
+    int retentionBytes = has(Feature.RETENTION) ? RetentionTracker.RETENTION_BYTES : -1;
     topics.add(
         topic(
             PlainWorkload.TOPIC,

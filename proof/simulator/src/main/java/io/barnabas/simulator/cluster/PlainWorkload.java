@@ -65,7 +65,7 @@ public final class PlainWorkload implements ClusterWorkload {
             producerId,
             isMirrored ? 2 * MAX_PAUSE_NS : MAX_PAUSE_NS,
             isFirst && mix.has(Feature.RETENTION)
-                ? new Retained(partition.history(), earlier, isMirrored)
+                ? new RetentionTracker(partition.history(), earlier, isMirrored)
                 : null));
     writers.getLast().start();
   }

@@ -41,7 +41,7 @@ final class Writer {
   private final ClusterClients.Connections connections;
   private final List<Batch> unacknowledged = new ArrayList<>();
   private final int maxPauseNs;
-  private final @Nullable Retained retained;
+  private final @Nullable RetentionTracker retained;
   private IntSupplier route;
   private int leader;
   private int nextSequence;
@@ -65,7 +65,7 @@ final class Writer {
       int number,
       long producerId,
       int maxPauseNs,
-      @Nullable Retained retained) {
+      @Nullable RetentionTracker retained) {
     this.producerId = producerId;
     this.maxPauseNs = maxPauseNs;
     this.retained = retained;

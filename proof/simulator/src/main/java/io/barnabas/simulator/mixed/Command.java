@@ -9,7 +9,8 @@ import java.util.stream.IntStream;
 
 /**
  * An operator command that runs during faults. After the cluster reports success, the command waits
- * for its effect, and registers with {@link Promises} the conditions that must keep holding.
+ * for its effect, and registers with {@link CommandPostconditions} the conditions that must keep
+ * holding.
  */
 public interface Command {
   void give(Desk desk);
@@ -45,7 +46,7 @@ public interface Command {
   }
 
   /** The cluster and helpers available to a command. */
-  record Desk(Scene scene, SiteClient cluster, Promises promises) {
+  record Desk(Scene scene, SiteClient cluster, CommandPostconditions promises) {
     /**
      * Registers a rule that every broker must satisfy at the end of the run. Replaces an earlier
      * rule with the same name.

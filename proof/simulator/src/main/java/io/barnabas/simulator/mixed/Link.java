@@ -439,7 +439,7 @@ record Link(Scene scene, SiteClient source, SiteClient target) {
     for (String topic : topics()) {
       ConfigResource resource = ConfigResource.ofTopic(topic);
       if (!isCompacted(topic)
-          && !topic.equals(BadDay.TOPIC)
+          && !topic.equals(SourceDivergence.TOPIC)
           && !target.site().image().configs(resource).keySet().containsAll(settings.keySet())) {
         target.configure(resource, settings);
       }

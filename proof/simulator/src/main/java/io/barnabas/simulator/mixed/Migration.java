@@ -38,7 +38,7 @@ final class Migration {
           KeyedWorkload.TOPIC,
           TransactionWorkload.TOPIC,
           LATE,
-          BadDay.TOPIC);
+          SourceDivergence.TOPIC);
 
   private final Scene scene;
   private final SeededRandomness chance;
@@ -256,7 +256,7 @@ final class Migration {
 
   private void haveBadDay(Link link, Mirroring.Mishap kind) {
     scene.tell(kind);
-    new BadDay(scene, storms, link).happen(kind);
+    new SourceDivergence(scene, storms, link).happen(kind);
   }
 
   /** Cuts over or fails over, and returns the applications now running on the target. */

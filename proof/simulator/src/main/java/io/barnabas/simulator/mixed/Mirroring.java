@@ -38,7 +38,7 @@ public record Mirroring(
     EARLY_CLIENT
   }
 
-  /** The ways in which {@link BadDay} makes the source diverge from the mirror. */
+  /** The ways in which {@link SourceDivergence} makes the source diverge from the mirror. */
   public enum Mishap {
     UNCLEAN_ELECTION,
     RECREATED_TOPIC

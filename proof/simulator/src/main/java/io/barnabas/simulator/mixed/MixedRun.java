@@ -26,7 +26,7 @@ final class MixedRun {
   private final List<Site> sites;
   private final List<SiteClient> clusters;
   private final Storms storms;
-  private final Promises promises;
+  private final CommandPostconditions promises;
   private final Set<SiteClient> commanded = new HashSet<>();
 
   MixedRun(long seed, Plan plan, boolean hasSchedules) {
@@ -36,7 +36,7 @@ final class MixedRun {
     sites = Site.of(scene.world(), scene.watch(), scene.patience(), plan.mixes());
     clusters = sites.stream().map(it -> new SiteClient(scene, it)).toList();
     storms = new Storms(scene, sites);
-    promises = new Promises(scene);
+    promises = new CommandPostconditions(scene);
   }
 
   Outcome run() {

@@ -32,7 +32,7 @@ final class ShareFetcher {
   private static final int MAX_WAIT_MS = 400;
   private static final int ALWAYS_ACCEPTED_DELIVERY = 4;
 
-  private final QueueWorld world;
+  private final ShareGroupContext world;
   private final String memberId;
   private final int broker;
   private final SeededRandomness chance;
@@ -50,7 +50,7 @@ final class ShareFetcher {
   private record Asked(
       long atNs, Map<DeliveryHistory, Integer> epochs, List<Acknowledgement> acks) {}
 
-  ShareFetcher(QueueWorld world, String memberId, int broker) {
+  ShareFetcher(ShareGroupContext world, String memberId, int broker) {
     this.world = world;
     this.memberId = memberId;
     this.broker = broker;

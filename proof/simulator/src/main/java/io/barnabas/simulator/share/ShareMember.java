@@ -14,7 +14,7 @@ final class ShareMember {
   private static final int JOINING = 0;
   private static final int LEAVING = -1;
 
-  private final QueueWorld world;
+  private final ShareGroupContext world;
   private final String memberId;
   private final SeededRandomness chance;
   private final WireClient client;
@@ -22,7 +22,7 @@ final class ShareMember {
   private boolean isLeaving;
   private boolean hasLeft;
 
-  ShareMember(QueueWorld world, String memberId) {
+  ShareMember(ShareGroupContext world, String memberId) {
     this.world = world;
     this.memberId = memberId;
     chance = world.newChance();

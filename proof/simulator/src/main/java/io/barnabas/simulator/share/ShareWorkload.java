@@ -56,7 +56,7 @@ public final class ShareWorkload implements ClusterWorkload {
   private static final int RETRY_MS = 50;
   private static final byte GROUP_RESOURCE = 32;
 
-  private final QueueWorld world;
+  private final ShareGroupContext world;
   private final WireClient admin;
   private final QueueAudit audit;
   private final List<ShareMember> members;
@@ -72,7 +72,8 @@ public final class ShareWorkload implements ClusterWorkload {
       String group,
       List<String> topics) {
     this.world =
-        new QueueWorld(world, watch, routes, knowledge, group, topics.contains(DEAD_LETTER_TOPIC));
+        new ShareGroupContext(
+            world, watch, routes, knowledge, group, topics.contains(DEAD_LETTER_TOPIC));
     admin = this.world.newClient(() -> routes.coordinator(InternalTopics.OFFSETS, group));
     members = List.of(new ShareMember(this.world, "one"), new ShareMember(this.world, "other"));
     audit = new QueueAudit(this.world.settings().isReadCommitted());

@@ -42,7 +42,10 @@ class BackupSimulationTest {
     assertFound(
         TORN,
         Change.insteadOfCall(
-            BACKUP + "ClusterCut", "point", "getOrDefault", code -> code.dup_x2().pop().pop2()));
+            BACKUP + "RestorePointCoordinator",
+            "point",
+            "getOrDefault",
+            code -> code.dup_x2().pop().pop2()));
   }
 
   @Test
@@ -105,7 +108,10 @@ class BackupSimulationTest {
     assertFound(
         "DELETE of backup/packs",
         Change.insteadOfCall(
-            BACKUP + "History", ".*deletePacks.*", "contains", code -> code.pop2().iconst_0()));
+            BACKUP + "RestorePointExpiry",
+            ".*deletePacks.*",
+            "contains",
+            code -> code.pop2().iconst_0()));
   }
 
   @Test
@@ -114,7 +120,7 @@ class BackupSimulationTest {
     assertFound(
         "was the last",
         Change.insteadOfCall(
-            BACKUP + "History", ".*expire.*", "equals", code -> code.pop2().iconst_1()));
+            BACKUP + "RestorePointExpiry", ".*expire.*", "equals", code -> code.pop2().iconst_1()));
   }
 
   @Test
@@ -144,7 +150,7 @@ class BackupSimulationTest {
 
   private static Change noting(String step, String instead) {
     return new Change(
-        BACKUP + "ShardCut",
+        BACKUP + "ShardRestorePoint",
         "note",
         (code, element) -> {
           if (element instanceof FieldInstruction field && field.name().equalsString(step)) {

@@ -60,12 +60,15 @@ public final class LargeBackup implements Simulation {
 
   private static Change delaying(String method, int maxMs) {
     return Change.atReturn(
-        BACKUP + "BrokerCut",
+        BACKUP + "RestorePointParticipant",
         method,
         code ->
             delay(
                 code.aload(0)
-                    .getfield(ClassDesc.of(BACKUP + "BrokerCut"), "home", type(Shard.class)),
+                    .getfield(
+                        ClassDesc.of(BACKUP + "RestorePointParticipant"),
+                        "home",
+                        type(Shard.class)),
                 maxMs));
   }
 

@@ -21,7 +21,8 @@ class MirrorSimulationTest {
   private static final String REPLICATION = "io.barnabas.replication.";
   private static final String MIRROR = REPLICATION + "mirror.PartitionMirror";
 
-  private static final ClassDesc RESET = ClassDesc.of(REPLICATION + "MirrorTerms$Reset");
+  private static final ClassDesc RESET =
+      ClassDesc.of(REPLICATION + "MirrorPartitionMetadata$Reset");
 
   @Test
   void everySeedHolds() {
@@ -42,7 +43,7 @@ class MirrorSimulationTest {
         Mirroring::hasCollidingIds,
         "acknowledged|keyed record is refused",
         Change.atReturn(
-            REPLICATION + "MirrorTerms",
+            REPLICATION + "MirrorPartitionMetadata",
             "reset",
             code -> code.pop().getstatic(RESET, "NONE", RESET)));
   }

@@ -20,7 +20,7 @@ final class BrokerCheck {
   private final List<Path> logDirs;
 
   /** A repair may be over between two samples; the disk that needed it is still worth a look. */
-  private final RecentRise corruptions = new RecentRise();
+  private final RecentCounterIncrease corruptions = new RecentCounterIncrease();
 
   BrokerCheck(List<Path> logDirs) {
     this.logDirs = logDirs;

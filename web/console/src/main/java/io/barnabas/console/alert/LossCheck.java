@@ -6,8 +6,8 @@ import java.util.stream.Stream;
 
 /** Finds recent unclean elections, and log lines that this node has dropped. */
 final class LossCheck {
-  private final RecentRise elections = new RecentRise();
-  private final RecentRise lines = new RecentRise();
+  private final RecentCounterIncrease elections = new RecentCounterIncrease();
+  private final RecentCounterIncrease lines = new RecentCounterIncrease();
 
   static boolean checks(Finding finding) {
     return finding.kind() == Kind.UNCLEAN_ELECTION || finding.kind() == Kind.LOG_LINES_DROPPED;

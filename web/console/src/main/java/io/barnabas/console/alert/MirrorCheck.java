@@ -1,7 +1,7 @@
 package io.barnabas.console.alert;
 
 import io.barnabas.console.alert.Finding.Kind;
-import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.console.figures.MirrorLinkMetrics;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -19,9 +19,9 @@ final class MirrorCheck {
     return KINDS.contains(finding.kind());
   }
 
-  static List<Finding> findings(List<MirrorFigures> links) {
+  static List<Finding> findings(List<MirrorLinkMetrics> links) {
     List<Finding> found = new ArrayList<>();
-    for (MirrorFigures it : links) {
+    for (MirrorLinkMetrics it : links) {
       if (it.partitions().failed() > 0) {
         found.add(
             new Finding(Kind.MIRROR_FAILED, it.link(), it.partitions().failed(), 0, it.failure()));

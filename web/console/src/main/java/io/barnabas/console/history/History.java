@@ -44,7 +44,7 @@ public final class History implements AutoCloseable {
   private long forgotMs;
   private long pacedMs;
   private long pauseMs;
-  private Plateaus plateaus = Plateaus.NONE;
+  private LagSampleFilter plateaus = LagSampleFilter.NONE;
 
   private History(Connection database, Tables tables) {
     this.database = database;
@@ -89,7 +89,7 @@ public final class History implements AutoCloseable {
    * time to time.
    */
   public synchronized void add(long atMs, List<GroupLag> groups) throws SQLException {
-    Plateaus next = plateaus.after(atMs, groups);
+    LagSampleFilter next = plateaus.after(atMs, groups);
     if (!next.due().isEmpty()) {
       // One commit for all rows: a server flushes its log at each.
       database.setAutoCommit(false);
@@ -100,7 +100,7 @@ public final class History implements AutoCloseable {
       }
     }
     plateaus = next;
-    if (addedRows > MAX_ROWS / 100 || atMs - forgotMs > Plateaus.MAX_GAP_MS) {
+    if (addedRows > MAX_ROWS / 100 || atMs - forgotMs > LagSampleFilter.MAX_GAP_MS) {
       addedRows = 0;
       forgotMs = atMs;
       forget(atMs - KEPT_MS);
@@ -144,10 +144,10 @@ public final class History implements AutoCloseable {
         group.id(), group.state(), group.protocol(), List.of(), List.copyOf(topics.values()));
   }
 
-  private void insert(List<Plateaus.Sample> samples) throws SQLException {
+  private void insert(List<LagSampleFilter.Sample> samples) throws SQLException {
     try (PreparedStatement row =
         database.prepareStatement("insert into " + tables.lag() + " values (?, ?, ?, ?, ?, ?)")) {
-      for (Plateaus.Sample sample : samples) {
+      for (LagSampleFilter.Sample sample : samples) {
         String group = cut(sample.group().id());
         for (PartitionLag partition : sample.group().partitions()) {
           row.setLong(1, sample.atMs());
@@ -243,7 +243,7 @@ public final class History implements AutoCloseable {
             "select max(at) from " + tables.lag() + " where consumer = ? and at < ? and at >= ?")) {
       rows.setString(1, cut(group));
       rows.setLong(2, atMs);
-      rows.setLong(3, atMs - Plateaus.MAX_GAP_MS);
+      rows.setLong(3, atMs - LagSampleFilter.MAX_GAP_MS);
       ResultSet found = rows.executeQuery();
       return found.next() && found.getObject(1) != null ? found.getLong(1) : atMs;
     }

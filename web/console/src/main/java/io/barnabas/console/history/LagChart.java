@@ -28,7 +28,7 @@ final class LagChart {
         .put(partition < 0 ? topic : topic + "-" + partition, new Lag(messages, ms));
   }
 
-  void add(Plateaus.Sample sample, Predicate<String> topics) {
+  void add(LagSampleFilter.Sample sample, Predicate<String> topics) {
     for (PartitionLag it : sample.group().partitions()) {
       if (topics.test(it.topic())) {
         add(sample.atMs(), it.topic(), it.partition(), Math.max(0, it.lag()), it.lagMs());

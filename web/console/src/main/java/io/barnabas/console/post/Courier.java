@@ -87,7 +87,7 @@ public final class Courier implements AutoCloseable {
   private void serve(Channel channel) {
     int failed = 0;
     try {
-      for (Optional<Bundle> next = next(channel); next.isPresent(); next = next(channel)) {
+      for (Optional<NoticeBatch> next = next(channel); next.isPresent(); next = next(channel)) {
         long waitMs;
         try {
           deliver(next.get());
@@ -115,8 +115,8 @@ public final class Courier implements AutoCloseable {
    * Shares the lock of {@link #wake}, so that a notice added as this thread exits still gets a
    * thread.
    */
-  private synchronized Optional<Bundle> next(Channel channel) {
-    Optional<Bundle> next =
+  private synchronized Optional<NoticeBatch> next(Channel channel) {
+    Optional<NoticeBatch> next =
         closed.getCount() == 0
             ? Optional.empty()
             : outbox.next(channel, label, System.currentTimeMillis());
@@ -127,7 +127,7 @@ public final class Courier implements AutoCloseable {
     return next;
   }
 
-  private void deliver(Bundle bundle) throws IOException {
+  private void deliver(NoticeBatch bundle) throws IOException {
     String refusal = "";
     try {
       Post.to(bundle.channel(), bundle.text(), bundle.notices());
@@ -151,7 +151,7 @@ public final class Courier implements AutoCloseable {
    * Retries deferred recipients on a separate thread, so that other recipients are not delayed. The
    * send rate bounds the number of these threads.
    */
-  private void retry(Bundle bundle, List<String> deferred) {
+  private void retry(NoticeBatch bundle, List<String> deferred) {
     List<String> left = deferred;
     try {
       for (int attempt = 0; attempt < DEFERRED_ATTEMPTS && !left.isEmpty(); attempt++) {
@@ -169,7 +169,7 @@ public final class Courier implements AutoCloseable {
     }
   }
 
-  private static List<String> stillDeferred(Bundle bundle, List<String> receivers) {
+  private static List<String> stillDeferred(NoticeBatch bundle, List<String> receivers) {
     try {
       Post.toSome(bundle.channel(), receivers, bundle.text());
       return List.of();

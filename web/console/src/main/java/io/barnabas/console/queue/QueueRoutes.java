@@ -46,7 +46,7 @@ public final class QueueRoutes {
 
   public QueueRoutes(Clients clients) {
     this.clients = clients;
-    this.queues = new Recent<>(KEPT_MS, () -> clients.ask(it -> new QueueReading(it).all()));
+    this.queues = new Recent<>(KEPT_MS, () -> clients.ask(it -> new ShareGroupReader(it).all()));
   }
 
   public void addTo(Routes routes, AuditedRoutes changes) {
@@ -62,12 +62,12 @@ public final class QueueRoutes {
   private Answer list(Request request) {
     return Answer.json(
         new Paging(request).isWanted()
-            ? clients.ask(it -> cards(new QueueReading(it), request))
+            ? clients.ask(it -> cards(new ShareGroupReader(it), request))
             : queues.get().seenWith(request.permit()));
   }
 
   /** Only the groups on the page are read. */
-  private static Paging.Page<Queues.Card> cards(QueueReading reading, Request request) {
+  private static Paging.Page<Queues.Card> cards(ShareGroupReader reading, Request request) {
     return new Paging(request)
         .page(
             reading.listed().stream()
@@ -91,7 +91,8 @@ public final class QueueRoutes {
   private Answer one(Request request) {
     Queues.Queue queue =
         Queues.seenWith(
-            request.permit(), clients.ask(it -> new QueueReading(it).read(request.name("group"))));
+            request.permit(),
+            clients.ask(it -> new ShareGroupReader(it).read(request.name("group"))));
     return Answer.json(
         Queues.Card.of(
             queue,
@@ -117,7 +118,7 @@ public final class QueueRoutes {
   }
 
   private static DeadLetterResend.Result resend(Cluster cluster, String group, Resend wish) {
-    Queues.Queue queue = new QueueReading(cluster).read(group);
+    Queues.Queue queue = new ShareGroupReader(cluster).read(group);
     Queues.DeadLetters dead = queue.deadLetters();
     Set<String> targets = Set.copyOf(wish.to());
     if (dead == null || !dead.topic().equals(wish.from())) {

@@ -23,7 +23,7 @@ final class Accumulator {
     this.seen = aggregate.isDistinct() ? new HashSet<>() : null;
   }
 
-  void add(@Nullable Object value, Caveats caveats) {
+  void add(@Nullable Object value, QueryWarnings caveats) {
     if (value == null || (seen != null && !seen.add(value))) {
       return;
     }
@@ -33,7 +33,7 @@ final class Accumulator {
       case SUM, AVG -> {
         BigDecimal number = Values.number(value);
         if (number == null) {
-          caveats.note(Caveats.Kind.NOT_A_NUMBER);
+          caveats.note(QueryWarnings.Kind.NOT_A_NUMBER);
         } else {
           count++;
           sum = sum.add(number, SUM_DIGITS);

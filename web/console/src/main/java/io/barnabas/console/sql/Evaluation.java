@@ -62,7 +62,7 @@ final class Evaluation {
       if (operator == Operator.EQUAL || operator == Operator.NOT_EQUAL) {
         return operator == Operator.NOT_EQUAL;
       }
-      row.caveats().note(Caveats.Kind.NOT_A_NUMBER);
+      row.caveats().note(QueryWarnings.Kind.NOT_A_NUMBER);
       return null;
     }
     return switch (operator) {

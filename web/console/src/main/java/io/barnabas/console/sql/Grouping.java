@@ -74,7 +74,7 @@ final class Grouping implements Result {
   }
 
   @Override
-  public List<List<@Nullable Object>> rows(Caveats caveats) {
+  public List<List<@Nullable Object>> rows(QueryWarnings caveats) {
     List<Query.Order> orders =
         query.orders().isEmpty()
             ? by.stream().map(value -> new Query.Order(value, false)).toList()
@@ -104,7 +104,8 @@ final class Grouping implements Result {
     return values;
   }
 
-  private record GroupRow(Map<Expression, @Nullable Object> known, Caveats caveats) implements Row {
+  private record GroupRow(Map<Expression, @Nullable Object> known, QueryWarnings caveats)
+      implements Row {
     @Override
     public boolean knows(Expression expression) {
       return known.containsKey(expression);

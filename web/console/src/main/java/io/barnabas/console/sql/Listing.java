@@ -32,7 +32,7 @@ final class Listing implements Result {
   }
 
   @Override
-  public List<List<@Nullable Object>> rows(Caveats caveats) {
+  public List<List<@Nullable Object>> rows(QueryWarnings caveats) {
     return sorting.rows().stream().limit(limit).toList();
   }
 

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 final class MessageRow implements Row {
   private final ConsumerRecord<ByteBuffer, ByteBuffer> message;
   private final Decoding decoding;
-  private final Caveats caveats;
+  private final QueryWarnings caveats;
   private final Map<Column, Optional<Object>> columns = new EnumMap<>(Column.class);
   private final Map<Column, Optional<JsonNode>> documents = new EnumMap<>(Column.class);
   private final Map<Column, Decoded> decodings = new EnumMap<>(Column.class);
@@ -35,17 +35,18 @@ final class MessageRow implements Row {
    * @param decoder of the topic's values, null if they need none
    */
   MessageRow(ConsumerRecord<ByteBuffer, ByteBuffer> message, @Nullable ValueDecoder decoder) {
-    this(message, Decoding.by(decoder), new Caveats());
+    this(message, Decoding.by(decoder), new QueryWarnings());
   }
 
-  MessageRow(ConsumerRecord<ByteBuffer, ByteBuffer> message, Decoding decoding, Caveats caveats) {
+  MessageRow(
+      ConsumerRecord<ByteBuffer, ByteBuffer> message, Decoding decoding, QueryWarnings caveats) {
     this.caveats = caveats;
     this.message = message;
     this.decoding = decoding;
   }
 
   @Override
-  public Caveats caveats() {
+  public QueryWarnings caveats() {
     return caveats;
   }
 
@@ -108,7 +109,7 @@ final class MessageRow implements Row {
     if (payload == null || text != null) {
       return text;
     }
-    caveats.note(Caveats.Kind.BINARY);
+    caveats.note(QueryWarnings.Kind.BINARY);
     return Payload.textOrHex(payload);
   }
 

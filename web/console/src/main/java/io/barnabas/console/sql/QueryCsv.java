@@ -57,7 +57,7 @@ public final class QueryCsv implements TopicScan.Visitor {
 
   @Override
   public void visit(ConsumerRecord<ByteBuffer, ByteBuffer> message) {
-    MessageRow row = new MessageRow(message, decoding, new Caveats());
+    MessageRow row = new MessageRow(message, decoding, new QueryWarnings());
     boolean holds = Evaluation.holds(query.where(), row);
     requireDecoded(row, true);
     if (holds) {

@@ -27,7 +27,7 @@ public final class QueryRun implements TopicScan.Visitor {
   /** Of a result that is still growing, and is sent again and again. */
   private static final int INTERIM_ROWS = 100;
 
-  private final Caveats caveats = new Caveats();
+  private final QueryWarnings caveats = new QueryWarnings();
   private final Query query;
   private final Decoding decoding;
   private final Result result;
@@ -60,7 +60,7 @@ public final class QueryRun implements TopicScan.Visitor {
       List<List<@Nullable Object>> rows,
       TopicScan.Progress progress,
       boolean isTruncated,
-      Map<Caveats.Kind, Long> caveats,
+      Map<QueryWarnings.Kind, Long> caveats,
       Undecoded undecoded) {}
 
   /**
@@ -120,7 +120,8 @@ public final class QueryRun implements TopicScan.Visitor {
 
   @Override
   public void progress(TopicScan.Progress progress) throws IOException {
-    List<List<@Nullable Object>> rows = result.rows(progress.isOver() ? caveats : new Caveats());
+    List<List<@Nullable Object>> rows =
+        result.rows(progress.isOver() ? caveats : new QueryWarnings());
     int count = progress.isOver() ? rows.size() : INTERIM_ROWS;
     events.tell(
         "rows",

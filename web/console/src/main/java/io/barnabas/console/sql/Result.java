@@ -17,10 +17,10 @@ interface Result {
   void add(MessageRow message);
 
   /** In the query's order. */
-  List<List<@Nullable Object>> rows(Caveats caveats);
+  List<List<@Nullable Object>> rows(QueryWarnings caveats);
 
   default List<List<@Nullable Object>> rows() {
-    return rows(new Caveats());
+    return rows(new QueryWarnings());
   }
 
   /** Whether rows are left out although the query has no limit. */

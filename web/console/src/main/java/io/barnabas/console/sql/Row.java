@@ -10,7 +10,7 @@ interface Row {
   /** The value of an expression that is known. */
   @Nullable Object valueOf(Expression expression);
 
-  Caveats caveats();
+  QueryWarnings caveats();
 
   /** The number that a binary key, value or header holds; null for anything else. */
   default @Nullable Long binaryNumber(Expression expression) {

@@ -93,12 +93,12 @@ final class PageHandler implements HttpServer.Handler {
         }
         answer = orRefusal(exchange.head(), work);
         if (!(answer instanceof Answer.Events || answer instanceof Answer.Export)) {
-          AnswerWriter.send(exchange, answer);
+          ConsoleResponseWriter.send(exchange, answer);
           return;
         }
       }
       try (WorkLimit.Lease _ = ConsoleBudget.STREAMS.acquire()) {
-        AnswerWriter.send(exchange, answer);
+        ConsoleResponseWriter.send(exchange, answer);
       }
     } catch (BadRequestException busy) {
       if (exchange.hasBegun()) {

@@ -54,7 +54,7 @@ final class ProbeHandler implements HttpServer.Handler {
       scrape(exchange, match.get().handler());
     } else {
       // Health checks need no login, and accept any Host header.
-      AnswerWriter.send(exchange, answer(exchange, match.get().handler()));
+      ConsoleResponseWriter.send(exchange, answer(exchange, match.get().handler()));
     }
   }
 
@@ -85,7 +85,7 @@ final class ProbeHandler implements HttpServer.Handler {
       }
     }
     try {
-      AnswerWriter.send(exchange, page);
+      ConsoleResponseWriter.send(exchange, page);
     } finally {
       synchronized (sending) {
         sending.remove(exchange);

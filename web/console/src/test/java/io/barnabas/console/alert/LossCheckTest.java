@@ -12,7 +12,7 @@ class LossCheckTest {
   void aLossIsFoundUntilFiveQuietMinutesHavePassed() {
     assertThat(check.add(0, 0)).isEmpty();
     assertThat(check.add(1, 0)).containsExactly(Finding.of(Kind.UNCLEAN_ELECTION, "", 1));
-    for (int i = 0; i < RecentRise.QUIET_SAMPLES; i++) {
+    for (int i = 0; i < RecentCounterIncrease.QUIET_SAMPLES; i++) {
       assertThat(check.add(3, 0)).containsExactly(Finding.of(Kind.UNCLEAN_ELECTION, "", 3));
     }
     assertThat(check.add(3, 0)).isEmpty();

@@ -2,7 +2,7 @@ package io.barnabas.console.alert;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.console.post.Notice;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 class MirrorCheckTest {
   private final Alerts alerts = new Alerts(List.of(), List.of());
 
-  private List<String> sample(MirrorFigures... links) {
+  private List<String> sample(MirrorLinkMetrics... links) {
     return alerts.add(MirrorCheck.findings(List.of(links)), MirrorCheck::checks, 0).stream()
         .map(Notice::text)
         .toList();
@@ -20,9 +20,9 @@ class MirrorCheckTest {
   void eachTroubleFiresInItsTimeAndEndsWithTheLink() {
     assertThat(
             sample(
-                new MirrorFigures(
+                new MirrorLinkMetrics(
                     "old",
-                    new MirrorFigures.Partitions(3, 1, 0),
+                    new MirrorLinkMetrics.Partitions(3, 1, 0),
                     9,
                     MirrorCheck.MAX_LAG_MS,
                     1,
@@ -30,9 +30,9 @@ class MirrorCheckTest {
                     "")))
         .isEmpty();
     var bad =
-        new MirrorFigures(
+        new MirrorLinkMetrics(
             "old",
-            new MirrorFigures.Partitions(3, 0, 2),
+            new MirrorLinkMetrics.Partitions(3, 0, 2),
             9,
             301_000,
             0,

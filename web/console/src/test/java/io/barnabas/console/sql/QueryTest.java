@@ -178,7 +178,7 @@ class QueryTest {
     assertThat(range("not partition = 1")).isEqualTo(ScanRange.ALL);
   }
 
-  private static Result over(String text, Caveats caveats, IntStream offsets, String value) {
+  private static Result over(String text, QueryWarnings caveats, IntStream offsets, String value) {
     Result result = Result.of(QueryParser.parse(text, ZoneOffset.UTC));
     offsets.forEach(
         offset ->
@@ -206,27 +206,29 @@ class QueryTest {
     "select offset from t, 100, 100, false"
   })
   void noRowIsLeftOutWithoutNotice(String query, int records, int rows, boolean isTruncated) {
-    Result result = over(query, new Caveats(), IntStream.range(0, records), "");
+    Result result = over(query, new QueryWarnings(), IntStream.range(0, records), "");
     assertThat(result.rows()).hasSize(rows);
     assertThat(result.isTruncated()).isEqualTo(isTruncated);
   }
 
   @Test
   void whatASumLeavesOutIsCounted() {
-    Caveats caveats = new Caveats();
+    QueryWarnings caveats = new QueryWarnings();
     over("select sum(value.a) from t", caveats, IntStream.range(0, 3), "{\"a\":\"1,5\"}");
-    assertThat(caveats.counts()).containsEntry(Caveats.Kind.NOT_A_NUMBER, 3L);
+    assertThat(caveats.counts()).containsEntry(QueryWarnings.Kind.NOT_A_NUMBER, 3L);
   }
 
   @Test
   void jsonsTakesAFieldOfEachElementAsInEagle() {
     String array = "[{\"id\":1,\"x\":2},{\"x\":3},{\"id\":\"b\"}]";
-    assertThat(over("select JSONS(msg,'id') from t", new Caveats(), IntStream.of(0), array).rows())
+    assertThat(
+            over("select JSONS(msg,'id') from t", new QueryWarnings(), IntStream.of(0), array)
+                .rows())
         .containsExactly(List.of("[{\"id\":\"1\"},{},{\"id\":\"b\"}]"));
   }
 
   private static List<List<@Nullable Object>> ofOne(String text, String value) {
-    return over(text, new Caveats(), IntStream.of(0), value.replace('\'', '"')).rows();
+    return over(text, new QueryWarnings(), IntStream.of(0), value.replace('\'', '"')).rows();
   }
 
   @Test
@@ -274,7 +276,7 @@ class QueryTest {
     assertThat(
             over(
                     "select value like '%ERROR%' from t",
-                    new Caveats(), IntStream.of(0), "\033[31mERROR")
+                    new QueryWarnings(), IntStream.of(0), "\033[31mERROR")
                 .rows())
         .containsExactly(List.of(true));
   }

@@ -21,7 +21,7 @@ record ConfigRoutes(Registry registry) {
   private static final int MAX_GROUP_CHARS = 255;
 
   Response get(Request request) {
-    String subject = SubjectRights.scopeToRead(request);
+    String subject = SubjectAuthorization.scopeToRead(request);
     RegistryState state = registry.log().current();
     if (subject != null
         && !subject.equals(SubjectNames.ALL_CONTEXTS)
@@ -34,7 +34,7 @@ record ConfigRoutes(Registry registry) {
   }
 
   Response put(Request request) {
-    String subject = SubjectRights.scopeToAlter(request);
+    String subject = SubjectAuthorization.scopeToAlter(request);
     ObjectNode fields = StoredJson.object();
     Parameters.body(request).forEachEntry((name, value) -> take(name, value, fields));
     if (fields.isEmpty()) {
@@ -45,7 +45,7 @@ record ConfigRoutes(Registry registry) {
     }
     Audited.write(
         request,
-        "alter the config of " + SubjectRights.describe(subject),
+        "alter the config of " + SubjectAuthorization.describe(subject),
         () -> registry.settings().updateConfig(subject, fields));
     ObjectNode own =
         registry.log().known().flatMap(it -> Settings.ownConfig(it, subject)).orElse(fields);
@@ -63,7 +63,7 @@ record ConfigRoutes(Registry registry) {
     if (subject == null || SubjectNames.isContext(subject)) {
       throw RegistryError.UNSUPPORTED.because("Only a subject can be an alias");
     }
-    SubjectRights.require(
+    SubjectAuthorization.require(
         request,
         Operation.ALTER_CONFIGS,
         Parameters.relative(subject, alias, RegistryError.INVALID_SUBJECT));
@@ -134,11 +134,11 @@ record ConfigRoutes(Registry registry) {
   }
 
   Response delete(Request request) {
-    String subject = SubjectRights.scopeToAlter(request);
+    String subject = SubjectAuthorization.scopeToAlter(request);
     return Response.json(
         Audited.write(
             request,
-            "delete the config of " + SubjectRights.describe(subject),
+            "delete the config of " + SubjectAuthorization.describe(subject),
             () -> registry.settings().deleteConfig(subject)));
   }
 }

@@ -23,12 +23,12 @@ record ContextRoutes(Registry registry) {
   /** A context is visible to users who may read one of its subjects, or may delete the context. */
   private static boolean isSeen(Request request, RegistryState state, String context) {
     return context.equals(DEFAULT_CONTEXT)
-        || SubjectRights.mayAlterCluster(request)
-        || state.subjects(context, "").anyMatch(it -> SubjectRights.mayRead(request, it));
+        || SubjectAuthorization.mayAlterCluster(request)
+        || state.subjects(context, "").anyMatch(it -> SubjectAuthorization.mayRead(request, it));
   }
 
   Response delete(Request request) {
-    SubjectRights.requireCluster(request);
+    SubjectAuthorization.requireCluster(request);
     String context = Parameters.context(request);
     Audited.write(
         request,

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** The routes under {@code /mode}. */
 record ModeRoutes(Registry registry) {
   Response get(Request request) {
-    String subject = SubjectRights.scopeToRead(request);
+    String subject = SubjectAuthorization.scopeToRead(request);
     RegistryState state = registry.log().current();
     if (subject != null
         && !subject.equals(SubjectNames.ALL_CONTEXTS)
@@ -29,7 +29,7 @@ record ModeRoutes(Registry registry) {
   }
 
   Response put(Request request) {
-    String subject = SubjectRights.scopeToAlter(request);
+    String subject = SubjectAuthorization.scopeToAlter(request);
     JsonNode name = Parameters.body(request).path("mode");
     if (name.isNull()) {
       if (hasOwn(subject)) {
@@ -46,13 +46,13 @@ record ModeRoutes(Registry registry) {
     boolean isForced = request.flag("force");
     Audited.write(
         request,
-        "alter the mode of " + SubjectRights.describe(subject),
+        "alter the mode of " + SubjectAuthorization.describe(subject),
         () -> registry.settings().setMode(subject, mode, isForced));
     return respond(mode);
   }
 
   Response delete(Request request) {
-    String subject = SubjectRights.scopeToAlter(request);
+    String subject = SubjectAuthorization.scopeToAlter(request);
     boolean isRecursive = request.flag("recursive") && SubjectNames.isContext(subject);
     boolean isNone = isRecursive && subject != null && !hasOwn(subject);
     Mode deleted = delete(request, subject, isRecursive);
@@ -67,7 +67,7 @@ record ModeRoutes(Registry registry) {
     return Audited.write(
         request,
         (isRecursive ? "delete all modes in " : "delete the mode of ")
-            + SubjectRights.describe(subject),
+            + SubjectAuthorization.describe(subject),
         () ->
             isRecursive
                 ? registry.settings().deleteModesIn(subject)

@@ -142,7 +142,7 @@ final class Parameters {
   }
 
   private static String referenced(Request request, String parent, String name) {
-    return SubjectRights.require(
+    return SubjectAuthorization.require(
         request, Operation.DESCRIBE, relative(parent, name, RegistryError.INVALID_SCHEMA));
   }
 

@@ -44,7 +44,7 @@ record SchemaReads(Registry registry) {
             (aliases.isEmpty()
                     ? subjects
                     : Stream.concat(subjects, aliases.keySet().stream()).distinct().sorted())
-                .filter(it -> SubjectRights.mayRead(request, it))
+                .filter(it -> SubjectAuthorization.mayRead(request, it))
                 .flatMap(
                     it ->
                         latestOnly
@@ -61,7 +61,7 @@ record SchemaReads(Registry registry) {
   private static Map<String, List<String>> aliases(
       Request request, RegistryState state, SubjectFilter filter) {
     return Settings.aliases(state)
-        .filter(it -> filter.matches(it) && SubjectRights.mayRead(request, it))
+        .filter(it -> filter.matches(it) && SubjectAuthorization.mayRead(request, it))
         .collect(Collectors.groupingBy(it -> Settings.target(state, it)));
   }
 
@@ -169,7 +169,7 @@ record SchemaReads(Registry registry) {
       throw notFound(name);
     }
     List<StoredVersion> readable =
-        all.stream().filter(it -> SubjectRights.mayRead(request, it.subject())).toList();
+        all.stream().filter(it -> SubjectAuthorization.mayRead(request, it.subject())).toList();
     if (readable.isEmpty()) {
       request.caller().audit(Kind.REFUSED, "DESCRIBE " + name);
       throw new HttpError(40301, name + " belongs to no subject that you may read");

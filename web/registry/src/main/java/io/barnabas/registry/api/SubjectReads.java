@@ -31,13 +31,13 @@ record SubjectReads(Registry registry) {
             filter
                 .subjectsIn(state)
                 .filter(it -> isWanted.test(state.isLive(it)))
-                .filter(it -> SubjectRights.mayRead(request, it)));
+                .filter(it -> SubjectAuthorization.mayRead(request, it)));
   }
 
   private Target target(Request request) {
-    String name = SubjectRights.subject(request, DESCRIBE);
+    String name = SubjectAuthorization.subject(request, DESCRIBE);
     RegistryState state = registry.log().current();
-    return new Target(SubjectRights.target(request, DESCRIBE, name, state), state);
+    return new Target(SubjectAuthorization.target(request, DESCRIBE, name, state), state);
   }
 
   Response versions(Request request) {
@@ -89,7 +89,7 @@ record SubjectReads(Registry registry) {
         .respond(
             state.referrers(state.require(target.subject(), version, version != -1)).stream()
                 .filter(it -> withDeleted || it.isLive())
-                .filter(it -> SubjectRights.mayRead(request, it.subject()))
+                .filter(it -> SubjectAuthorization.mayRead(request, it.subject()))
                 .map(StoredVersion::id)
                 .distinct()
                 .sorted());

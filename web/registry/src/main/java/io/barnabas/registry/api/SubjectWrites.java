@@ -13,12 +13,12 @@ import io.barnabas.registry.store.Submission;
 /** The routes that change subjects. */
 record SubjectWrites(Registry registry) {
   Response register(Request request) {
-    String subject = SubjectRights.subject(request, Operation.WRITE);
+    String subject = SubjectAuthorization.subject(request, Operation.WRITE);
     Submission submission = Parameters.submission(request, subject);
     if (submission.id() != 0) {
       // Choosing an id needs cluster permission: ids are shared by all subjects, and an import
       // could exhaust them or revive a deleted id.
-      SubjectRights.requireCluster(request);
+      SubjectAuthorization.requireCluster(request);
     }
     Registered registered =
         Audited.write(
@@ -28,7 +28,8 @@ record SubjectWrites(Registry registry) {
                 registry
                     .registrations()
                     .register(
-                        state -> SubjectRights.target(request, Operation.WRITE, subject, state),
+                        state ->
+                            SubjectAuthorization.target(request, Operation.WRITE, subject, state),
                         submission),
             Registered::isNew);
     StoredVersion stored = registered.version();
@@ -68,8 +69,8 @@ record SubjectWrites(Registry registry) {
   }
 
   private String toDelete(Request request) {
-    String name = SubjectRights.subject(request, Operation.DELETE);
-    return SubjectRights.target(request, Operation.DELETE, name, registry.log().current());
+    String name = SubjectAuthorization.subject(request, Operation.DELETE);
+    return SubjectAuthorization.target(request, Operation.DELETE, name, registry.log().current());
   }
 
   private static String verb(boolean isPermanent) {

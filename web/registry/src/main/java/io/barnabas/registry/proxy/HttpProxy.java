@@ -22,7 +22,8 @@ public final class HttpProxy implements AutoCloseable {
   private final Routes routes;
 
   public HttpProxy(ListenerAccess access, Optional<Registry> registry, HttpLimits limits) {
-    cluster = access.connect(ListenerAccess.PROXY_CLIENT_ID, (int) Pauses.PATIENCE.toMillis());
+    cluster =
+        access.connect(ListenerAccess.PROXY_CLIENT_ID, (int) RetrySleeper.PATIENCE.toMillis());
     ProxyTopics topics = new ProxyTopics(cluster, access);
     ProxySchemas schemas = new ProxySchemas(registry, limits.memoryBytes() / 8);
     ProxyQuotas quotas = new ProxyQuotas(access);

@@ -54,10 +54,11 @@ record ProduceRoute(
     body.requireSuitedTo(name, !target.isEmpty());
     int count = body.values().size();
     EncodingBudget budget = new EncodingBudget((1 << 20) + 4 * (body.textBytes() + 12L * count));
-    Column keys =
-        Column.of(body.keys(), "key", format, schemaOf(request, body, "key", format), json, budget);
-    Column values =
-        Column.of(
+    EncodedPayloads keys =
+        EncodedPayloads.of(
+            body.keys(), "key", format, schemaOf(request, body, "key", format), json, budget);
+    EncodedPayloads values =
+        EncodedPayloads.of(
             body.values(), "value", format, schemaOf(request, body, "value", format), json, budget);
     TopicView topic = topics.existingOrCreated(request.caller(), name);
     body.partitions().forEach(it -> ProxyTopics.requirePartition(topic, it == null ? 0 : it));
@@ -144,7 +145,7 @@ record ProduceRoute(
    * Rejects keyless records early. The broker would reject the whole batch, which may contain other
    * requests' records.
    */
-  private void requireKeysIfCompacted(String topic, Column keys) {
+  private void requireKeysIfCompacted(String topic, EncodedPayloads keys) {
     int keyless = keys.payloads().indexOf(null);
     if (keyless >= 0 && topics.isCompacted(topic)) {
       throw new HttpError(
@@ -152,7 +153,7 @@ record ProduceRoute(
     }
   }
 
-  private @Nullable Integer idOf(Request request, String subject, Column column) {
+  private @Nullable Integer idOf(Request request, String subject, EncodedPayloads column) {
     return column.schema().map(it -> schemas.idOf(request.caller(), subject, it)).orElse(null);
   }
 }

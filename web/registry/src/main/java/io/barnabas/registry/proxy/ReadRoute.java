@@ -29,7 +29,7 @@ record ReadRoute(
     ProxyTopics.authorize(request.caller(), Operation.READ, request.path("topic"));
     ReadOptions options = ReadOptions.of(request, schemas, "offset", "count", "max_bytes");
     quotas.admit(request.caller(), QuotaKey.FETCHED_BYTES);
-    return Pauses.retry(() -> attempt(request, options));
+    return RetrySleeper.retry(() -> attempt(request, options));
   }
 
   private Response attempt(Request request, ReadOptions options) {

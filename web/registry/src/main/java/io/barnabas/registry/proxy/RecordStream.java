@@ -32,7 +32,7 @@ final class RecordStream {
   private final ReadOptions options;
   private final StreamPosition position;
   private final EventWriter events;
-  private final Pauses pauses = new Pauses();
+  private final RetrySleeper pauses = new RetrySleeper();
   private Set<Integer> unavailable = Set.of();
   private boolean isBehind;
 

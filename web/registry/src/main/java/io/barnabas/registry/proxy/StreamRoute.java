@@ -29,7 +29,7 @@ record StreamRoute(
   Response open(Request request) {
     ProxyTopics.authorize(request.caller(), Operation.READ, request.path("topic"));
     ReadOptions options = ReadOptions.of(request, schemas, "offset", "partitions", "last_event_id");
-    StreamPosition start = Pauses.retry(() -> start(request, options));
+    StreamPosition start = RetrySleeper.retry(() -> start(request, options));
     return new Response.Events(
         out -> new RecordStream(this, request, options, start, new EventWriter(out)).run());
   }

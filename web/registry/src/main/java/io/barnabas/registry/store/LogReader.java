@@ -38,7 +38,7 @@ final class LogReader {
 
   private final Uuid topicId;
   private final RegistryState state;
-  private final OtherKeys otherKeys = new OtherKeys();
+  private final ForeignRecordKeys otherKeys = new ForeignRecordKeys();
   private final long limitBytes;
   private final Consumer<ByteBuffer> onWriteId;
   private final Observer observer;
@@ -85,7 +85,7 @@ final class LogReader {
     return state;
   }
 
-  OtherKeys otherKeys() {
+  ForeignRecordKeys otherKeys() {
     return otherKeys;
   }
 

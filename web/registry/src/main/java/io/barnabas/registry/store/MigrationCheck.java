@@ -50,7 +50,7 @@ public record MigrationCheck(
     ignored.forEach(
         (key, why) ->
             found.computeIfAbsent(key.path("subject").asText(""), _ -> new ArrayList<>()).add(why));
-    new Differences(state, new ParsedSchemas(NODE)).addTo(found);
+    new MigrationDifferences(state, new ParsedSchemas(NODE)).addTo(found);
     return new MigrationCheck(
         state.subjects("").count(),
         state.subjects("").mapToLong(it -> state.versions(it).size()).sum(),

@@ -74,7 +74,7 @@ public final class AvroParser {
    */
   @Internal
   public static String standard(String text) throws InvalidSchemaException {
-    return AvroSpelling.standard(text, SchemaJson.readWithDoubles(text), Set.of());
+    return AvroSpecRewriter.standard(text, SchemaJson.readWithDoubles(text), Set.of());
   }
 
   private static int namesIn(String text) throws InvalidSchemaException {
@@ -86,7 +86,7 @@ public final class AvroParser {
   private void read(String text) throws InvalidSchemaException {
     JsonNode tree = SchemaJson.readWithDoubles(text);
     measure(tree);
-    String standard = AvroSpelling.standard(text, tree, parser.getTypes().keySet());
+    String standard = AvroSpecRewriter.standard(text, tree, parser.getTypes().keySet());
     try {
       documents.add(parser.parseInternal(standard));
     } catch (RuntimeException e) {
@@ -101,7 +101,7 @@ public final class AvroParser {
    */
   private void measure(JsonNode node) throws InvalidSchemaException {
     heapBytes += 250;
-    if (AvroSpelling.NAMED.contains(node.path("type").asText())) {
+    if (AvroSpecRewriter.NAMED.contains(node.path("type").asText())) {
       int length = node.path("namespace").asText().length() + node.path("name").asText().length();
       int count = 1 + node.path("aliases").size();
       names += count;

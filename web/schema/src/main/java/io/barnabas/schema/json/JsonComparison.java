@@ -27,7 +27,7 @@ public final class JsonComparison {
   private record Goal(Rule reader, List<Rule> writer) {}
 
   final Budget budget = new Budget(10_000_000, MAX_DEPTH);
-  final Sameness sameness = new Sameness(budget);
+  final RuleEquality sameness = new RuleEquality(budget);
   private final Disjointness disjointness = new Disjointness(this);
   private final Map<Goal, List<String>> outcomes = new HashMap<>();
 

@@ -290,7 +290,7 @@ final class ProtoPrinter {
 
   private List<String> options(Message values, String scope) {
     List<String> printed = options.print(values, scope);
-    return order == Order.FLATTENED ? OptionLeaves.of(printed) : printed;
+    return order == Order.FLATTENED ? OptionFlattener.of(printed) : printed;
   }
 
   private List<String> statements(Message values, String scope) {

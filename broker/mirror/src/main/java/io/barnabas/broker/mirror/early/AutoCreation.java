@@ -6,7 +6,7 @@ import io.barnabas.broker.cluster.ControllerClient;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
 import io.barnabas.metadata.mirror.MirrorLink;
-import io.barnabas.metadata.mirror.Placeholder;
+import io.barnabas.metadata.mirror.MirrorPlaceholder;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
 import io.barnabas.protocol.message.MetadataResponse;
@@ -63,7 +63,7 @@ public final class AutoCreation implements ControllerClient.CreationReview {
           .linkSelecting(topic.name())
           .ifPresent(
               link -> {
-                Placeholder.mark(topic, link.name());
+                MirrorPlaceholder.mark(topic, link.name());
                 byLink.computeIfAbsent(link, _ -> new ArrayList<>()).add(topic.name());
               });
     }

@@ -17,7 +17,7 @@ import io.barnabas.broker.mirror.early.ConsumerReads;
 import io.barnabas.broker.mirror.early.EarlyCommits;
 import io.barnabas.broker.mirror.early.LinkedTopics;
 import io.barnabas.broker.request.RequestHook;
-import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.metadata.config.BrokerConfig;
 import io.barnabas.metadata.image.ClusterImage;
 import io.barnabas.metadata.image.FeatureRange;
@@ -139,7 +139,7 @@ public final class MirrorFeature implements NodeFeature, FeatureMetrics {
   }
 
   @Override
-  public List<MirrorFigures> mirrors() {
+  public List<MirrorLinkMetrics> mirrors() {
     List<MirrorLink> all =
         config.cluster().isBroker() ? MirrorLink.all(member.image().get()) : List.of();
     return all.stream()

@@ -1,6 +1,6 @@
 package io.barnabas.broker.mirror.feature;
 
-import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.observability.metrics.MetricSource;
 import io.barnabas.observability.metrics.MetricType;
 import io.barnabas.observability.metrics.MetricWriter;
@@ -13,16 +13,17 @@ import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 
 /** A few series for each link, however many topics it has. */
-record MirrorMetrics(List<MirrorFigures> links) implements MetricSource {
+record MirrorMetrics(List<MirrorLinkMetrics> links) implements MetricSource {
   private static final MetricType TYPE = new MetricType("barnabas", "Mirror");
 
-  static MirrorFigures figures(String link, List<MirrorProgress> led, List<LinkReport> reports) {
+  static MirrorLinkMetrics figures(
+      String link, List<MirrorProgress> led, List<LinkReport> reports) {
     Optional<LinkReport> report = reports.stream().filter(it -> it.link().equals(link)).findAny();
     List<MirrorProgress> active = led.stream().filter(it -> it.phase() != Phase.PAUSED).toList();
     List<MirrorProgress> failed = led.stream().filter(it -> it.phase() == Phase.FAILED).toList();
-    return new MirrorFigures(
+    return new MirrorLinkMetrics(
         link,
-        new MirrorFigures.Partitions(led.size(), led.size() - active.size(), failed.size()),
+        new MirrorLinkMetrics.Partitions(led.size(), led.size() - active.size(), failed.size()),
         active.stream().mapToLong(it -> Math.max(0, it.lag())).sum(),
         active.stream().mapToLong(MirrorProgress::lagMs).max().orElse(0),
         report.map(it -> it.notCopied().size()).orElse(0)
@@ -49,13 +50,13 @@ record MirrorMetrics(List<MirrorFigures> links) implements MetricSource {
     gauge(out, "PartitionCount", it -> it.partitions().all());
     gauge(out, "PausedPartitionCount", it -> it.partitions().paused());
     gauge(out, "FailedPartitionCount", it -> it.partitions().failed());
-    gauge(out, "LagOffsets", MirrorFigures::lagOffsets);
-    gauge(out, "MaxLagMs", MirrorFigures::maxLagMs);
-    gauge(out, "NotCopiedCount", MirrorFigures::notCopied);
+    gauge(out, "LagOffsets", MirrorLinkMetrics::lagOffsets);
+    gauge(out, "MaxLagMs", MirrorLinkMetrics::maxLagMs);
+    gauge(out, "NotCopiedCount", MirrorLinkMetrics::notCopied);
     gauge(out, "LinkProblem", it -> it.problem().isEmpty() ? 0 : 1);
   }
 
-  private void gauge(MetricWriter out, String name, ToLongFunction<MirrorFigures> value) {
+  private void gauge(MetricWriter out, String name, ToLongFunction<MirrorLinkMetrics> value) {
     links.forEach(it -> out.gauge(TYPE, name, value.applyAsLong(it), "mirror", it.link()));
   }
 }

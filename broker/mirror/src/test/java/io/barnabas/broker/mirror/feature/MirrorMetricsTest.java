@@ -2,7 +2,7 @@ package io.barnabas.broker.mirror.feature;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.console.figures.MirrorFigures;
+import io.barnabas.console.figures.MirrorLinkMetrics;
 import io.barnabas.protocol.mirror.LinkReport;
 import io.barnabas.protocol.mirror.MirrorProgress;
 import io.barnabas.protocol.mirror.MirrorProgress.Phase;
@@ -28,9 +28,9 @@ class MirrorMetricsTest {
 
     assertThat(MirrorMetrics.figures("old", led, reports))
         .isEqualTo(
-            new MirrorFigures(
+            new MirrorLinkMetrics(
                 "old",
-                new MirrorFigures.Partitions(4, 1, 1),
+                new MirrorLinkMetrics.Partitions(4, 1, 1),
                 12,
                 70,
                 0,
@@ -38,7 +38,7 @@ class MirrorMetricsTest {
                 "t-0: denied"));
     assertThat(MirrorMetrics.figures("other", List.of(), reports))
         .isEqualTo(
-            new MirrorFigures(
-                "other", new MirrorFigures.Partitions(0, 0, 0), 0, 0, 1, "", "refused"));
+            new MirrorLinkMetrics(
+                "other", new MirrorLinkMetrics.Partitions(0, 0, 0), 0, 0, 1, "", "refused"));
   }
 }

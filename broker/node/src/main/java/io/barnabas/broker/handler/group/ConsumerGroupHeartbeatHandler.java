@@ -8,7 +8,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.protocol.ErrorCode;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ConsumerGroupHeartbeatResponse;
@@ -38,7 +38,8 @@ public final class ConsumerGroupHeartbeatHandler
       return;
     }
     ConsumerGroupHeartbeatRequest request = call.request();
-    Heartbeater sender = Requesters.ofConsumer(call, () -> coordinators.shardOf(request.groupId()));
+    HeartbeatSender sender =
+        Requesters.ofConsumer(call, () -> coordinators.shardOf(request.groupId()));
     call.answer(
         call.rights()
             .ifAllowed(

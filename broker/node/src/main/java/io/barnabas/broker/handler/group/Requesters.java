@@ -3,11 +3,11 @@ package io.barnabas.broker.handler.group;
 import static io.barnabas.broker.access.ApiPermissions.TO_SUBSCRIBE;
 import static io.barnabas.metadata.acl.ResourceType.TOPIC;
 
+import io.barnabas.broker.access.AuthorizationDecisions;
 import io.barnabas.broker.access.Rights;
-import io.barnabas.broker.access.Verdicts;
 import io.barnabas.broker.request.Call;
-import io.barnabas.coordinator.group.DeferredSight;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.AsyncTopicAuthorization;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.environment.Shard;
 import java.util.Set;
@@ -38,22 +38,23 @@ final class Requesters {
   }
 
   /** A member that may subscribe by a pattern, whose topics a plugin decides about later. */
-  static Heartbeater ofConsumer(Call<?> call, Supplier<Shard> coordinator) {
-    Verdicts verdicts = call.rights().verdicts();
+  static HeartbeatSender ofConsumer(Call<?> call, Supplier<Shard> coordinator) {
+    AuthorizationDecisions verdicts = call.rights().verdicts();
     if (verdicts == null) {
       return ofHeartbeat(call);
     }
     Shard back = coordinator.get();
     return heartbeater(
-        call, of(call, (DeferredSight) topics -> verdicts.describable(topics, back)));
+        call, of(call, (AsyncTopicAuthorization) topics -> verdicts.describable(topics, back)));
   }
 
-  static Heartbeater ofHeartbeat(Call<?> call) {
+  static HeartbeatSender ofHeartbeat(Call<?> call) {
     return heartbeater(call, of(call));
   }
 
-  private static Heartbeater heartbeater(Call<?> call, Requester requester) {
+  private static HeartbeatSender heartbeater(Call<?> call, Requester requester) {
     String software = call.clientSoftware();
-    return new Heartbeater(requester, software != null && TAKE_SHORT_INTERVALS.contains(software));
+    return new HeartbeatSender(
+        requester, software != null && TAKE_SHORT_INTERVALS.contains(software));
   }
 }

@@ -8,7 +8,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.share.ShareGroups;
 import io.barnabas.protocol.message.ShareGroupHeartbeatRequest;
 import io.barnabas.protocol.message.ShareGroupHeartbeatResponse;
@@ -36,7 +36,7 @@ public record ShareGroupHeartbeatHandler(
     if (topics != null) {
       topics.forEach(topic -> call.rights().require(TOPIC, topic));
     }
-    Heartbeater sender = Requesters.ofHeartbeat(call);
+    HeartbeatSender sender = Requesters.ofHeartbeat(call);
     return coordinators.askAsMember(
         call.shard(), request.groupId(), it -> ShareGroups.of(it).heartbeat(request, sender));
   }

@@ -12,7 +12,7 @@ import io.barnabas.broker.partition.Failure;
 import io.barnabas.broker.request.ApiHandler;
 import io.barnabas.broker.request.Call;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.streams.StreamsGroups;
 import io.barnabas.environment.Shard;
 import io.barnabas.environment.task.Stages;
@@ -77,7 +77,7 @@ public record StreamsGroupHeartbeatHandler(
   private CompletionStage<StreamsGroupHeartbeatResponse> askCoordinator(
       Call<StreamsGroupHeartbeatRequest> call) {
     StreamsGroupHeartbeatRequest request = call.request();
-    Heartbeater sender = Requesters.ofHeartbeat(call);
+    HeartbeatSender sender = Requesters.ofHeartbeat(call);
     return coordinators
         .askAsMember(
             call.shard(), request.groupId(), it -> StreamsGroups.of(it).heartbeat(request, sender))

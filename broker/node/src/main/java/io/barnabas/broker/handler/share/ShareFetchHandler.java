@@ -66,7 +66,7 @@ public record ShareFetchHandler(
     List<Partition> named = List.copyOf(batches.keySet());
     batches.values().removeIf(List::isEmpty);
     check(request, !batches.isEmpty());
-    ShareFetchAnswer answer = new ShareFetchAnswer(share);
+    ShareFetchResponseBuilder answer = new ShareFetchResponseBuilder(share);
     Supplier<CompletionStage<Void>> acknowledge =
         () ->
             share
@@ -117,7 +117,7 @@ public record ShareFetchHandler(
       ShareCall share,
       ShareFetchRequest request,
       ShareSessions.Fetched fetched,
-      ShareFetchAnswer answer) {
+      ShareFetchResponseBuilder answer) {
     List<Target> targets = new ArrayList<>();
     List<Target> added = new ArrayList<>();
     for (Partition partition : fetched.all()) {

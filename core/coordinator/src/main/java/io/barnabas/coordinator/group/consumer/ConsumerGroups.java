@@ -4,7 +4,7 @@ import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupMetrics;
 import io.barnabas.coordinator.group.GroupType;
 import io.barnabas.coordinator.group.Groups;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.member.Sessions;
@@ -87,13 +87,13 @@ public final class ConsumerGroups {
   }
 
   /**
-   * @deprecated it gives every client a short interval; pass a {@link Heartbeater}
+   * @deprecated it gives every client a short interval; pass a {@link HeartbeatSender}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public Decision<ConsumerGroupHeartbeatResponse> heartbeat(
       ConsumerGroupHeartbeatRequest request, Requester requester) {
-    return heartbeat(request, new Heartbeater(requester, true));
+    return heartbeat(request, new HeartbeatSender(requester, true));
   }
 
   /**
@@ -104,7 +104,7 @@ public final class ConsumerGroups {
    */
   @Internal
   public Decision<ConsumerGroupHeartbeatResponse> heartbeat(
-      ConsumerGroupHeartbeatRequest request, Heartbeater sender) {
+      ConsumerGroupHeartbeatRequest request, HeartbeatSender sender) {
     rules.check(request, sender.requester().apiVersion());
     String groupId = request.groupId();
     if (request.memberEpoch() < 0) {

@@ -1,6 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
@@ -35,7 +35,7 @@ record ConsumerHeartbeats(
       GroupChange change,
       ConsumerGroupHeartbeatRequest request,
       String memberId,
-      Heartbeater sender) {
+      HeartbeatSender sender) {
     Requester requester = sender.requester();
     Assignment owned = owned(request.topicPartitions());
     ConsumerMember before =
@@ -130,7 +130,7 @@ record ConsumerHeartbeats(
   private ConsumerGroupHeartbeatResponse response(
       GroupChange change,
       ConsumerGroupHeartbeatRequest request,
-      Heartbeater sender,
+      HeartbeatSender sender,
       ConsumerMember before,
       ConsumerMember after) {
     int settledMs = settings.heartbeatIntervalMs(change.group().groupId());

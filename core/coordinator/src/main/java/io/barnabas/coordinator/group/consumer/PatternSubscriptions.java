@@ -1,6 +1,6 @@
 package io.barnabas.coordinator.group.consumer;
 
-import io.barnabas.coordinator.group.DeferredSight;
+import io.barnabas.coordinator.group.AsyncTopicAuthorization;
 import io.barnabas.coordinator.group.Groups;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog;
@@ -110,7 +110,8 @@ final class PatternSubscriptions {
   /** Whether the answer has come at once, and is other than before. */
   private boolean resolve(GroupChange change, Requester requester, SortedSet<String> patterns) {
     String groupId = change.group().groupId();
-    DeferredSight deferred = requester.seesTopic() instanceof DeferredSight it ? it : null;
+    AsyncTopicAuthorization deferred =
+        requester.seesTopic() instanceof AsyncTopicAuthorization it ? it : null;
     TopicCatalog topics = deferred == null ? requester.seen(catalog.get()) : catalog.get();
     CompletionStage<SortedMap<String, SortedSet<String>>> answer =
         resolver.resolve(patterns, topics);
@@ -135,7 +136,7 @@ final class PatternSubscriptions {
   }
 
   private static CompletionStage<SortedMap<String, SortedSet<String>>> seen(
-      SortedMap<String, SortedSet<String>> found, DeferredSight sight) {
+      SortedMap<String, SortedSet<String>> found, AsyncTopicAuthorization sight) {
     Set<String> all = new TreeSet<>();
     found.values().forEach(all::addAll);
     return sight

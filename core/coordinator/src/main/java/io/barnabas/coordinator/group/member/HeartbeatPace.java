@@ -1,6 +1,6 @@
 package io.barnabas.coordinator.group.member;
 
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.environment.Internal;
 
 /**
@@ -16,7 +16,7 @@ public record HeartbeatPace(int settledMs, long nowMs) {
    * timeout.
    */
   @Internal
-  public int of(Heartbeater member, boolean isReconciled, long epochSinceMs, int memberCount) {
+  public int of(HeartbeatSender member, boolean isReconciled, long epochSinceMs, int memberCount) {
     return member.takesShortInterval() ? of(isReconciled, epochSinceMs, memberCount) : settledMs;
   }
 

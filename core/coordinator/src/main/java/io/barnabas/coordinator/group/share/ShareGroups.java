@@ -2,7 +2,7 @@ package io.barnabas.coordinator.group.share;
 
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.group.member.MemberSettings;
@@ -67,13 +67,13 @@ public final class ShareGroups implements GroupProtocol {
 
   /**
    * @deprecated this overload allows a short heartbeat interval for every client; pass a {@link
-   *     Heartbeater}
+   *     HeartbeatSender}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public Decision<ShareGroupHeartbeatResponse> heartbeat(
       ShareGroupHeartbeatRequest request, Requester requester) {
-    return heartbeat(request, new Heartbeater(requester, true));
+    return heartbeat(request, new HeartbeatSender(requester, true));
   }
 
   /**
@@ -83,7 +83,7 @@ public final class ShareGroups implements GroupProtocol {
    */
   @Internal
   public Decision<ShareGroupHeartbeatResponse> heartbeat(
-      ShareGroupHeartbeatRequest request, Heartbeater sender) {
+      ShareGroupHeartbeatRequest request, HeartbeatSender sender) {
     validate(request);
     String groupId = request.groupId();
     return switch (request.memberEpoch()) {

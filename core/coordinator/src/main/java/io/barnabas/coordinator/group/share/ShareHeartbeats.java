@@ -2,7 +2,7 @@ package io.barnabas.coordinator.group.share;
 
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupType;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.TopicCatalog;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.member.HeartbeatPace;
@@ -48,7 +48,7 @@ final class ShareHeartbeats {
    * assignment.
    */
   Decision<ShareGroupHeartbeatResponse> heartbeat(
-      ShareGroup group, ShareGroupHeartbeatRequest request, Heartbeater sender) {
+      ShareGroup group, ShareGroupHeartbeatRequest request, HeartbeatSender sender) {
     Decision<ShareGroupHeartbeatResponse> decision =
         update(group, admit(group, request), request, sender);
     if (request.memberEpoch() != 0 || !states.isBusy(group.groupId())) {
@@ -63,7 +63,7 @@ final class ShareHeartbeats {
   }
 
   private Decision<ShareGroupHeartbeatResponse> resume(
-      ShareGroupHeartbeatRequest request, Heartbeater sender) {
+      ShareGroupHeartbeatRequest request, HeartbeatSender sender) {
     if (host.groups().find(request.groupId()) instanceof ShareGroup group) {
       return update(group, group.requireMember(request.memberId()), request, sender);
     }
@@ -90,7 +90,7 @@ final class ShareHeartbeats {
       ShareGroup group,
       ShareMember before,
       ShareGroupHeartbeatRequest request,
-      Heartbeater sender) {
+      HeartbeatSender sender) {
     ShareChange change = new ShareChange(group, host.catalog().get());
     ShareMember updated = before.updatedBy(request, sender.requester());
     boolean subscribes = putMetadata(change, before, updated);
@@ -196,7 +196,7 @@ final class ShareHeartbeats {
     return after;
   }
 
-  private int pace(ShareChange change, MemberSettings terms, Heartbeater sender) {
+  private int pace(ShareChange change, MemberSettings terms, HeartbeatSender sender) {
     ShareGroup group = change.group();
     boolean isReconciled =
         change.epoch() == group.epoch().epoch() && change.targetEpoch() == change.epoch();

@@ -4,7 +4,7 @@ import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupProtocol;
 import io.barnabas.coordinator.group.GroupType;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.streams.topology.StreamsStatus;
 import io.barnabas.coordinator.group.streams.topology.Topology;
@@ -48,13 +48,13 @@ public final class StreamsGroups implements GroupProtocol {
 
   /**
    * @deprecated this overload allows a short heartbeat interval for every client; pass a {@link
-   *     Heartbeater}
+   *     HeartbeatSender}
    */
   @Deprecated
   @SuppressWarnings("InlineMeSuggester")
   public Decision<StreamsHeartbeat> heartbeat(
       StreamsGroupHeartbeatRequest request, Requester requester) {
-    return heartbeat(request, new Heartbeater(requester, true));
+    return heartbeat(request, new HeartbeatSender(requester, true));
   }
 
   /**
@@ -64,7 +64,7 @@ public final class StreamsGroups implements GroupProtocol {
    */
   @Internal
   public Decision<StreamsHeartbeat> heartbeat(
-      StreamsGroupHeartbeatRequest request, Heartbeater sender) {
+      StreamsGroupHeartbeatRequest request, HeartbeatSender sender) {
     StreamsAdmission.validate(request);
     String groupId = request.groupId();
     if (request.topology() != null) {
@@ -76,7 +76,7 @@ public final class StreamsGroups implements GroupProtocol {
   }
 
   private Decision<StreamsHeartbeat> join(
-      StreamsGroupHeartbeatRequest request, Topology topology, Heartbeater sender) {
+      StreamsGroupHeartbeatRequest request, Topology topology, HeartbeatSender sender) {
     StreamsChange change = open(request.groupId());
     Decision<StreamsHeartbeat> decision = heartbeats.heartbeat(change, request, topology, sender);
     if (host.groups().find(request.groupId()) instanceof StreamsGroup) {

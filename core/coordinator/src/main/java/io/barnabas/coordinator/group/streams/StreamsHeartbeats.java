@@ -1,7 +1,7 @@
 package io.barnabas.coordinator.group.streams;
 
 import io.barnabas.coordinator.group.GroupProtocol;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.consumer.CurrentAssignment;
 import io.barnabas.coordinator.group.member.MemberErrors;
 import io.barnabas.coordinator.group.streams.StreamsSoftState.TaskOffsets;
@@ -35,7 +35,7 @@ record StreamsHeartbeats(
       StreamsChange change,
       StreamsGroupHeartbeatRequest request,
       @Nullable Topology sent,
-      Heartbeater sender) {
+      HeartbeatSender sender) {
     host.context().requireCommittedEnd();
     StreamsGroup group = change.group();
     StreamsSettings terms = settings.apply(group.groupId());

@@ -4,7 +4,7 @@ import static io.barnabas.coordinator.group.streams.task.TaskRole.ACTIVE;
 import static io.barnabas.coordinator.group.streams.task.TaskRole.STANDBY;
 import static io.barnabas.coordinator.group.streams.task.TaskRole.WARMUP;
 
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.member.HeartbeatPace;
 import io.barnabas.coordinator.group.streams.task.TaskId;
 import io.barnabas.coordinator.group.streams.task.Tasks;
@@ -46,7 +46,7 @@ record StreamsResponse(
         || (endpoint != null && !member.current().assigned().equals(before.current().assigned()));
   }
 
-  StreamsGroupHeartbeatResponse build(StreamsMember before, Heartbeater sender, long nowMs) {
+  StreamsGroupHeartbeatResponse build(StreamsMember before, HeartbeatSender sender, long nowMs) {
     int endpointEpoch = change.group().soft().endpointEpoch();
     StreamsGroupHeartbeatResponse response =
         new StreamsGroupHeartbeatResponse()
@@ -88,7 +88,7 @@ record StreamsResponse(
    * The interval is not shortened while a source topic is missing, because Kafka Streams waits only
    * two intervals for the topic.
    */
-  private int pace(Heartbeater sender, long nowMs) {
+  private int pace(HeartbeatSender sender, long nowMs) {
     int settledMs = settings.members().heartbeatIntervalMs();
     if (StreamsStatus.MISSING_SOURCE_TOPICS.is(plan.obstacle())) {
       return settledMs;

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Acquisition {
   private static final int MAX_EXPANDED_BYTES = 1 << 30;
 
-  private final Intake intake;
+  private final WindowAdmission intake;
   private final RecordWindow window;
   private final ShareSettings settings;
   private final Demand demand;
@@ -45,17 +45,22 @@ final class Acquisition {
   /** All offsets below the cursor have been processed. */
   private long cursor;
 
-  Acquisition(Intake intake, ShareSettings settings, Demand demand) {
+  Acquisition(WindowAdmission intake, ShareSettings settings, Demand demand) {
     this.intake = intake;
     this.window = intake.window();
     this.settings = settings;
     this.demand = demand;
   }
 
-  /** Returns the next offset to read, or {@link Intake#NONE} if the acquisition is complete. */
+  /**
+   * Returns the next offset to read, or {@link WindowAdmission#NONE} if the acquisition is
+   * complete.
+   */
   long nextOffset() {
     intake.catchUp(settings);
-    return isFull || missingRecords() <= 0 ? Intake.NONE : intake.nextOffset(cursor, settings);
+    return isFull || missingRecords() <= 0
+        ? WindowAdmission.NONE
+        : intake.nextOffset(cursor, settings);
   }
 
   long missingRecords() {
@@ -158,12 +163,13 @@ final class Acquisition {
   }
 
   private boolean areEarlierKeysKnown() {
-    return window.spans().ceiling(window.order().knownEnd(), Intake.NONE) >= cursor;
+    return window.spans().ceiling(window.order().knownEnd(), WindowAdmission.NONE) >= cursor;
   }
 
   private void readKeys(RecordBatch batch, long last) {
     KeyOrder order = window.order();
-    if (!areEarlierKeysKnown() || window.spans().ceiling(order.knownEnd(), Intake.NONE) > last) {
+    if (!areEarlierKeysKnown()
+        || window.spans().ceiling(order.knownEnd(), WindowAdmission.NONE) > last) {
       return;
     }
     try (RecordScanner record = LegacyMessages.scanAnyFormat(batch, MAX_EXPANDED_BYTES)) {

@@ -26,7 +26,7 @@ final class Acquisitions {
 
   private record Turn(Demand demand, CompletableFuture<Acquired> result) {}
 
-  private final Intake intake;
+  private final WindowAdmission intake;
   private final Supplier<ShareSettings> settings;
   private final Consumer<Acquired> onAcquired;
   private final Queue<Turn> turns = new ArrayDeque<>();
@@ -37,7 +37,8 @@ final class Acquisitions {
   /**
    * @param onAcquired called after each acquisition, which may have changed the window
    */
-  Acquisitions(Intake intake, Supplier<ShareSettings> settings, Consumer<Acquired> onAcquired) {
+  Acquisitions(
+      WindowAdmission intake, Supplier<ShareSettings> settings, Consumer<Acquired> onAcquired) {
     this.intake = intake;
     this.settings = settings;
     this.onAcquired = onAcquired;
@@ -81,8 +82,8 @@ final class Acquisitions {
   }
 
   private void read(Turn turn, Acquisition acquisition, int readsLeft) {
-    long offset = readsLeft == 0 ? Intake.NONE : acquisition.nextOffset();
-    if (offset == Intake.NONE) {
+    long offset = readsLeft == 0 ? WindowAdmission.NONE : acquisition.nextOffset();
+    if (offset == WindowAdmission.NONE) {
       end(turn, acquisition, null);
       return;
     }

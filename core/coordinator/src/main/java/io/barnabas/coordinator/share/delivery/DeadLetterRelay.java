@@ -57,7 +57,7 @@ final class DeadLetterRelay {
       ShareWorld world,
       Tasks tasks,
       SharePartitionKey key,
-      Intake intake,
+      WindowAdmission intake,
       ShareCounters counters,
       Runnable onChange) {
     this.world = world;

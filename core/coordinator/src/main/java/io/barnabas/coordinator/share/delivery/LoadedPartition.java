@@ -22,7 +22,7 @@ final class LoadedPartition {
   private final ShareCounters counters;
   private final Runnable onSettled;
   private final RecordWindow window;
-  private final Intake intake;
+  private final WindowAdmission intake;
   private final Acquisitions acquisitions;
   private final StateWriter writer;
   private final DeadLetterRelay relay;
@@ -45,7 +45,7 @@ final class LoadedPartition {
     this.counters = counters;
     this.onSettled = onSettled;
     window = new RecordWindow(shard.clock(), stored, settings.get().scheduling().longestWaitMs());
-    intake = new Intake(window, log, world.memory(), shard.clock());
+    intake = new WindowAdmission(window, log, world.memory(), shard.clock());
     acquisitions = new Acquisitions(intake, settings, this::onAcquired);
     writer = new StateWriter(shard, calls, window, this::settle);
     relay = new DeadLetterRelay(world, calls.tasks(), key, intake, counters, this::settle);
@@ -83,15 +83,15 @@ final class LoadedPartition {
     settle();
   }
 
-  private Settlement settlement() {
-    return new Settlement(window, settings.get(), counters);
+  private AcquiredRecordTransitions settlement() {
+    return new AcquiredRecordTransitions(window, settings.get(), counters);
   }
 
   /** Whether a fetch could make progress. */
   boolean hasWork() {
     ShareSettings current = settings.get();
     intake.catchUp(current);
-    return intake.nextOffset(0, current) != Intake.NONE;
+    return intake.nextOffset(0, current) != WindowAdmission.NONE;
   }
 
   /**

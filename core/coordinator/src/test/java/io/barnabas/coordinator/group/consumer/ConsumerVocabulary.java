@@ -2,7 +2,7 @@ package io.barnabas.coordinator.group.consumer;
 
 import io.barnabas.coordinator.group.Group;
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.OffsetCommitter;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.script.Event;
@@ -116,7 +116,7 @@ public final class ConsumerVocabulary implements Vocabulary {
             .runtime()
             .ask(
                 machine ->
-                    machine.consumer().heartbeat(request, new Heartbeater(requester, true))));
+                    machine.consumer().heartbeat(request, new HeartbeatSender(requester, true))));
   }
 
   private void describe(Event event) {

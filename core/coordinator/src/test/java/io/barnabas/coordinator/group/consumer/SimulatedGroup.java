@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.barnabas.coordinator.group.GroupConfig;
 import io.barnabas.coordinator.group.GroupCoordinator;
 import io.barnabas.coordinator.group.GroupMetrics;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.Requester;
 import io.barnabas.coordinator.group.TopicCatalog.Topic;
 import io.barnabas.coordinator.group.classic.ClassicConfig;
@@ -74,7 +74,10 @@ final class SimulatedGroup {
     CompletionStage<ConsumerGroupHeartbeatResponse> answer =
         stage
             .runtime()
-            .ask(it -> it.consumer().heartbeat(member.request(), new Heartbeater(REQUESTER, true)));
+            .ask(
+                it ->
+                    it.consumer()
+                        .heartbeat(member.request(), new HeartbeatSender(REQUESTER, true)));
     answer.whenComplete(
         (response, failure) -> {
           if (lost) {
@@ -98,7 +101,7 @@ final class SimulatedGroup {
         .ask(
             it ->
                 it.consumer()
-                    .heartbeat(member.goodbye(farewell), new Heartbeater(REQUESTER, true)));
+                    .heartbeat(member.goodbye(farewell), new HeartbeatSender(REQUESTER, true)));
   }
 
   private static RefusedException refusal(Throwable failure) {

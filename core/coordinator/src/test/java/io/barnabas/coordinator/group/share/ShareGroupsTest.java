@@ -5,7 +5,7 @@ import static io.barnabas.coordinator.group.script.ProtocolStage.errorOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.barnabas.coordinator.group.GroupCoordinator;
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.assignor.Assignment;
 import io.barnabas.coordinator.group.assignor.GroupAssignment;
 import io.barnabas.coordinator.group.assignor.MemberSpec;
@@ -59,7 +59,7 @@ final class ShareGroupsTest {
   }
 
   private CompletableFuture<ShareGroupHeartbeatResponse> send(ShareGroupHeartbeatRequest request) {
-    return world.ask(it -> it.heartbeat(request.groupId("g"), new Heartbeater(CLIENT, true)));
+    return world.ask(it -> it.heartbeat(request.groupId("g"), new HeartbeatSender(CLIENT, true)));
   }
 
   private static List<Integer> partitions(CompletableFuture<ShareGroupHeartbeatResponse> response) {
@@ -209,7 +209,7 @@ final class ShareGroupsTest {
     assertThat(
             errorOf(
                 world.askCoordinator(
-                    it -> it.consumer().heartbeat(consumer, new Heartbeater(CLIENT, true)))))
+                    it -> it.consumer().heartbeat(consumer, new HeartbeatSender(CLIENT, true)))))
         .isEqualTo(ErrorCode.GROUP_ID_NOT_FOUND);
     var classic =
         new JoinGroupRequest()

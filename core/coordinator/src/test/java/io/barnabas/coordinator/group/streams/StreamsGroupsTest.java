@@ -4,7 +4,7 @@ import static io.barnabas.coordinator.group.script.ProtocolStage.CLIENT;
 import static io.barnabas.coordinator.group.script.ProtocolStage.errorOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.barnabas.coordinator.group.Heartbeater;
+import io.barnabas.coordinator.group.HeartbeatSender;
 import io.barnabas.coordinator.group.member.MemberSettings;
 import io.barnabas.coordinator.group.script.ProtocolStage;
 import io.barnabas.coordinator.group.streams.task.StickyAssignor;
@@ -62,7 +62,7 @@ final class StreamsGroupsTest {
   }
 
   private CompletableFuture<StreamsHeartbeat> send(StreamsGroupHeartbeatRequest request) {
-    return world.ask(it -> it.heartbeat(request, new Heartbeater(CLIENT, true)));
+    return world.ask(it -> it.heartbeat(request, new HeartbeatSender(CLIENT, true)));
   }
 
   private StreamsHeartbeat beat(SimulatedThread thread) {

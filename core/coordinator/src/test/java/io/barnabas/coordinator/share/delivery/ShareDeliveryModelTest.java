@@ -55,7 +55,7 @@ class ShareDeliveryModelTest {
 
   private static final class Run {
     private final Draw draw;
-    private final ShareScene scene;
+    private final SharePartitionFixture scene;
     private final NavigableMap<Long, Fate> records = new TreeMap<>();
     private final Map<String, Long> lastDeliveredByKey = new HashMap<>();
 
@@ -66,7 +66,7 @@ class ShareDeliveryModelTest {
 
     Run(long seed) {
       draw = new Draw(seed);
-      scene = new ShareScene(seed);
+      scene = new SharePartitionFixture(seed);
       scene.maxLocks = draw.oneOf(5, 20, 100);
       scene.scheduling =
           new ShareSettings.Scheduling(
@@ -103,7 +103,7 @@ class ShareDeliveryModelTest {
                               AckRange.Type.RENEW));
             }
           });
-      scene.pass(draw.chance(0.02) ? ShareScene.LOCK_MS : draw.index(15));
+      scene.pass(draw.chance(0.02) ? SharePartitionFixture.LOCK_MS : draw.index(15));
       assertThat(violations).isEmpty();
     }
 
@@ -165,10 +165,11 @@ class ShareDeliveryModelTest {
     }
 
     private void check(Demand demand, Acquired acquired, long askedMs) {
-      List<Long> offsets = ShareScene.offsetsOf(acquired);
+      List<Long> offsets = SharePartitionFixture.offsetsOf(acquired);
       assertThat(offsets).isSorted().doesNotHaveDuplicates();
       assertThat(!demand.isExact() || offsets.size() <= demand.maxRecords()).isTrue();
-      assertThat(acquired.ranges()).allMatch(it -> it.deliveryCount() <= ShareScene.DELIVERY_LIMIT);
+      assertThat(acquired.ranges())
+          .allMatch(it -> it.deliveryCount() <= SharePartitionFixture.DELIVERY_LIMIT);
       Set<Long> sent = new HashSet<>();
       RecordBatches.whole(acquired.batches())
           .forEach(batch -> batch.records(1 << 20).forEach(it -> sent.add(it.offset())));
@@ -205,7 +206,7 @@ class ShareDeliveryModelTest {
                         .isTrue());
       }
       fate.holder = member;
-      fate.lockedUntilMs = askedMs + ShareScene.LOCK_MS - 1;
+      fate.lockedUntilMs = askedMs + SharePartitionFixture.LOCK_MS - 1;
     }
 
     private void acknowledge(String member, Supplier<AckRange.Type> types) {
@@ -218,7 +219,7 @@ class ShareDeliveryModelTest {
               ranges.add(new AckRange(offset, offset, type));
               fate.mayBeAccepted |= type == AckRange.Type.ACCEPT;
               fate.holder = type == AckRange.Type.RENEW ? member : "";
-              fate.lockedUntilMs = nowMs + ShareScene.LOCK_MS - 1;
+              fate.lockedUntilMs = nowMs + SharePartitionFixture.LOCK_MS - 1;
             }
           });
       if (!ranges.isEmpty()) {

@@ -22,7 +22,7 @@ import org.junit.jupiter.api.Test;
 class SharePartitionTest {
   private static final List<Long> FIRST = List.of(0L);
 
-  private final ShareScene scene = new ShareScene(1);
+  private final SharePartitionFixture scene = new SharePartitionFixture(1);
 
   private void produce(int batches, int recordsEach) {
     List<String> keys = Collections.nCopies(recordsEach, "");
@@ -126,7 +126,7 @@ class SharePartitionTest {
     produce(1, 1);
     scene.fetch("a", 1);
     List<Long> seconds = new ArrayList<>();
-    for (int attempt = 1; attempt < ShareScene.DELIVERY_LIMIT; attempt++) {
+    for (int attempt = 1; attempt < SharePartitionFixture.DELIVERY_LIMIT; attempt++) {
       scene.acknowledge("a", FIRST, RELEASE);
       scene.pass(1_000);
       scene.run(scene::changeLeader);
@@ -199,7 +199,7 @@ class SharePartitionTest {
   /** The reserved bytes and the stored batches, when all records fail and wait for their retry. */
   private static List<Long> footprintOf(int thousands) {
     SharePartitionTest test = new SharePartitionTest();
-    ShareScene scene = test.scene;
+    SharePartitionFixture scene = test.scene;
     scene.scheduling = new Scheduling(60_000, 60_000, 0, true, false);
     test.produce(thousands, 1_000);
     for (List<Long> got = scene.fetch("a", 10); !got.isEmpty(); got = scene.fetch("a", 10)) {
@@ -225,16 +225,21 @@ class SharePartitionTest {
   @Test
   void aLastAttemptGoesAloneAndEndsAsAWholeDeadLetter() {
     produce("x", "y");
-    for (int attempt = 1; attempt < ShareScene.DELIVERY_LIMIT; attempt++) {
+    for (int attempt = 1; attempt < SharePartitionFixture.DELIVERY_LIMIT; attempt++) {
       scene.acknowledge("a", scene.fetch("a", 2), RELEASE);
     }
     assertThat(scene.fetch("a", 2)).containsExactly(0L);
-    scene.pass(2 * ShareScene.LOCK_MS);
+    scene.pass(2 * SharePartitionFixture.LOCK_MS);
 
     var letter = scene.deadLetters.getFirst();
-    assertThat(List.of(ShareScene.text(letter.key()), ShareScene.text(letter.value())))
+    assertThat(
+            List.of(
+                SharePartitionFixture.text(letter.key()),
+                SharePartitionFixture.text(letter.value())))
         .containsExactly("x", "v0");
-    assertThat(letter.headers().stream().map(it -> it.key() + "=" + ShareScene.text(it.value())))
+    assertThat(
+            letter.headers().stream()
+                .map(it -> it.key() + "=" + SharePartitionFixture.text(it.value())))
         .containsExactly(
             "own=h0",
             "__dlq.errors.topic=topic",
@@ -252,8 +257,8 @@ class SharePartitionTest {
     scene.acknowledge("a", scene.fetch("a", 1), REJECT);
     scene.pass(1_000);
 
-    assertThat(ShareScene.header(scene.deadLetters.getFirst(), "__dlq.errors.topic.id"))
-        .isEqualTo(ShareScene.KEY.topicId().toString());
+    assertThat(SharePartitionFixture.header(scene.deadLetters.getFirst(), "__dlq.errors.topic.id"))
+        .isEqualTo(SharePartitionFixture.KEY.topicId().toString());
   }
 
   @Test
@@ -271,7 +276,9 @@ class SharePartitionTest {
     scene.log.endOffset = 1;
     scene.pass(10_000);
 
-    assertThat(scene.deadLetters).map(it -> ShareScene.text(it.value())).containsExactly("v0");
+    assertThat(scene.deadLetters)
+        .map(it -> SharePartitionFixture.text(it.value()))
+        .containsExactly("v0");
   }
 
   @Test

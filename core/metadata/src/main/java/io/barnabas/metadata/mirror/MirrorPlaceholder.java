@@ -1,0 +1,43 @@
+package io.barnabas.metadata.mirror;
+
+import io.barnabas.metadata.image.ClusterImage;
+import io.barnabas.metadata.image.ConfigResource;
+import io.barnabas.protocol.message.CreateTopicsRequest.CreatableTopic;
+import io.barnabas.protocol.primitive.RawTaggedField;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Marks an auto-created topic whose name a link selects. If the source later gets a topic of that
+ * name, the link may take over this topic while it is empty. In CreateTopics the mark is a tagged
+ * field, which a 0.4.0 controller ignores.
+ */
+public final class MirrorPlaceholder {
+  /** Far above any tag that Kafka will assign. */
+  private static final int TAG = 10_020;
+
+  private MirrorPlaceholder() {}
+
+  public static void mark(CreatableTopic topic, String link) {
+    topic.unknownTaggedFields(
+        List.of(new RawTaggedField(TAG, StandardCharsets.UTF_8.encode(link))));
+  }
+
+  /** Copies the mark, if any, from a CreateTopics request to the new topic's state entries. */
+  public static void addTo(Map<String, String> stored, CreatableTopic topic, ClusterImage image) {
+    topic.unknownTaggedFields().stream()
+        .filter(it -> it.tag() == TAG)
+        .flatMap(
+            it ->
+                MirrorLink.of(image, StandardCharsets.UTF_8.decode(it.bytes().slice()).toString())
+                    .stream())
+        .forEach(it -> MirrorSchema.PLACEHOLDER.write(stored, it.name()));
+  }
+
+  /** Whether a topic has the mark of a link, and has never been a mirror. */
+  public static boolean isFor(String link, ClusterImage image, String topic) {
+    return MirrorSchema.PLACEHOLDER.read(image.state(ConfigResource.ofTopic(topic))).equals(link)
+        && MirrorTopic.of(image, topic).isEmpty();
+  }
+}
