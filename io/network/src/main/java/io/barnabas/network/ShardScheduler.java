@@ -17,7 +17,7 @@ import org.slf4j.LoggerFactory;
 /**
  * Runs the shards on as many worker threads as the load needs (decision 63). A worker takes turns
  * of any shard that has work. An idle worker waits in the poller if that is vacant, and parks
- * otherwise. Any thread.
+ * otherwise. Thread-safe.
  *
  * <p>No work is stranded, because of three invariants:
  *
@@ -52,7 +52,7 @@ final class ShardScheduler implements AutoCloseable {
      */
     void poll(long untilNs, List<ShardTurns> ready);
 
-    /** Ends the current wait, or the next. Any thread. */
+    /** Ends the current wait, or the next. Thread-safe. */
     void wake();
   }
 

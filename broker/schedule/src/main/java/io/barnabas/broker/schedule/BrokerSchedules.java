@@ -29,7 +29,7 @@ import java.util.function.ToLongFunction;
 
 /**
  * The schedule partitions that a broker leads on all its shards, and what it reports about them.
- * Any thread.
+ * Thread-safe.
  */
 final class BrokerSchedules implements FeatureMetrics {
   private static final MetricType TYPE = new MetricType("barnabas", "Schedule");

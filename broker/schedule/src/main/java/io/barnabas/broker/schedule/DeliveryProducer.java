@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The transactional producer of one schedule partition. Each transaction has its own epoch
  * (KIP-890), and at most one batch for a partition. It has its own connections, so that a slow
- * target holds up no other. One shard.
+ * target holds up no other. Confined to one shard.
  */
 final class DeliveryProducer {
   /**

@@ -29,7 +29,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/** Delivers some due records in one transaction, together with their {@link Receipt}. One shard. */
+/**
+ * Delivers some due records in one transaction, together with their {@link Receipt}. Confined to
+ * one shard.
+ */
 final class DeliveryRound {
   private static final int MAX_BYTES = 512 << 10;
   private static final int READ_BYTES = 256 << 10;

@@ -16,7 +16,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Follows a schedule partition's log up to its high watermark, and keeps its {@link
- * PendingRecords}. One shard.
+ * PendingRecords}. Confined to one shard.
  */
 final class LogScan {
   private static final Logger LOG = LoggerFactory.getLogger(LogScan.class);

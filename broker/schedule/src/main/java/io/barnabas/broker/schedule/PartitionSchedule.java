@@ -27,7 +27,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Delivers the records of one schedule partition, for as long as one leader leads it. One shard.
+ * Delivers the records of one schedule partition, for as long as one leader leads it. Confined to
+ * one shard.
  */
 final class PartitionSchedule extends Subscription {
   private static final Logger LOG = LoggerFactory.getLogger(PartitionSchedule.class);

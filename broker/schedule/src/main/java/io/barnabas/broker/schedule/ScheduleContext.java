@@ -12,7 +12,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.function.Supplier;
 
-/** What all schedule partitions of a broker share. Any thread. */
+/** What all schedule partitions of a broker share. Thread-safe. */
 record ScheduleContext(
     BrokerConfig config,
     Supplier<ClusterImage> image,

@@ -4,7 +4,7 @@ import io.barnabas.environment.Clock;
 
 /**
  * The wall clock without its forward jumps, which the monotonic clock reveals. A backward jump is
- * followed at once, since it makes nothing early. Any thread.
+ * followed at once, since it makes nothing early. Thread-safe.
  */
 final class TrustedClock {
   /** The two clocks differ by less than this through rounding alone. */

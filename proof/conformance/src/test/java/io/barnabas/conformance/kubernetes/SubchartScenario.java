@@ -94,7 +94,7 @@ final class SubchartScenario {
     awaitLog("shop-barnabas-before", "A restore needs a new install");
 
     type(UNINSTALL + "; kubectl delete pvc --all; mv s3.port away; " + INSTALL + " --no-hooks");
-    awaitLog("shop-barnabas-0", "can't be searched for a backup");
+    awaitLog("shop-barnabas-0", "can't be checked for a backup");
     type("mv away s3.port");
     awaitLog("shop-barnabas-0", "the bucket has a backup");
     type(UNINSTALL + "; " + INSTALL + " --set barnabas.restore.id=first" + WAIT);
