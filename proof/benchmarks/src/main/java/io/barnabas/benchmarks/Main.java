@@ -87,7 +87,8 @@ public final class Main implements Callable<Integer> {
   @Option(
       names = "--rounds",
       defaultValue = "3",
-      description = "Turns of each broker; the table has the medians. Default: ${DEFAULT-VALUE}")
+      description =
+          "Turns of each broker; the table has medians and ranges. Default: ${DEFAULT-VALUE}")
   private int rounds;
 
   @Option(

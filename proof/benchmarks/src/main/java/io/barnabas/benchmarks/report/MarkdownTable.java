@@ -56,7 +56,7 @@ public final class MarkdownTable {
         .formatted(
             metric.title(),
             metric.unit(),
-            joined(" | ", brokers, broker -> figure(metric, results.median(metric, broker))),
+            joined(" | ", brokers, broker -> cell(metric, broker)),
             both ? String.format(Locale.ROOT, "%.2f", b.getAsDouble() / a.getAsDouble()) : MISSING);
   }
 
@@ -64,7 +64,16 @@ public final class MarkdownTable {
     return parts.stream().map(words).collect(Collectors.joining(between));
   }
 
-  private static String figure(Metric metric, OptionalDouble value) {
-    return value.isEmpty() ? MISSING : metric.format(value.getAsDouble());
+  /** The median, followed by the range if there were several rounds. */
+  private String cell(Metric metric, String broker) {
+    List<Double> rounds = results.sortedFigures(metric, broker);
+    if (rounds.isEmpty()) {
+      return MISSING;
+    }
+    String median = metric.format(Results.median(rounds));
+    return rounds.size() == 1
+        ? median
+        : "%s (%s to %s)"
+            .formatted(median, metric.format(rounds.getFirst()), metric.format(rounds.getLast()));
   }
 }

@@ -60,6 +60,11 @@ public final class Results {
     return all == null ? OptionalDouble.empty() : OptionalDouble.of(median(all));
   }
 
+  /** The figure of each round, in ascending order. */
+  List<Double> sortedFigures(Metric metric, String broker) {
+    return figures.getOrDefault(new Cell(metric, broker), List.of()).stream().sorted().toList();
+  }
+
   static double median(List<Double> all) {
     List<Double> sorted = all.stream().sorted().toList();
     return (sorted.get((sorted.size() - 1) / 2) + sorted.get(sorted.size() / 2)) / 2;

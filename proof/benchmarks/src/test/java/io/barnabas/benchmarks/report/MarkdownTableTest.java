@@ -9,7 +9,7 @@ class MarkdownTableTest {
   private final Results results = new Results();
 
   @Test
-  void showsMediansAndTheirRatio() {
+  void showsMediansWithTheirRangesAndTheirRatio() {
     for (double figure : new double[] {900_000, 1_100_000, 1_000_000}) {
       results.add(Metric.BATCHES, "theirs", figure);
       results.add(Metric.BATCHES, "ours", 5 * figure);
@@ -17,7 +17,8 @@ class MarkdownTableTest {
 
     assertThat(render())
         .contains("| work | unit | theirs | ours | ratio |\n")
-        .contains("| records/s | 1,000,000 | 5,000,000 | 5.00 |\n");
+        .contains(
+            "| records/s | 1,000,000 (900,000 to 1,100,000) | 5,000,000 (4,500,000 to 5,500,000) | 5.00 |\n");
   }
 
   @Test
